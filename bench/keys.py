@@ -43,7 +43,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
         )
         with closing(Session(EndpointsProvider("bench", cluster.urls), profile="bench")) as session:
             session.start()
-            wait_until(lambda: bool(session.snapshot().answers), "a response")
+            wait_until(lambda: bool(session.state().answers), "a response")
 
             def list_folders() -> int:
                 return len(list(KeyReader(session).entries(b"/registry/")))

@@ -54,7 +54,7 @@ async def scenes(lab: Lab, session: Session, prompter: ConsolePrompter) -> None:
         await pilot.press("escape")
         lab["n3"].power(False)
         try:
-            await until(pilot, lambda: app.main.snapshot.find("n3").state is State.UNKNOWN, 20)  # type: ignore[union-attr]
+            await until(pilot, lambda: app.main.state.find("n3").state is State.UNKNOWN, 20)  # type: ignore[union-attr]
             await select(pilot, lambda: on("n3"))
             await shows(app, pilot, "2 of 3 voters healthy")
             await pilot.pause(3)

@@ -61,7 +61,7 @@ async def scenes(session: Session, place: Place) -> None:
         place.run("exec", "etcd-1", "--", "sh", "-c", "rm -rf /var/lib/etcd/data/member && kill 1")
 
         def fails(times: int) -> bool:
-            row = app.main.snapshot.find("etcd-1")
+            row = app.main.state.find("etcd-1")
             node = row.node if row is not None else None
             return node is not None and node.run_state is RunState.FAILED and (node.restarts or 0) >= times
 

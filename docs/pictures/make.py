@@ -97,7 +97,7 @@ async def scenes(session: Session) -> None:
         await pilot.press("y")
         await until(pilot, lambda: "Done" in screen_text(app), 30)
         await pilot.press("escape")
-        await until(pilot, lambda: app.main.snapshot.leader_id not in (None, old.member_id), 20)
+        await until(pilot, lambda: app.main.state.leader_id not in (None, old.member_id), 20)
         await until(pilot, lambda: "leads in term" in screen_text(app), 20)
         shoot("leader-killed")
         await select(pilot, lambda: bool(app.main.selected and app.main.selected.reading.answered))

@@ -81,7 +81,7 @@ def _add_option(group: Any, field: Field) -> None:
         group.add_argument(flag, dest=dest, metavar=_metavar(field), help=_help(field))
 
 
-def remedy_line(finding: Finding, snapshot: ClusterState, target: Sequence[str]) -> str:
+def remedy_line(finding: Finding, state: ClusterState, target: Sequence[str]) -> str:
     """Return the command that runs the planned remedy of a finding; empty if there is none.
 
     Args:
@@ -92,9 +92,9 @@ def remedy_line(finding: Finding, snapshot: ClusterState, target: Sequence[str])
         return ""
     remedy = finding.remedies[0]
     words = action.id.split("-", 1) if action.id in OWN_COMMAND else [action.id.removesuffix("-node")]
-    if action.scope is Scope.NODE and (row := snapshot.row_by_key(remedy.row)) is not None:
+    if action.scope is Scope.NODE and (row := state.row_by_key(remedy.row)) is not None:
         # A member's name is untrusted: it may be ambiguous, unprintable, or look like a flag.
-        usable = snapshot.find(row.name) == row and re.fullmatch(r"\w[\w.:/@-]*", row.name, re.ASCII)
+        usable = state.find(row.name) == row and re.fullmatch(r"\w[\w.:/@-]*", row.name, re.ASCII)
         words.append(row.name if usable else row.key.removeprefix("node:"))
     given, flags = dict(remedy.options), []
     for field in (field for field in action.fields if field.name in given):
@@ -105,7 +105,7 @@ def remedy_line(finding: Finding, snapshot: ClusterState, target: Sequence[str])
         else:
             flags.append(f"{_flag(field)}={given[field.name]}")
     if remedy.override:
-        flags.append(f"--override={snapshot.name}")
+        flags.append(f"--override={state.name}")
     return sanitize(shlex.join(["etcdtui", *words, *target, *flags]), 4000)
 
 

@@ -26,7 +26,7 @@ from etcdtui.cli.target import choose_several, read_config
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT
+from etcdtui.ops.engine.executors import FRESH_TIMEOUT
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -58,7 +58,7 @@ def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) ->
     offer = follow_up(plan)
     if code or offer is None or args.yes or args.dry_run or args.output == "json":
         return code
-    row = session.fresh(FRESH_SNAPSHOT_TIMEOUT).row_by_key(offer.row)
+    row = session.fresh(FRESH_TIMEOUT).row_by_key(offer.row)
     try:
         plan = session.prepare(offer.action, row, dict(offer.options))
     except EtcdtuiError as error:
@@ -117,7 +117,7 @@ def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
         raise UsageError(f"{path}: cannot save the plan: {error.strerror}") from None
     message = f"saved to {path}; run it with `etcdtui run {path}`"
     if args.output == "json":
-        print_outcome("saved", message, plan=plan, snapshot=session.snapshot(), file=str(path))
+        print_outcome("saved", message, plan=plan, state=session.state(), file=str(path))
     else:
         print(f"{sanitize(plan.title)}: {message}")
     return 0
@@ -148,7 +148,7 @@ def _dry_run(
             "refused" if refused else "planned",
             "; ".join(verdict.reason for verdict in refused) or "nothing was done",
             plan=plan,
-            snapshot=session.snapshot(),
+            state=session.state(),
             overridable=bool(failed) and all(verdict.overridable for verdict in failed),
             verdicts=[dataclasses.asdict(verdict) for verdict in verdicts],
             refused=bool(refused),
@@ -186,7 +186,7 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
             result.outcome.value,
             result.message,
             plan=result.plan,
-            snapshot=session.snapshot(),
+            state=session.state(),
             steps_done=result.steps_done,
             overridable=result.overridable,
             **details,
@@ -213,7 +213,7 @@ def _stopped(
         outcome = "unknown"
         text = f"{stopped} in {sanitize(where)} (`etcdtui resume {plan.id}` or `etcdtui undo {plan.id}`)"
     if args.output == "json":
-        print_outcome(outcome, text, plan=plan, snapshot=session.snapshot())
+        print_outcome(outcome, text, plan=plan, state=session.state())
     print_error(f"{outcome}: {text}")
     return exit_codes.after_signal(stopped.number)
 

@@ -261,15 +261,15 @@ def adopt(args: argparse.Namespace) -> int:
     if not isinstance(profile, SshProfile | KubeProfile | EndpointsProfile):
         raise UsageError("no cluster specified", "use --ssh, --context or --endpoints")
     with opened(args, config) as (session, timeout):
-        snapshot = wait_for_snapshot(session, timeout)
-        mapping = mapping_of(profile, session.provider, snapshot)
-    if not snapshot.members_known:
-        why = sanitize(snapshot.members_error or snapshot.provider_error) or "no endpoint is responding"
+        state = wait_for_snapshot(session, timeout)
+        mapping = mapping_of(profile, session.provider, state)
+    if not state.members_known:
+        why = sanitize(state.members_error or state.provider_error) or "no endpoint is responding"
         raise UsageError(f"cannot read the member list: {why}")
     written = with_profile(file, args.name, mapping, replace=args.overwrite)
     sys.stdout.write(as_yaml({args.name: mapping}))
-    versions = sorted({s.version for s in snapshot.answers})
-    summary = f"{plural(len(snapshot.members), 'member')}, etcd {', '.join(map(sanitize, versions))}"
+    versions = sorted({s.version for s in state.answers})
+    summary = f"{plural(len(state.members), 'member')}, etcd {', '.join(map(sanitize, versions))}"
     if args.dry_run:
         print_error(f"{summary}; profile not saved")
         return 0
@@ -279,7 +279,7 @@ def adopt(args: argparse.Namespace) -> int:
     return 0
 
 
-def mapping_of(profile: Profile, provider: Provider, snapshot: ClusterState) -> dict[str, Any]:
+def mapping_of(profile: Profile, provider: Provider, state: ClusterState) -> dict[str, Any]:
     """Return the config keys of a profile, both given and detected. Passwords are omitted."""
     detected = dict(provider.profile_keys()) if isinstance(provider, DetectsSettings) else {}
     out: dict[str, Any] = {"kind": profile.kind}
@@ -295,7 +295,7 @@ def mapping_of(profile: Profile, provider: Provider, snapshot: ClusterState) -> 
         }
     elif isinstance(profile, EndpointsProfile):
         given = {_address(endpoint) for endpoint in profile.endpoints}
-        answering = [row.endpoint for row in snapshot.rows if row.endpoint and row.reading.answered]
+        answering = [row.endpoint for row in state.rows if row.endpoint and row.reading.answered]
         more = [endpoint for endpoint in answering if _address(endpoint) not in given]
         out |= {"endpoints": list(dict.fromkeys([*profile.endpoints, *more])), "user": profile.user}
     tls = getattr(profile, "tls", None)

@@ -78,8 +78,8 @@ def _endpoints(args: argparse.Namespace, config: Config, profile: Profile) -> li
     provider = open_provider(profile, prompter=terminal_prompter())
     settings = settings_for(args, config, profile)
     with running(provider, profile, settings) as session:
-        snapshot = wait_for_snapshot(session, settings.timeout)
-    if not (urls := [url for member in snapshot.members for url in member.client_urls[:1]]):
+        state = wait_for_snapshot(session, settings.timeout)
+    if not (urls := [url for member in state.members for url in member.client_urls[:1]]):
         raise UsageError(f"profile {profile.name}: cannot get the members' addresses: no member responds")
     return urls
 

@@ -35,7 +35,7 @@ class _Diagnosis(NamedTuple):
     exit_code: int
     summary: str
     """The line to print if there is no problem; otherwise empty."""
-    snapshot: ClusterState
+    state: ClusterState
 
 
 def diagnose(args: argparse.Namespace) -> int:
@@ -49,12 +49,12 @@ def diagnose(args: argparse.Namespace) -> int:
         result = _diagnose(args, session, timeout)
     target = target_arguments(args)
     if args.output == "json":
-        print_json([_object(finding, result.snapshot, target) for finding in result.findings])
+        print_json([_object(finding, result.state, target) for finding in result.findings])
         return result.exit_code
     if result.summary:
         print(result.summary)
     for finding in result.findings:
-        print("\n".join(_lines(finding, remedy_line(finding, result.snapshot, target))))
+        print("\n".join(_lines(finding, remedy_line(finding, result.state, target))))
     return result.exit_code
 
 
@@ -63,7 +63,7 @@ def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Di
     wait_for_snapshot(session, timeout)
     time.sleep(args.watch)
     report = session.diagnose(compare_data=args.data)
-    findings, snapshot = list(report.findings), session.snapshot()
+    findings, state = list(report.findings), session.state()
     if args.writes:
         from etcdtui.runtime.keys.writers import find_most_written
 
@@ -75,13 +75,11 @@ def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Di
     problems, skipped = ranked(findings), unchecked(findings)
     exit_code = exit_codes.WARNINGS if problems else 0
     if any(finding.severity is Severity.CRITICAL for finding in problems):
-        exit_code = exit_codes.NO_QUORUM if is_out_of_service(snapshot) else exit_codes.FAILED
+        exit_code = exit_codes.NO_QUORUM if is_out_of_service(state) else exit_codes.FAILED
     passed = [f for f in findings if f.severity is Severity.OK and f.check in ("data", "writes", "clients")]
     checked = plural(sum(endpoint.health is not None for endpoint in report.endpoints), "endpoint")
     summary = f"nothing is wrong{' in the checks that ran' if skipped else ''}: {checked} checked"
-    return _Diagnosis(
-        (*problems, *passed, *skipped), exit_code, "" if problems or passed else summary, snapshot
-    )
+    return _Diagnosis((*problems, *passed, *skipped), exit_code, "" if problems or passed else summary, state)
 
 
 def _reply(args: argparse.Namespace, session: Session, timeout: float) -> Reply:
@@ -96,7 +94,7 @@ def _reply(args: argparse.Namespace, session: Session, timeout: float) -> Reply:
     if skipped:
         text += f"; not checked: {', '.join(dict.fromkeys(finding.check for finding in skipped))}"
     target = target_arguments(args, session.profile)
-    objects = [_object(finding, result.snapshot, target) for finding in result.findings]
+    objects = [_object(finding, result.state, target) for finding in result.findings]
     return Reply(result.exit_code, text, {"findings": objects})
 
 
@@ -123,8 +121,8 @@ def _lines(finding: Finding, fix: str) -> list[str]:
     return lines
 
 
-def _object(finding: Finding, snapshot: ClusterState, target: list[str]) -> dict[str, object]:
-    rule, fix = _rule(finding), remedy_line(finding, snapshot, target)
+def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[str, object]:
+    rule, fix = _rule(finding), remedy_line(finding, state, target)
     return {
         "severity": finding.severity.value,
         "check": finding.check,

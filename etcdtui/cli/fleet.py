@@ -231,6 +231,6 @@ def status_of(profiles: Sequence[Profile], args: argparse.Namespace) -> int:
 
 
 def _status(session: Session, timeout: float) -> Reply:
-    snapshot = session.check_data(wait_for_snapshot(session, timeout))
-    code = exit_code(problems(snapshot), snapshot)
-    return Reply(code, "", {"summary": summarize(session.profile, snapshot)})
+    state = session.check_data(wait_for_snapshot(session, timeout))
+    code = exit_code(problems(state), state)
+    return Reply(code, "", {"summary": summarize(session.profile, state)})

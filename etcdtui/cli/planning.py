@@ -42,13 +42,13 @@ def prepared(session: Session, timeout: float, args: argparse.Namespace, given: 
 
 def _poll_with_hosts(session: Session, timeout: float) -> ClusterState:
     """Poll the cluster, and again while the hosts of its members may still be discovered."""
-    snapshot = wait_for_snapshot(session, timeout)
+    state = wait_for_snapshot(session, timeout)
     deadline = time.monotonic() + DISCOVERY_WAIT
     for _ in range(DISCOVERY_POLLS):
-        if not snapshot.nodes or not any(map(_awaits_host, snapshot.rows)) or time.monotonic() > deadline:
+        if not state.nodes or not any(map(_awaits_host, state.rows)) or time.monotonic() > deadline:
             break
-        snapshot = wait_for_snapshot(session, timeout)
-    return snapshot
+        state = wait_for_snapshot(session, timeout)
+    return state
 
 
 def _awaits_host(row: EndpointRow) -> bool:
@@ -58,18 +58,18 @@ def _awaits_host(row: EndpointRow) -> bool:
     return node.run_state is RunState.UNKNOWN and not node.unreachable and "address" in dict(node.details)
 
 
-def _find_row(snapshot: ClusterState, word: str) -> EndpointRow:
+def _find_row(state: ClusterState, word: str) -> EndpointRow:
     """Return the row with this name, ID, endpoint or discovered address. Raises UsageError."""
-    row = snapshot.find(word) or next(
-        (row for row in snapshot.rows if row.node is not None and ("address", word) in row.node.details), None
+    row = state.find(word) or next(
+        (row for row in state.rows if row.node is not None and ("address", word) in row.node.details), None
     )
     if row is not None:
         return row
-    if snapshot.answers and not snapshot.members_known:
-        problem = f"{sanitize(snapshot.name)}: cannot look up {sanitize(word)!r} without the member list"
-        raise MembersUnknown(problem, sanitize(snapshot.members_error) or "give its endpoint")
-    names = ", ".join(sanitize(row.name) for row in snapshot.rows)
+    if state.answers and not state.members_known:
+        problem = f"{sanitize(state.name)}: cannot look up {sanitize(word)!r} without the member list"
+        raise MembersUnknown(problem, sanitize(state.members_error) or "give its endpoint")
+    names = ", ".join(sanitize(row.name) for row in state.rows)
     raise UsageError(
-        f"{sanitize(snapshot.name)}: node {sanitize(word)!r} not found",
+        f"{sanitize(state.name)}: node {sanitize(word)!r} not found",
         f"available: {names}" if names else "no nodes known",
     )

@@ -38,7 +38,7 @@ def report(args: argparse.Namespace) -> int:
         with closing(_history(session.profile)) as history:
             wait_for_snapshot(session, timeout)
             time.sleep(SAMPLE_DURATION)
-            now = session.check_data(session.snapshot())
+            now = session.check_data(session.state())
             result = Report(now, history, now.wall_time - args.since, gather(session, now))
     if args.output == "json":
         print_json(result.object())
@@ -144,21 +144,21 @@ class Report:
         )
 
 
-def _over_time(snapshots: Sequence[ClusterState], evidence: Iterable[Finding]) -> list[_FindingSpan]:
+def _over_time(states: Sequence[ClusterState], evidence: Iterable[Finding]) -> list[_FindingSpan]:
     """Return each finding once, with the first and last time it was true. Elections are skipped.
 
     Args:
         evidence: findings from logs and other sources outside the polled state.
     """
     seen: dict[tuple[str, str], _FindingSpan] = {}
-    for snapshot in filter(is_settled, snapshots):
-        for finding in ranked(findings(snapshot)):
+    for state in filter(is_settled, states):
+        for finding in ranked(findings(state)):
             existing = seen.setdefault(
                 (finding.check, finding.message),
-                _FindingSpan(finding, snapshot.wall_time, snapshot.wall_time),
+                _FindingSpan(finding, state.wall_time, state.wall_time),
             )
-            existing.last = snapshot.wall_time
-    now = snapshots[-1].wall_time
+            existing.last = state.wall_time
+    now = states[-1].wall_time
     seen |= {
         (finding.check, finding.message): _FindingSpan(finding, now, now) for finding in ranked(evidence)
     }

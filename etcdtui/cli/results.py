@@ -55,7 +55,7 @@ def print_outcome(
     message: str,
     *,
     plan: Plan | None = None,
-    snapshot: ClusterState | None = None,
+    state: ClusterState | None = None,
     steps_done: int = 0,
     overridable: bool = False,
     **more: Any,
@@ -65,8 +65,8 @@ def print_outcome(
     Args:
         more: additional keys, for example ``file``.
     """
-    cluster = snapshot.name if snapshot is not None else Output.cluster
-    ids = _ids_in(plan, snapshot)
+    cluster = state.name if state is not None else Output.cluster
+    ids = _ids_in(plan, state)
     value = {
         "plan": _ids_as_text(plan.to_json(), ids) if plan is not None else None,
         "action": plan.action if plan is not None else Output.action,
@@ -82,12 +82,12 @@ def print_outcome(
     print_json(value)
 
 
-def _ids_in(plan: Plan | None, snapshot: ClusterState | None) -> frozenset[int]:
+def _ids_in(plan: Plan | None, state: ClusterState | None) -> frozenset[int]:
     ids: list[int | None] = []
     if plan is not None:
         ids += [plan.cluster_id, plan.founds, *plan.member_ids]
-    if snapshot is not None:
-        ids += [snapshot.cluster_id, *(member.id for member in snapshot.members)]
+    if state is not None:
+        ids += [state.cluster_id, *(member.id for member in state.members)]
     return frozenset(number for number in ids if number)
 
 

@@ -102,17 +102,17 @@ def wait_for_snapshot(session: Session, timeout: float) -> ClusterState:
     began = last_pending = time.monotonic()
     left = usual = 2 * timeout + 0.5
     while True:
-        snapshot = session.fresh(left)
-        pending, now = snapshot.is_pending, time.monotonic()
+        state = session.fresh(left)
+        pending, now = state.is_pending, time.monotonic()
         # The member list can only be read once no poll is pending, so restart the timeout until then.
         last_pending = now if pending else last_pending
         left = (began + max(usual, PENDING_WAIT) if pending else last_pending + usual) - now
         # Wait out an election: it is brief and must not be reported as a lost quorum.
-        settled = _complete(snapshot) and is_settled(snapshot) and not pending
-        settled = settled and not (session.connects_first and _may_still_respond(snapshot))
+        settled = _complete(state) and is_settled(state) and not pending
+        settled = settled and not (session.connects_first and _may_still_respond(state))
         # Do not start a poll that cannot finish, or healthy members would be reported as unknown.
         if settled or left < timeout + _POLL_INTERVAL:
-            return snapshot
+            return state
         time.sleep(_POLL_INTERVAL)
 
 
@@ -129,7 +129,7 @@ def readable(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only
     return session
 
 
-def _may_still_respond(snapshot: ClusterState) -> bool:
+def _may_still_respond(state: ClusterState) -> bool:
     """Return whether a running member has not responded yet, possibly because its connection is slow."""
     return any(
         row.endpoint
@@ -137,14 +137,14 @@ def _may_still_respond(snapshot: ClusterState) -> bool:
         and row.node is not None
         and row.node.run_state is RunState.RUNNING
         and not row.reading.denied
-        for row in snapshot.rows
+        for row in state.rows
     )
 
 
-def _complete(snapshot: ClusterState) -> bool:
-    if any(row.endpoint and row.reading.read_at is None for row in snapshot.rows):
+def _complete(state: ClusterState) -> bool:
+    if any(row.endpoint and row.reading.read_at is None for row in state.rows):
         return False
-    if not any(row.reading.answered for row in snapshot.rows):
+    if not any(row.reading.answered for row in state.rows):
         return True
-    known = snapshot.members_known or snapshot.members_denied
-    return known and (snapshot.alarms is not None or bool(snapshot.alarms_error))
+    known = state.members_known or state.members_denied
+    return known and (state.alarms is not None or bool(state.alarms_error))

@@ -59,7 +59,7 @@ def save(args: argparse.Namespace) -> int:
             # Older servers do not report their version to etcdctl.
             print(f"Server version {version[0]}.{version[1]}.0")
     elif args.output == "json":
-        print_outcome("done", saved.text, snapshot=saved.snapshot, **saved.figures)
+        print_outcome("done", saved.text, state=saved.state, **saved.figures)
     else:
         print("\n".join(filter(None, (saved.text, saved.deleted))))
     return 0
@@ -74,7 +74,7 @@ def _is_file(word: str, config: Config) -> bool:
 class _Saved(NamedTuple):
     """The result of saving one cluster."""
 
-    snapshot: ClusterState
+    state: ClusterState
     version: str
     text: str
     deleted: str
@@ -96,20 +96,20 @@ def _save(
     recipient = args.recipient or settings.recipient
     if args.file and recipient:
         raise UsageError("--file cannot be encrypted", "use --to or --directory")
-    snapshot = _wait_for_quorum(session, timeout, allow_stale=args.allow_stale)
-    if loss := session.check_data(snapshot).data_loss:
+    state = _wait_for_quorum(session, timeout, allow_stale=args.allow_stale)
+    if loss := session.check_data(state).data_loss:
         if not args.accept_data_loss:
             hint = "see `etcdtui diagnose`, or save it anyway with --accept-data-loss"
-            raise GuardRefused(f"{sanitize(snapshot.name)}: {loss.sentence()}", hint)
+            raise GuardRefused(f"{sanitize(state.name)}: {loss.sentence()}", hint)
         if not loss.keeper:
             session.accept_data()
-    row = save_snapshot.source(snapshot)
+    row = save_snapshot.source(state)
     file = Path(args.file).expanduser().absolute() if args.file else None
     location = file.parent if file else args.to or args.directory or settings.to or directory_for(profile)
     api = session.reader(row.endpoint)
     saved = save_snapshot.save(
         api,
-        snapshot,
+        state,
         row,
         SnapshotStore.at(location),
         progress(save_snapshot.status_of(row).db_size),
@@ -119,10 +119,10 @@ def _save(
     )
     if warning := save_snapshot.v2_warning(api, row):
         print(f"{sanitize(profile)}: {warning}", file=sys.stderr)
-    behind = save_snapshot.revisions_behind(snapshot, row, saved.status.revision)
+    behind = save_snapshot.revisions_behind(state, row, saved.status.revision)
     deleted = save_snapshot.apply_retention(api, saved, args.keep or settings.keep, args.days)
     text = f"{saved.sentence()}, {save_snapshot.describe_lag(behind)}"
-    return _Saved(snapshot, saved.origin.version, text, deleted, saved.to_json(behind))
+    return _Saved(state, saved.origin.version, text, deleted, saved.to_json(behind))
 
 
 def _reply(args: argparse.Namespace, config: Config, session: Session, timeout: float) -> Reply:
@@ -138,12 +138,12 @@ def _wait_for_quorum(session: Session, timeout: float, *, allow_stale: bool) -> 
     Raises GuardRefused if there is no quorum and stale data is not allowed.
     """
 
-    def require_quorum(snapshot: ClusterState) -> ClusterState:
-        quorum = quorum_status(snapshot)
-        if quorum.has_quorum or allow_stale or not snapshot.answers:
-            return snapshot
+    def require_quorum(state: ClusterState) -> ClusterState:
+        quorum = quorum_status(state)
+        if quorum.has_quorum or allow_stale or not state.answers:
+            return state
         raise GuardRefused(
-            f"{sanitize(snapshot.name)}: {quorum.sentence()}; recent writes may be missing",
+            f"{sanitize(state.name)}: {quorum.sentence()}; recent writes may be missing",
             "save it anyway with --allow-stale",
         )
 

@@ -34,11 +34,11 @@ if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
 
 
-def _verdict(messages: list[str], snapshot: ClusterState) -> int:
+def _verdict(messages: list[str], state: ClusterState) -> int:
     """Print the cluster's problems and return the exit code."""
     if messages:
         print_error("unhealthy: " + "; ".join(messages))
-    return exit_code(messages, snapshot)
+    return exit_code(messages, state)
 
 
 def status(args: argparse.Namespace) -> int:
@@ -49,27 +49,27 @@ def status(args: argparse.Namespace) -> int:
 
         return status_of(profiles, args)
     with opened(args, config) as (session, timeout):
-        snapshot = session.check_data(wait_for_snapshot(session, timeout))
+        state = session.check_data(wait_for_snapshot(session, timeout))
     if args.output == "json":
-        print_json(status_objects(snapshot))
+        print_json(status_objects(state))
     else:
-        columns = printed_columns(snapshot)
-        rows = [[column.text(snapshot, row) for column in columns] for row in snapshot.rows]
+        columns = printed_columns(state)
+        rows = [[column.text(state, row) for column in columns] for row in state.rows]
         print(table([column.title for column in columns], rows))
-        print(quorum_status(snapshot).sentence())
-    return _verdict(problems(snapshot), snapshot)
+        print(quorum_status(state).sentence())
+    return _verdict(problems(state), state)
 
 
 def members(args: argparse.Namespace) -> int:
     """Run `etcdtui members`."""
     with opened(args) as (session, timeout):
-        snapshot = wait_for_snapshot(session, timeout)
+        state = wait_for_snapshot(session, timeout)
     if args.output == "json":
-        print_json(member_objects(snapshot))
-    elif snapshot.members_known:
-        print(table(MEMBER_TITLES, [member_cells(snapshot, member) for member in snapshot.members]))
-        print(quorum_status(snapshot).sentence())
-    return 0 if snapshot.members_known else _verdict(problems(snapshot) or [snapshot.members_error], snapshot)
+        print_json(member_objects(state))
+    elif state.members_known:
+        print(table(MEMBER_TITLES, [member_cells(state, member) for member in state.members]))
+        print(quorum_status(state).sentence())
+    return 0 if state.members_known else _verdict(problems(state) or [state.members_error], state)
 
 
 def health(args: argparse.Namespace) -> int:
@@ -82,8 +82,8 @@ def health(args: argparse.Namespace) -> int:
 
         return run_on_each(profiles, args, partial(_health_reply, args))
     with opened(args, config) as (session, timeout):
-        snapshot = wait_for_snapshot(session, timeout)
-        report = _check_health(session, snapshot, args.timeout)
+        state = wait_for_snapshot(session, timeout)
+        report = _check_health(session, state, args.timeout)
     if args.output == "json":
         print_json(report.objects())
     elif args.output == "report":
@@ -93,7 +93,7 @@ def health(args: argparse.Namespace) -> int:
 
         print(table(("endpoint", "name", "health", "took", "error"), _health_rows(report)))
         for finding in report.findings:
-            fix = remedy_line(finding, snapshot, target_arguments(args)) or sanitize(manual_of(finding))
+            fix = remedy_line(finding, state, target_arguments(args)) or sanitize(manual_of(finding))
             text = f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
             print(f"{text} ({fix})" if fix else text)
     warnings = [f.message for f in report.findings if f.severity is Severity.WARNING]
@@ -101,15 +101,15 @@ def health(args: argparse.Namespace) -> int:
         print_error("warning: " + "; ".join(warnings))
     if args.output == "json" and (skipped := unchecked(report.findings)):
         print_error("not checked: " + "; ".join(f"{f.check}: {f.message}" for f in skipped))
-    return _verdict(_unhealthy(report), snapshot)
+    return _verdict(_unhealthy(report), state)
 
 
-def _check_health(session: Session, snapshot: ClusterState, timeout: float | None) -> HealthReport:
+def _check_health(session: Session, state: ClusterState, timeout: float | None) -> HealthReport:
     from etcdtui.model.findings import combine
 
-    snapshot = session.check_data(snapshot)
-    report = session.check_health(snapshot, timeout)
-    findings = session.plan_remedies(combine(snapshot, report.findings), snapshot)
+    state = session.check_data(state)
+    report = session.check_health(state, timeout)
+    findings = session.plan_remedies(combine(state, report.findings), state)
     return dataclasses.replace(report, findings=findings)
 
 
@@ -127,11 +127,11 @@ def _unhealthy(report: HealthReport) -> list[str]:
 def _health_reply(args: argparse.Namespace, session: Session, timeout: float) -> Reply:
     from etcdtui.cli.fleet import Reply
 
-    snapshot = wait_for_snapshot(session, timeout)
-    report = _check_health(session, snapshot, args.timeout)
+    state = wait_for_snapshot(session, timeout)
+    report = _check_health(session, state, args.timeout)
     messages = _unhealthy(report)
     text = f"unhealthy: {'; '.join(messages)}" if messages else "healthy"
-    return Reply(exit_code(messages, snapshot), text, _report(report))
+    return Reply(exit_code(messages, state), text, _report(report))
 
 
 def _health_rows(report: HealthReport) -> list[list[str]]:

@@ -27,14 +27,14 @@ _POLL_INTERVAL = 0.3
 """Seconds between two checks."""
 
 
-def _without_quorum(snapshot: ClusterState) -> list[str]:
-    quorum = quorum_status(snapshot)
+def _without_quorum(state: ClusterState) -> list[str]:
+    quorum = quorum_status(state)
     return [] if quorum.confirmed or (quorum.known and quorum.has_quorum) else [quorum.sentence()]
 
 
-def _without_leader(snapshot: ClusterState) -> list[str]:
-    led = snapshot.quorum_confirmed or any(row.state is State.LEADER for row in snapshot.rows)
-    return [] if led else [sanitize(snapshot.provider_error) or "no leader"]
+def _without_leader(state: ClusterState) -> list[str]:
+    led = state.quorum_confirmed or any(row.state is State.LEADER for row in state.rows)
+    return [] if led else [sanitize(state.provider_error) or "no leader"]
 
 
 CONDITIONS: dict[str, Callable[[ClusterState], list[str]]] = {
@@ -58,16 +58,16 @@ def wait(args: argparse.Namespace) -> int:
     missing = ["not read yet"]
     try:
         with opened(args, config, patient=True) as (session, timeout):
-            snapshot = _until(args.condition, session, timeout, missing, threading.Event())
+            state = _until(args.condition, session, timeout, missing, threading.Event())
     except command_signals.Stopped as stopped:
         text = f"{stopped}: not {args.condition}: {'; '.join(missing)}"
         if args.output == "json":
             print_outcome("cancelled", text)
         print_error(text)
         return exit_codes.after_signal(stopped.number)
-    text = f"{args.condition}: {quorum_status(snapshot).sentence()}"
+    text = f"{args.condition}: {quorum_status(state).sentence()}"
     if args.output == "json":
-        print_outcome("done", text, snapshot=snapshot)
+        print_outcome("done", text, state=state)
     else:
         print(text)
     return 0
@@ -89,24 +89,24 @@ def _until(
     """
     reported = False
     while True:
-        snapshot = wait_for_snapshot(session, timeout)
-        missing[:] = CONDITIONS[condition](snapshot)
-        if condition == "healthy" and (not missing or snapshot.data_loss):
-            missing[:] = problems(session.check_data(snapshot))
+        state = wait_for_snapshot(session, timeout)
+        missing[:] = CONDITIONS[condition](state)
+        if condition == "healthy" and (not missing or state.data_loss):
+            missing[:] = problems(session.check_data(state))
         if not missing:
-            return snapshot
+            return state
         if not reported:
             print_error(f"{name}waiting: {'; '.join(missing)}")
         reported = True
         if stop.wait(_POLL_INTERVAL):
-            return snapshot
+            return state
 
 
 def _reply(condition: str, stop: threading.Event, session: Session, timeout: float) -> Reply:
     from etcdtui.cli.fleet import Reply
 
     missing: list[str] = []
-    snapshot = _until(condition, session, timeout, missing, stop, f"{sanitize(session.profile)}: ")
+    state = _until(condition, session, timeout, missing, stop, f"{sanitize(session.profile)}: ")
     if missing:
         return Reply(exit_codes.INTERRUPTED, f"not {condition}: {'; '.join(missing)}")
-    return Reply(0, f"{condition}: {quorum_status(snapshot).sentence()}")
+    return Reply(0, f"{condition}: {quorum_status(state).sentence()}")

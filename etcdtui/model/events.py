@@ -193,26 +193,24 @@ def between(old: ClusterState, new: ClusterState, agreed: ClusterState | None = 
     return (*events, *_members(now, old, new), *_alarms(now, old, new))
 
 
-def initial_event(snapshot: ClusterState) -> Event | None:
+def initial_event(state: ClusterState) -> Event | None:
     """Return the timeline's first event, which describes the initial state. None until the first poll."""
-    if not snapshot.rows or any(r.endpoint and r.reading.read_at is None for r in snapshot.rows):
+    if not state.rows or any(r.endpoint and r.reading.read_at is None for r in state.rows):
         return None
-    if snapshot.answers and not snapshot.members_known and snapshot.members_error in ("", NO_ANSWER):
+    if state.answers and not state.members_known and state.members_error in ("", NO_ANSWER):
         # No endpoint had responded yet when the member list was last requested.
         return None
     out = [
-        sanitize(r.name)
-        for r in snapshot.rows
-        if not r.reading.answered and r.reading.route is not Route.HIDDEN
+        sanitize(r.name) for r in state.rows if not r.reading.answered and r.reading.route is not Route.HIDDEN
     ]
-    if all(row.state in (State.DOWN, State.UNKNOWN) for row in snapshot.rows):
-        return Event(snapshot.wall_time, "provider", Severity.CRITICAL, f"{NO_ANSWER}: {', '.join(out)}")
-    total = quorum_status(snapshot)
-    leader = snapshot.leader_id
-    lead = f"{sanitize(snapshot.label(leader))} leads in term {snapshot.raft_term}" if leader else "no leader"
+    if all(row.state in (State.DOWN, State.UNKNOWN) for row in state.rows):
+        return Event(state.wall_time, "provider", Severity.CRITICAL, f"{NO_ANSWER}: {', '.join(out)}")
+    total = quorum_status(state)
+    leader = state.leader_id
+    lead = f"{sanitize(state.label(leader))} leads in term {state.raft_term}" if leader else "no leader"
     missing = f"; not responding: {', '.join(out)}" if out else ""
     severity = Severity.OK if not out else Severity.WARNING if total.has_quorum else Severity.CRITICAL
-    return Event(snapshot.wall_time, "provider", severity, f"connected: {lead}; {total.sentence()}{missing}")
+    return Event(state.wall_time, "provider", severity, f"connected: {lead}; {total.sentence()}{missing}")
 
 
 REVISION_ROLLBACK_GRACE = 1.0
@@ -227,16 +225,16 @@ class ReplacementDetector:
         self._revision = 0
         self._behind_since: float | None = None
 
-    def check(self, snapshot: ClusterState) -> Event | None:
+    def check(self, state: ClusterState) -> Event | None:
         """Return an event if the cluster was replaced or rolled back since the last call."""
-        now = snapshot.cluster_id
-        if now is None or snapshot.leader_id is None or not quorum_status(snapshot).has_quorum:
+        now = state.cluster_id
+        if now is None or state.leader_id is None or not quorum_status(state).has_quorum:
             return None
         before, last = self._cluster_id, self._revision
-        revision = max(status.revision for status in snapshot.answers)
+        revision = max(status.revision for status in state.answers)
         if before == now and revision < last:
-            self._behind_since = self._behind_since or snapshot.taken_at
-            if snapshot.taken_at - self._behind_since < REVISION_ROLLBACK_GRACE:
+            self._behind_since = self._behind_since or state.taken_at
+            if state.taken_at - self._behind_since < REVISION_ROLLBACK_GRACE:
                 return None
         self._cluster_id, self._revision, self._behind_since = now, revision, None
         if before is not None and before != now:
@@ -245,4 +243,4 @@ class ReplacementDetector:
             text = f"revision went back from {last} to {revision}: data was restored, or it is a new cluster"
         else:
             return None
-        return Event(snapshot.wall_time, "provider", Severity.WARNING, text)
+        return Event(state.wall_time, "provider", Severity.WARNING, text)

@@ -64,50 +64,50 @@ def member_by_urls(members: Iterable[Member], peer_urls: Iterable[str]) -> Membe
     return next((m for m in members if urls & {u.rstrip("/") for u in m.peer_urls}), None)
 
 
-def leader_version(snapshot: ClusterState) -> str:
+def leader_version(state: ClusterState) -> str:
     """Return the leader's version, or without a leader the lowest version of the responding members."""
-    row = snapshot.leader_row
+    row = state.leader_row
     if row is not None and row.reading.status is not None:
         return row.reading.status.version
-    return min((s.version for s in snapshot.answers), key=version_key, default="")
+    return min((s.version for s in state.answers), key=version_key, default="")
 
 
-def seconds_until_connected(snapshot: ClusterState, row: EndpointRow) -> float:
+def seconds_until_connected(state: ClusterState, row: EndpointRow) -> float:
     """Return the seconds until a responding member counts as connected; 0 if it does or is unknown."""
     since = row.reading.answering_since
     if since is None:
         return 0.0
-    measures = None if row.reading.has_failed else snapshot.measures.get(row.endpoint)
+    measures = None if row.reading.has_failed else state.measures.get(row.endpoint)
     # Behind a load balancer, another member may have served the metrics.
     if measures and measures.uptime is not None and row.member and measures.member == row.member.hex_id:
         since = min(since, measures.at - measures.uptime)
-    return max(0.0, MIN_CONNECTED - (snapshot.taken_at - since))
+    return max(0.0, MIN_CONNECTED - (state.taken_at - since))
 
 
-def _connected(snapshot: ClusterState) -> tuple[list[EndpointRow], list[EndpointRow]]:
+def _connected(state: ClusterState) -> tuple[list[EndpointRow], list[EndpointRow]]:
     """Return the voters that are connected or will be within 5 s, and the remaining voters.
 
     A voter that denies our requests has still responded, so its peers can presumably reach it.
     """
     connected: list[EndpointRow] = []
     disconnected: list[EndpointRow] = []
-    for row in snapshot.voters:
-        healthy = is_healthy_voter(snapshot, row) or row.state is State.NOT_PERMITTED
+    for row in state.voters:
+        healthy = is_healthy_voter(state, row) or row.state is State.NOT_PERMITTED
         (connected if healthy else disconnected).append(row)
     return connected, disconnected
 
 
-def _too_few_connected(snapshot: ClusterState, needed: int, remedy: str) -> Prediction:
+def _too_few_connected(state: ClusterState, needed: int, remedy: str) -> Prediction:
     """Return a refusal if fewer than `needed` voters have been connected for 5 s."""
-    connected, disconnected = _connected(snapshot)
+    connected, disconnected = _connected(state)
     # The leader handles the request and always counts as connected to itself.
     waits = sorted(
-        0.0 if r.member_id == snapshot.leader_id else seconds_until_connected(snapshot, r) for r in connected
+        0.0 if r.member_id == state.leader_id else seconds_until_connected(state, r) for r in connected
     )
     if len(connected) < needed:
         voters = len(connected) + len(disconnected)
         text = f"{len(connected)} of {voters} voters are connected, etcd requires {needed}"
-        reasons = "; ".join(f"{sanitize(row.name)} {unhealthy_reason(snapshot, row)}" for row in disconnected)
+        reasons = "; ".join(f"{sanitize(row.name)} {unhealthy_reason(state, row)}" for row in disconnected)
         return Prediction(True, UNHEALTHY, f"{text}; {reasons}" if disconnected else text, remedy)
     wait = waits[needed - 1]
     if wait > 0:
@@ -116,8 +116,8 @@ def _too_few_connected(snapshot: ClusterState, needed: int, remedy: str) -> Pred
     return ALLOWED
 
 
-def _no_leader(snapshot: ClusterState) -> Prediction | None:
-    if snapshot.leader_id is not None:
+def _no_leader(state: ClusterState) -> Prediction | None:
+    if state.leader_id is not None:
         return None
     text = "no leader: the membership cannot change"
     return Prediction(True, NO_LEADER, text, "bring voters back until there is a quorum")
@@ -131,31 +131,31 @@ def _not_enough_started(started: int, voters: int) -> Prediction | None:
 
 
 def predict_add(
-    snapshot: ClusterState, *, learner: bool, peer_urls: Iterable[str] = (), max_learners: int | None = 1
+    state: ClusterState, *, learner: bool, peer_urls: Iterable[str] = (), max_learners: int | None = 1
 ) -> Prediction:
     """Predict the leader's response to MemberAdd.
 
     Args:
         max_learners: ``--max-learners`` of etcd 3.6 and newer; None if unknown, which skips the check.
     """
-    if problem := _no_leader(snapshot):
+    if problem := _no_leader(state):
         return problem
-    voters = [m for m in snapshot.members if not m.is_learner]
+    voters = [m for m in state.members if not m.is_learner]
     started, count = sum(m.started for m in voters), len(voters)
     alone = started == count == 1
     if not learner and not alone and (problem := _not_enough_started(started, count + 1)):
         return problem
     if count > 1:
         # Skipped for a single voter, which is always connected to itself.
-        needed = quorum_of(count + 1) if tolerates_one_down(leader_version(snapshot)) else count
-        answer = _too_few_connected(snapshot, needed, "bring it back, or remove the dead member first")
+        needed = quorum_of(count + 1) if tolerates_one_down(leader_version(state)) else count
+        answer = _too_few_connected(state, needed, "bring it back, or remove the dead member first")
         if answer.refused:
             return answer
-    if (other := member_by_urls(snapshot.members, peer_urls)) is not None:
+    if (other := member_by_urls(state.members, peer_urls)) is not None:
         text = f"member {sanitize(other.label)} has that peer URL"
         return Prediction(True, PEER_URL_EXISTS, text, "use another peer URL, or remove that member")
-    learners = [m for m in snapshot.members if m.is_learner]
-    if minor_version(leader_version(snapshot)) < (3, 6):
+    learners = [m for m in state.members if m.is_learner]
+    if minor_version(leader_version(state)) < (3, 6):
         max_learners = 1
     if learner and max_learners is not None and len(learners) >= max_learners:
         text = f"{', '.join(sanitize(m.label) for m in learners)} is a learner; etcd allows {max_learners}"
@@ -163,39 +163,39 @@ def predict_add(
     return ALLOWED
 
 
-def predict_remove(snapshot: ClusterState, member_id: int) -> Prediction:
+def predict_remove(state: ClusterState, member_id: int) -> Prediction:
     """Predict the response to MemberRemove, sent to the leader unless the leader is being removed."""
-    member = next((m for m in snapshot.members if m.id == member_id), None)
+    member = next((m for m in state.members if m.id == member_id), None)
     if member is None:
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
-    if problem := _no_leader(snapshot):
+    if problem := _no_leader(state):
         return problem
     if member.is_learner:
         return ALLOWED
-    rest = [m for m in snapshot.members if not m.is_learner and m.id != member_id]
+    rest = [m for m in state.members if not m.is_learner and m.id != member_id]
     if problem := _not_enough_started(sum(m.started for m in rest), max(1, len(rest))):
         return problem
-    row = snapshot.row_of_member(member_id)
+    row = state.row_of_member(member_id)
     if row is None or not (is_responding(row) or row.state is State.NOT_PERMITTED):
         # The member appears disconnected, and etcd removes such a member without counting the others.
         return ALLOWED
     # etcd: (active - 1) < 1 + (voters - 1) / 2 is refused.
     needed = 2 + len(rest) // 2
-    return _too_few_connected(snapshot, needed, "bring the others back first, or remove the dead one")
+    return _too_few_connected(state, needed, "bring the others back first, or remove the dead one")
 
 
-def predict_promote(snapshot: ClusterState, member_id: int) -> Prediction:
+def predict_promote(state: ClusterState, member_id: int) -> Prediction:
     """Predict the response to MemberPromote. The learner must have 90 % of the leader's log."""
-    member = next((m for m in snapshot.members if m.id == member_id), None)
+    member = next((m for m in state.members if m.id == member_id), None)
     if member is None:
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
-    if problem := _no_leader(snapshot):
+    if problem := _no_leader(state):
         return problem
     if not member.is_learner:
         return Prediction(
             True, NOT_A_LEARNER, f"{sanitize(member.label)} is already a voter", "nothing to do"
         )
-    learner_index, leader_index = learner_progress(snapshot, member_id)
+    learner_index, leader_index = learner_progress(state, member_id)
     if learner_index is None or leader_index is None or learner_index < leader_index * LEARNER_READY_RATIO:
         progress = (
             "has not answered yet"
@@ -209,16 +209,16 @@ def predict_promote(snapshot: ClusterState, member_id: int) -> Prediction:
         return Prediction(
             True, NOT_IN_SYNC, text, "start it if it is not running, and wait until it is in sync"
         )
-    voters = [m for m in snapshot.members if not m.is_learner]
+    voters = [m for m in state.members if not m.is_learner]
     return _not_enough_started(1 + sum(m.started for m in voters), len(voters) + 1) or ALLOWED
 
 
-def learner_progress(snapshot: ClusterState, member_id: int) -> tuple[int | None, int | None]:
+def learner_progress(state: ClusterState, member_id: int) -> tuple[int | None, int | None]:
     """Return the raft indexes of a learner and the leader; None for a member that does not respond.
 
     etcd compares the match index that the leader tracks. A member's committed index is never higher.
     """
-    return _raft_index(snapshot.row_of_member(member_id)), _raft_index(snapshot.leader_row)
+    return _raft_index(state.row_of_member(member_id)), _raft_index(state.leader_row)
 
 
 def _raft_index(row: EndpointRow | None) -> int | None:
@@ -226,13 +226,13 @@ def _raft_index(row: EndpointRow | None) -> int | None:
     return status.raft_index if status is not None else None
 
 
-def predict_update(snapshot: ClusterState, member_id: int, peer_urls: Iterable[str]) -> Prediction:
+def predict_update(state: ClusterState, member_id: int, peer_urls: Iterable[str]) -> Prediction:
     """Predict the response to MemberUpdate, to which strict-reconfig-check does not apply."""
-    if all(m.id != member_id for m in snapshot.members):
+    if all(m.id != member_id for m in state.members):
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
-    if problem := _no_leader(snapshot):
+    if problem := _no_leader(state):
         return problem
-    other = member_by_urls((m for m in snapshot.members if m.id != member_id), peer_urls)
+    other = member_by_urls((m for m in state.members if m.id != member_id), peer_urls)
     if other is not None:
         text = f"member {sanitize(other.label)} has that peer URL"
         return Prediction(True, PEER_URL_EXISTS, text, "use another peer URL")

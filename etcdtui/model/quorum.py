@@ -71,7 +71,7 @@ class QuorumStatus:
         return f"{text}, failure tolerance {self.failure_tolerance}"
 
 
-def is_healthy_voter(snapshot: ClusterState, row: EndpointRow) -> bool:
+def is_healthy_voter(state: ClusterState, row: EndpointRow) -> bool:
     """Return whether a row is a responding voter that reports the cluster's current leader and term.
 
     A partitioned member still responds, but reports no leader or an older term. A response from another
@@ -81,7 +81,7 @@ def is_healthy_voter(snapshot: ClusterState, row: EndpointRow) -> bool:
     if not row.is_voter or status is None or not is_responding(row):
         return False
     claimed = (status.raft_term, status.leader)
-    return claimed == snapshot.leadership and snapshot.is_ours(status)
+    return claimed == state.leadership and state.is_ours(status)
 
 
 def is_responding(row: EndpointRow) -> bool:
@@ -95,58 +95,58 @@ def runs(row: EndpointRow) -> bool:
     return is_responding(row) or (row.node is not None and row.node.run_state.may_serve)
 
 
-def too_few_run(snapshot: ClusterState) -> bool:
+def too_few_run(state: ClusterState) -> bool:
     """Return whether too many nodes are stopped for a quorum. Without a member list, all nodes are voters."""
-    voters = snapshot.voters if snapshot.members_known else [row for row in snapshot.rows if row.node]
+    voters = state.voters if state.members_known else [row for row in state.rows if row.node]
     ended = sum(row.node is not None and row.node.run_state.has_ended for row in voters)
     return len(voters) - ended < quorum_of(len(voters))
 
 
-def waits_for_peers(snapshot: ClusterState, row: EndpointRow) -> bool:
+def waits_for_peers(state: ClusterState, row: EndpointRow) -> bool:
     """Return whether a member runs but cannot respond yet: a restarted etcd first needs a leader."""
-    return row.state is State.DOWN and runs(row) and too_few_run(snapshot)
+    return row.state is State.DOWN and runs(row) and too_few_run(state)
 
 
-def unhealthy_reason(snapshot: ClusterState, row: EndpointRow) -> str:
+def unhealthy_reason(state: ClusterState, row: EndpointRow) -> str:
     """Return the reason that a voter is unhealthy, such as ``is down``, or "" if it is healthy."""
     status = row.reading.status
-    if is_healthy_voter(snapshot, row):
+    if is_healthy_voter(state, row):
         return ""
     if not row.reading.answered or status is None:
         return f"is {row.state}"
     if not is_responding(row):
         return f"is not reachable: member {status.member_id:x} responds at its URL"
-    if not snapshot.is_ours(status):
+    if not state.is_ours(status):
         return f"answers for cluster {status.cluster_id:x}"
     if not status.leader:
         return "knows no leader"
     return f"follows {status.leader:x} in term {status.raft_term}, unlike the others"
 
 
-def is_settled(snapshot: ClusterState) -> bool:
+def is_settled(state: ClusterState) -> bool:
     """Return whether the responding voters agree on a leader, or are too few to elect one."""
-    answering = [row for row in snapshot.voters if is_responding(row)]
-    enough = len(answering) >= quorum_of(len(snapshot.voters))
-    return not enough or all(is_healthy_voter(snapshot, row) for row in answering)
+    answering = [row for row in state.voters if is_responding(row)]
+    enough = len(answering) >= quorum_of(len(state.voters))
+    return not enough or all(is_healthy_voter(state, row) for row in answering)
 
 
-def cut_off(snapshot: ClusterState) -> tuple[EndpointRow, ...]:
+def cut_off(state: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the responding voters that do not follow the quorum's leader."""
-    if not quorum_status(snapshot).has_quorum:
+    if not quorum_status(state).has_quorum:
         return ()
-    return tuple(r for r in snapshot.voters if is_responding(r) and not is_healthy_voter(snapshot, r))
+    return tuple(r for r in state.voters if is_responding(r) and not is_healthy_voter(state, r))
 
 
-def views(snapshot: ClusterState) -> str:
+def views(state: ClusterState) -> str:
     """Describe the leader that each voter follows, such as ``n1, n2 follow n1; n3 knows no leader``."""
     groups: dict[tuple[int, int], list[str]] = {}
-    for row in snapshot.voters:
-        if (status := row.reading.answer) is not None and snapshot.is_ours(status):
+    for row in state.voters:
+        if (status := row.reading.answer) is not None and state.is_ours(status):
             groups.setdefault((status.leader and status.raft_term, status.leader), []).append(row.name)
     parts = []
     for (term, leader), names in sorted(groups.items(), reverse=True):
-        stale = f" of term {term}" if leader and (term, leader) != snapshot.leadership else ""
-        verb, whom = ("follow", f"{snapshot.label(leader)}{stale}") if leader else ("know", "no leader")
+        stale = f" of term {term}" if leader and (term, leader) != state.leadership else ""
+        verb, whom = ("follow", f"{state.label(leader)}{stale}") if leader else ("know", "no leader")
         parts.append(f"{', '.join(names)} {verb}{'s' if len(names) == 1 else ''} {whom}")
     return "; ".join(parts)
 
@@ -161,32 +161,30 @@ def raft_lag(row: EndpointRow, leader: EndpointRow | None) -> int:
     return max(0, leading.raft_index - own.raft_index) if own is not None and leading is not None else 0
 
 
-def transferee(snapshot: ClusterState, prefer: Collection[int | None] = ()) -> EndpointRow | None:
+def transferee(state: ClusterState, prefer: Collection[int | None] = ()) -> EndpointRow | None:
     """Return the best healthy voter to become the next leader, or None if there is none.
 
     Members that lag too far come last. Otherwise the order is: members in `prefer` (IDs), the smallest raft
     lag, the name.
     """
-    leader = snapshot.leader_row
+    leader = state.leader_row
 
     def rank(row: EndpointRow) -> tuple[bool, bool, int, str, str]:
         lag = raft_lag(row, leader)
         return lag > TRANSFER_LAG, row.member_id not in prefer, lag, row.name, row.key
 
-    candidates = (
-        r for r in snapshot.voters if r.member_id != snapshot.leader_id and is_healthy_voter(snapshot, r)
-    )
+    candidates = (r for r in state.voters if r.member_id != state.leader_id and is_healthy_voter(state, r))
     return min(candidates, key=rank, default=None)
 
 
 @lru_cache(4)
-def quorum_status(snapshot: ClusterState) -> QuorumStatus:
+def quorum_status(state: ClusterState) -> QuorumStatus:
     """Return the quorum status of a cluster."""
-    voters = snapshot.voters
-    healthy = sum(1 for row in voters if is_healthy_voter(snapshot, row))
+    voters = state.voters
+    healthy = sum(1 for row in voters if is_healthy_voter(state, row))
     unknown = sum(is_unknown(row) for row in voters)
-    known, responding = snapshot.members_known, sum(map(is_responding, voters))
-    return QuorumStatus(len(voters), healthy, known, unknown, snapshot.quorum_confirmed, responding)
+    known, responding = state.members_known, sum(map(is_responding, voters))
+    return QuorumStatus(len(voters), healthy, known, unknown, state.quorum_confirmed, responding)
 
 
 def is_unknown(row: EndpointRow) -> bool:
@@ -197,17 +195,17 @@ def is_unknown(row: EndpointRow) -> bool:
     return row.state is State.NOT_PERMITTED
 
 
-def after_losing(snapshot: ClusterState, rows: Iterable[EndpointRow]) -> QuorumStatus:
+def after_losing(state: ClusterState, rows: Iterable[EndpointRow]) -> QuorumStatus:
     """Return the quorum status if these members stop responding but remain voters."""
     lost = {row.key for row in rows}
-    voters = snapshot.voters
-    healthy = sum(1 for row in voters if row.key not in lost and is_healthy_voter(snapshot, row))
-    return QuorumStatus(len(voters), healthy, snapshot.members_known)
+    voters = state.voters
+    healthy = sum(1 for row in voters if row.key not in lost and is_healthy_voter(state, row))
+    return QuorumStatus(len(voters), healthy, state.members_known)
 
 
-def loss_sentence(snapshot: ClusterState, row: EndpointRow) -> str:
+def loss_sentence(state: ClusterState, row: EndpointRow) -> str:
     """Describe in one sentence the effect of a failure of this row's member."""
-    name, now = row.name, quorum_status(snapshot)
+    name, now = row.name, quorum_status(state)
     if row.member is None and row.reading.status is None:
         return f"{name} is not a member: quorum does not depend on it"
     if not row.is_voter:
@@ -216,14 +214,14 @@ def loss_sentence(snapshot: ClusterState, row: EndpointRow) -> str:
         return f"If {name} fails, the effect is unknown: the member list could not be read"
     if is_unknown(row):
         return f"Status of {name} unknown"
-    missing = now.quorum - sum(map(runs, snapshot.voters))
-    if is_responding(row) and not is_healthy_voter(snapshot, row):
+    missing = now.quorum - sum(map(runs, state.voters))
+    if is_responding(row) and not is_healthy_voter(state, row):
         if now.has_quorum:
-            return f"{name} is cut off from its peers: {views(snapshot)}"
+            return f"{name} is cut off from its peers: {views(state)}"
         if missing > 0:
             return f"{name} is up; start {missing} more to restore quorum"
         return f"{name} is up and knows no leader: in an election, or cut off from its peers"
-    if not is_healthy_voter(snapshot, row):
+    if not is_healthy_voter(state, row):
         if now.has_quorum:
             return f"{name} is down; {now.healthy} of {now.voters} voters maintain quorum"
         if runs(row):
@@ -232,7 +230,7 @@ def loss_sentence(snapshot: ClusterState, row: EndpointRow) -> str:
         return (
             f"{name} is down; start it{f' and {missing - 1} more' if missing > 1 else ''} to restore quorum"
         )
-    after = after_losing(snapshot, [row])
+    after = after_losing(state, [row])
     left = f"{after.healthy} of {after.voters} voters healthy"
     if now.confirmed:
         return f"If {name} fails, the effect is unknown: the other voters cannot be reached from here"

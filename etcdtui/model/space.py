@@ -100,29 +100,29 @@ def space_of(status: EndpointStatus, quota: int | None = None) -> Space:
     return Space(status.db_size, status.db_size_in_use, status.db_size_quota or quota or None)
 
 
-def spaces(snapshot: ClusterState, quota: int | None = None) -> tuple[tuple[EndpointRow, Space], ...]:
+def spaces(state: ClusterState, quota: int | None = None) -> tuple[tuple[EndpointRow, Space], ...]:
     """Return the responding rows of this cluster, each with its database sizes."""
     return tuple(
-        (row, space_of(status, measured_quota(snapshot, row) or quota)) for row, status in snapshot.answering
+        (row, space_of(status, measured_quota(state, row) or quota)) for row, status in state.answering
     )
 
 
-def measured_quota(snapshot: ClusterState, row: EndpointRow) -> int | None:
+def measured_quota(state: ClusterState, row: EndpointRow) -> int | None:
     """Return a member's quota from its metrics, since the status lacks it before 3.6. None if unknown."""
-    measures = snapshot.measures.get(row.endpoint)
+    measures = state.measures.get(row.endpoint)
     return round(measures.quota) if measures is not None and measures.quota and measures.quota > 0 else None
 
 
-def defrag_order(snapshot: ClusterState) -> tuple[EndpointRow, ...]:
+def defrag_order(state: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the responding voters, with the leader last. Learners are excluded."""
-    leader = snapshot.leader_id
-    voters = [row for row in snapshot.voters if row.reading.answered]
+    leader = state.leader_id
+    voters = [row for row in state.voters if row.reading.answered]
     return tuple(sorted(voters, key=lambda row: (row.member_id == leader, row.name, row.key)))
 
 
-def summary(snapshot: ClusterState, quota: int | None = None) -> str:
+def summary(state: ClusterState, quota: int | None = None) -> str:
     """Describe the size and fragmentation of the cluster's largest database in one sentence."""
-    sizes = spaces(snapshot, quota)
+    sizes = spaces(state, quota)
     if not sizes:
         return "the database size of every member is unknown"
     row, largest = max(sizes, key=lambda item: item[1].size)

@@ -173,11 +173,11 @@ def _unclaimed(
     return rows
 
 
-def moved(row: EndpointRow | None, snapshot: ClusterState) -> str | None:
+def moved(row: EndpointRow | None, state: ClusterState) -> str | None:
     """Return a row's new key if it has changed, for example because its member became known."""
-    if row is None or snapshot.row_by_key(row.key) is not None:
+    if row is None or state.row_by_key(row.key) is not None:
         return None
-    for new in snapshot.rows:
+    for new in state.rows:
         same_node = row.node is not None and new.node is not None and row.node.name == new.node.name
         if (row.endpoint and new.endpoint == row.endpoint) or same_node:
             return new.key

@@ -36,61 +36,61 @@ class Gate:
     """Whether a failure cannot be overridden, because etcd itself would fail."""
 
 
-def versions_of(snapshot: ClusterState) -> dict[int, Version | None]:
+def versions_of(state: ClusterState) -> dict[int, Version | None]:
     """Return the etcd version of every member by ID; None if it is unknown."""
     versions: dict[int, Version | None] = {}
-    for member in snapshot.members:
-        row = snapshot.row_of_member(member.id)
+    for member in state.members:
+        row = state.row_of_member(member.id)
         status = row.reading.answer if row is not None else None
         versions[member.id] = parse_version(status.version) if status is not None else None
     return versions
 
 
-def _known_versions(snapshot: ClusterState) -> list[Version]:
+def _known_versions(state: ClusterState) -> list[Version]:
     """Return the versions of the responding members, or else the versions that the nodes would start."""
-    if running := [version for version in versions_of(snapshot).values() if version]:
+    if running := [version for version in versions_of(state).values() if version]:
         return running
-    return [version for node in snapshot.nodes if (version := parse_version(node.etcd_version))]
+    return [version for node in state.nodes if (version := parse_version(node.etcd_version))]
 
 
-def lowest(snapshot: ClusterState) -> Version | None:
+def lowest(state: ClusterState) -> Version | None:
     """Return the lowest version of the responding members, an upper bound for the cluster version.
 
     Source: ``server/etcdserver/version/monitor.go``, membersMinimalServerVersion.
     """
-    return min(_known_versions(snapshot), default=None)
+    return min(_known_versions(state), default=None)
 
 
-def highest(snapshot: ClusterState) -> Version | None:
+def highest(state: ClusterState) -> Version | None:
     """Return the highest version of the responding members."""
-    return max(_known_versions(snapshot), default=None)
+    return max(_known_versions(state), default=None)
 
 
-def downgrade_target(snapshot: ClusterState) -> str:
+def downgrade_target(state: ClusterState) -> str:
     """Return the target version of an enabled downgrade; empty if none is enabled."""
-    return next((s.downgrade_target_version or "?" for s in snapshot.answers if s.downgrade_enabled), "")
+    return next((s.downgrade_target_version or "?" for s in state.answers if s.downgrade_enabled), "")
 
 
-def cluster_version(snapshot: ClusterState) -> Version | None:
+def cluster_version(state: ClusterState) -> Version | None:
     """Return the cluster version: the lowest member's minor version, or an enabled downgrade's target.
 
     Source: ``server/etcdserver/version/monitor.go``, decideClusterVersion.
     """
-    low, target = lowest(snapshot), parse_version(downgrade_target(snapshot))
+    low, target = lowest(state), parse_version(downgrade_target(state))
     return min((version.minor for version in (low, target) if version is not None), default=None)
 
 
-def upgrade_gates(snapshot: ClusterState, target: Version) -> tuple[Gate, ...]:
+def upgrade_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
     """Return the preconditions for upgrading all members to `target`, even from a partial upgrade.
 
     Sources: etcd.io/docs, "Upgrading etcd clusters and applications", upgrade_3_5 and upgrade_3_6.
     """
-    return (*version_gates(snapshot, target), *health_gates(snapshot))
+    return (*version_gates(state, target), *health_gates(state))
 
 
-def version_gates(snapshot: ClusterState, target: Version) -> tuple[Gate, ...]:
+def version_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
     """Return the preconditions on versions only. They also apply to a stopped cluster."""
-    low, high, works_as = lowest(snapshot), highest(snapshot), cluster_version(snapshot)
+    low, high, works_as = lowest(state), highest(state), cluster_version(state)
     if low is None or high is None or works_as is None:
         return (Gate(False, "the version of every member is unknown: start them first", hard=True),)
     if high.minor > target.minor:
@@ -111,23 +111,23 @@ def version_gates(snapshot: ClusterState, target: Version) -> tuple[Gate, ...]:
     return tuple(gates)
 
 
-def health_gates(snapshot: ClusterState) -> tuple[Gate, ...]:
+def health_gates(state: ClusterState) -> tuple[Gate, ...]:
     """Return the health preconditions: healthy members, no alarms, and free space within the quota."""
     gates = []
-    unhealthy = [sanitize(row.name) for row in snapshot.voters if not is_healthy_voter(snapshot, row)]
-    if not snapshot.members_known:
+    unhealthy = [sanitize(row.name) for row in state.voters if not is_healthy_voter(state, row)]
+    if not state.members_known:
         gates.append(Gate(False, "the member list is not known"))
     gates.append(
         Gate(
             not unhealthy, f"not healthy: {', '.join(unhealthy)}" if unhealthy else "all members are healthy"
         )
     )
-    if snapshot.alarms:
+    if state.alarms:
         raised = ", ".join(
-            f"{sanitize(a.kind)} of {sanitize(snapshot.label(a.member_id))}" for a in snapshot.alarms
+            f"{sanitize(a.kind)} of {sanitize(state.label(a.member_id))}" for a in state.alarms
         )
         gates.append(Gate(False, f"alarms are raised: {raised}"))
-    for row in snapshot.rows:
+    for row in state.rows:
         status = row.reading.answer
         if status is None or row.member is None:
             continue
@@ -141,9 +141,9 @@ def health_gates(snapshot: ClusterState) -> tuple[Gate, ...]:
     return tuple(gates)
 
 
-def upgrade_notes(snapshot: ClusterState, target: Version) -> tuple[str, ...]:
+def upgrade_notes(state: ClusterState, target: Version) -> tuple[str, ...]:
     """Return the notes that the operator should read before an upgrade to `target`."""
-    low = lowest(snapshot)
+    low = lowest(state)
     notes: list[str] = []
     if issues := known_issues(target):
         notes.append(f"etcd {target} {'; '.join(issues)}")
@@ -159,7 +159,7 @@ def upgrade_notes(snapshot: ClusterState, target: Version) -> tuple[str, ...]:
                 else f"a rollback needs a downgrade to {MIN_DOWNGRADE_TO_34} or newer, or a snapshot"
             )
         )
-    sizes = [s.db_size for s in snapshot.answers if s.db_size_quota is None]
+    sizes = [s.db_size for s in state.answers if s.db_size_quota is None]
     if sizes and max(sizes) > QUOTA_FULL_RATIO * DEFAULT_QUOTA:
         notes.append(
             "a database is larger than etcd's default quota of 2 GiB: "
@@ -168,7 +168,7 @@ def upgrade_notes(snapshot: ClusterState, target: Version) -> tuple[str, ...]:
     return tuple(notes)
 
 
-def downgrade_gates(snapshot: ClusterState, target: Version) -> tuple[Gate, ...]:
+def downgrade_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
     """Return the preconditions for downgrading all members to `target`.
 
     A partially upgraded cluster can simply be rolled back. After a complete upgrade, 3.6 and newer use the
@@ -176,17 +176,17 @@ def downgrade_gates(snapshot: ClusterState, target: Version) -> tuple[Gate, ...]
     compatibility flag. All other versions panic on the newer cluster version
     (``server/etcdserver/version/downgrade.go``, MustDetectDowngrade).
     """
-    low, high = lowest(snapshot), highest(snapshot)
+    low, high = lowest(state), highest(state)
     if low is None or high is None:
         return (Gate(False, "the version of every member is unknown: start them first", hard=True),)
     if high <= target:
         return (Gate(False, f"no member runs anything newer than etcd {target}", hard=True),)
     # An unresponsive member may or may not be the last one that runs the old version.
-    silent = [mid for mid, version in versions_of(snapshot).items() if version is None]
+    silent = [mid for mid, version in versions_of(state).items() if version is None]
     gate = downgrade_gate(low, high, target)
-    gates = [gate, *health_gates(snapshot)]
+    gates = [gate, *health_gates(state)]
     if silent and low.minor == target.minor:
-        names = ", ".join(sanitize(snapshot.label(mid)) for mid in silent)
+        names = ", ".join(sanitize(state.label(mid)) for mid in silent)
         gates.append(Gate(False, f"the etcd version of these members is unknown: {names}"))
     return tuple(gates)
 
@@ -221,7 +221,7 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
     return Gate(True, f"from etcd {high} to {target} using {method}")
 
 
-def needs_api(snapshot: ClusterState, target: Version) -> bool:
+def needs_api(state: ClusterState, target: Version) -> bool:
     """Return whether a downgrade to `target` must be enabled with the downgrade API first."""
-    low = lowest(snapshot)
+    low = lowest(state)
     return low is not None and low >= (3, 6, 0) and low.minor > target.minor

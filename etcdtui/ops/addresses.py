@@ -72,7 +72,7 @@ def _ip_address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | No
 
 def _requested(request: Request) -> dict[str, str]:
     """Return the new addresses by node. Raises UsageError."""
-    state, addresses = request.snapshot, dict[str, str]()
+    state, addresses = request.state, dict[str, str]()
     for word in settings_actions.split_words(request.options["addresses"].replace(",", " ")):
         name, _, address = word.partition("=")
         row = state.find(name)
@@ -141,7 +141,7 @@ def _listed_urls(state: ClusterState, node: Node) -> tuple[str, ...]:
 
 def plan_change_address(request: Request) -> Plan:
     """Plan to move members one at a time, or to recover on the new addresses if there is no quorum."""
-    provider, state = request.provider, request.snapshot
+    provider, state = request.provider, request.state
     if not isinstance(provider, HasAddresses):
         raise UsageError(f"{provider.name}: {provider.kind} providers cannot change addresses")
     for node in state.nodes:
@@ -234,7 +234,7 @@ def _with_quorum(
     In between, the member still works, because it dials its peers. If it does not come back, the rollback
     therefore leaves nothing to undo in the member list.
     """
-    state, updates = request.snapshot, {}
+    state, updates = request.state, {}
     for name, move in moves.items():
         row = state.row_of_node(name)
         if row is None or row.member is None:
@@ -267,7 +267,7 @@ def _without_quorum(
     request: Request, moves: Mapping[str, _Move], changes: Sequence[NodeChange], urls: Mapping[str, NewNode]
 ) -> Plan:
     """Stop all members, make the newest one the only member, and let the others join it again."""
-    provider, state = request.provider, request.snapshot
+    provider, state = request.provider, request.state
     kept = [name for name in urls if name not in moves or not moves[name].has_lost_address]
     if len(kept) >= quorum_of(max(len(urls), len(state.voters))):
         raise GuardRefused(
@@ -330,9 +330,9 @@ def _without_quorum(
 
 
 @guard("no-quorum")
-def _no_quorum(_args: Args, snapshot: ClusterState) -> Answer:
+def _no_quorum(_args: Args, state: ClusterState) -> Answer:
     """Check that the cluster has not regained its quorum since the plan was made."""
-    if snapshot.members_known and quorum_status(snapshot).has_quorum:
+    if state.members_known and quorum_status(state).has_quorum:
         return Answer(False, "the cluster has a quorum again: make a new plan")
     return Answer(True, "")
 

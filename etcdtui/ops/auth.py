@@ -86,9 +86,9 @@ def _switch_step(step: Step, undo: Step) -> Step:
 
 
 @guard("voters-decide")
-def _voters_decide(_args: Args, snapshot: ClusterState) -> Answer:
+def _voters_decide(_args: Args, state: ClusterState) -> Answer:
     """Check that the cluster has a quorum. User changes go through Raft like any other write."""
-    status = quorum_status(snapshot)
+    status = quorum_status(state)
     if status.has_quorum:
         return Answer(True, status.sentence())
     return Answer(False, f"users cannot be changed without a quorum: {status.sentence()}")
@@ -178,7 +178,7 @@ def _switch(context: Context, call: Callable[[float], None], *, on: bool) -> Non
     except (Refused, DeadlineExceeded, Unreachable) as error:
         if isinstance(error, Refused) and not is_transient(error):
             raise
-        context.fresh(executors.FRESH_SNAPSHOT_TIMEOUT)
+        context.fresh(executors.FRESH_TIMEOUT)
         if voter(context).auth_is_on(CALL_TIMEOUT) is not on:
             raise OutcomeUnknown(error.message, error.hint) from error
 
@@ -208,13 +208,13 @@ def plan_auth_enable(request: Request) -> Plan:
     if name := str(options.get("new_user") or ""):
         steps.append(_first_user(request, name))
     steps.append(enable_step(secret_id))
-    plain = any(row.endpoint.startswith("http://") for row in request.snapshot.rows)
+    plain = any(row.endpoint.startswith("http://") for row in request.state.rows)
     consequences = (
         "clients without credentials will be rejected",
         *(["without TLS, passwords cross the network as plain text"] if plain else []),
         "this console logs in as root; set the user in the profile for the next launch",
     )
-    title = f"enable authentication on {sanitize(request.snapshot.name)}"
+    title = f"enable authentication on {sanitize(request.state.name)}"
     return make_plan(request, AUTH_ENABLE.id, title, tuple(steps), consequences, ())
 
 
@@ -266,7 +266,7 @@ def plan_auth_disable(request: Request) -> Plan:
         who = f"is logged in as {sanitize(user.user)}" if user else "is not logged in"
         text = f"only root can disable authentication, and this console {who}"
         raise UsageError(text, "set the user root in the profile, or use --user root")
-    title = f"disable authentication on {sanitize(request.snapshot.name)}"
+    title = f"disable authentication on {sanitize(request.state.name)}"
     consequences = (
         "every client that can reach etcd will have full access",
         "users, roles and passwords are kept",

@@ -51,10 +51,10 @@ def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
     )
 
 
-def _refuse_other_clusters(step: Step, snapshot: ClusterState) -> None:
+def _refuse_other_clusters(step: Step, state: ClusterState) -> None:
     """Raise GuardRefused if another cluster or an unknown member is running on the planned nodes."""
     for check in step.guards:
-        if check.name == _NO_OTHER_CLUSTER and not (verdict := evaluate(check, snapshot)).ok:
+        if check.name == _NO_OTHER_CLUSTER and not (verdict := evaluate(check, state)).ok:
             raise GuardRefused(verdict.reason)
 
 
@@ -77,23 +77,21 @@ def _removal_step(step: BootstrapStep, own: Args, gate: str) -> Step:
 
 
 @guard("name-typed")
-def _name_required(_args: Args, snapshot: ClusterState) -> Answer:
+def _name_required(_args: Args, state: ClusterState) -> Answer:
     """Always refuse, so that the operator has to confirm the irreversible teardown by typing the name."""
-    return Answer(
-        False, f"cannot be undone: type the cluster name, {sanitize(snapshot.name)}, to confirm", True
-    )
+    return Answer(False, f"cannot be undone: type the cluster name, {sanitize(state.name)}, to confirm", True)
 
 
 @guard("serves-nobody")
-def _serves_nobody(_args: Args, snapshot: ClusterState) -> Answer:
+def _serves_nobody(_args: Args, state: ClusterState) -> Answer:
     """Check that the new cluster is not serving clients yet. It can be after an interrupted bootstrap."""
-    status, name = quorum_status(snapshot), sanitize(snapshot.name)
-    if snapshot.members_known and status.has_quorum:
+    status, name = quorum_status(state), sanitize(state.name)
+    if state.members_known and status.has_quorum:
         remedy = f"resume the bootstrap, or type {name} to remove it"
         return Answer(False, f"{name} is already serving ({status.sentence()}): {remedy}", True)
     # The cluster may still be serving if an election is in progress or this console lacks a permission.
-    answering = sum(row.reading.answered for row in snapshot.voters)
-    unseen = not snapshot.members_known and any(is_unknown(row) for row in snapshot.rows)
+    answering = sum(row.reading.answered for row in state.voters)
+    unseen = not state.members_known and any(is_unknown(row) for row in state.rows)
     if unseen or (status.voters and answering + status.unknown >= status.quorum):
         report = f"cannot determine whether {name} is already serving ({status.sentence()})"
         return Answer(False, f"{report}: try again, or type {name} to remove it", True)
@@ -129,34 +127,32 @@ def _run_step(args: Args, context: Context) -> str:
 
 
 @guard(_NO_OTHER_CLUSTER)
-def _no_other_cluster(args: Args, snapshot: ClusterState) -> Answer:
+def _no_other_cluster(args: Args, state: ClusterState) -> Answer:
     """Check that no cluster other than the planned one is running on the nodes.
 
     Args: ``peers`` (the planned peer URLs), ``grown`` (URL patterns of members that were added later).
     """
-    if not snapshot.members_known:
+    if not state.members_known:
         return Answer(True, "no cluster is running there")
     known = [*args["peers"], *args.get("grown", ())]
-    unknown = [m for m in snapshot.members if not any(_matches_any(url, known) for url in m.peer_urls)]
+    unknown = [m for m in state.members if not any(_matches_any(url, known) for url in m.peer_urls)]
     if not unknown:
         return Answer(True, "the running cluster belongs to this plan")
-    if "grown" in args and len(unknown) < len(snapshot.members):
-        return Answer(False, "; ".join(_unmanaged(member, snapshot) for member in unknown))
+    if "grown" in args and len(unknown) < len(state.members):
+        return Answer(False, "; ".join(_unmanaged(member, state) for member in unknown))
     names = ", ".join(sanitize(m.name) or f"{m.id:x}" for m in unknown)
     text = f"another cluster is already running there, with unknown members {names}"
-    if len(unknown) < len(snapshot.members):
+    if len(unknown) < len(state.members):
         text += "; if they were added later, add them to `members` in the profile"
     return Answer(False, text)
 
 
-def _unmanaged(member: Member, snapshot: ClusterState) -> str:
+def _unmanaged(member: Member, state: ClusterState) -> str:
     """Explain why a member blocks the teardown: it would be left running without a quorum."""
     name, urls = sanitize(member.label), sanitize(", ".join(member.peer_urls))
-    row = snapshot.row_of_member(member.id)
-    occupied = {
-        other.node.name for other in snapshot.rows if other.node and other.member and other is not row
-    }
-    silent = [n.name for n in snapshot.nodes if n.run_state is RunState.UNKNOWN and n.name not in occupied]
+    row = state.row_of_member(member.id)
+    occupied = {other.node.name for other in state.rows if other.node and other.member and other is not row}
+    silent = [n.name for n in state.nodes if n.run_state is RunState.UNKNOWN and n.name not in occupied]
     where = "its node is not managed by this profile"
     remedy = "remove it first, or add its host to the profile"
     if silent and (row is None or row.node is None or row.node.name in silent):
@@ -171,17 +167,17 @@ def _matches_any(url: str, patterns: list[str]) -> bool:
 
 
 @verification("founded")
-def _bootstrapped(args: Args, snapshot: ClusterState) -> CheckResult:
+def _bootstrapped(args: Args, state: ClusterState) -> CheckResult:
     """Check that all planned members are healthy. Args: ``members`` (their names)."""
-    down = [n for n in snapshot.nodes if n.run_state is RunState.FAILED or _is_stopped(n, args)]
+    down = [n for n in state.nodes if n.run_state is RunState.FAILED or _is_stopped(n, args)]
     if down:
         # A member that exits because its peers are not up yet is restarted within the grace period.
         return CheckResult(False, _reasons(down), lost=True, stable_for=NODE_FAILURE_GRACE)
-    starting = [n for n in snapshot.nodes if n.run_state is RunState.STARTING and n.detail]
-    members = {member.name for member in snapshot.members}
-    if snapshot.members_known and (missing := [n for n in args["members"] if n not in members]):
+    starting = [n for n in state.nodes if n.run_state is RunState.STARTING and n.detail]
+    members = {member.name for member in state.members}
+    if state.members_known and (missing := [n for n in args["members"] if n not in members]):
         return CheckResult(False, f"{', '.join(map(sanitize, missing))} has not joined yet")
-    result = VERIFICATIONS["cluster-healthy"](args, snapshot)
+    result = VERIFICATIONS["cluster-healthy"](args, state)
     if result.done or not starting:
         return result
     return CheckResult(False, f"{result.text}; {_reasons(starting)}")
@@ -212,11 +208,11 @@ def plan_bootstrap(request: Request) -> Plan:
     """Plan the provider's bootstrap steps. They are idempotent: each skips work that is already done."""
     provider = bootstrappable(request.provider)
     steps = tuple(_bootstrap_step(provider, step) for step in provider.bootstrap_steps())
-    _refuse_other_clusters(steps[0], request.snapshot)
+    _refuse_other_clusters(steps[0], request.state)
     if provider.wants_users():
         steps += _users(request)
     count = len(provider.member_names())
-    title = f"bootstrap {sanitize(request.snapshot.name)}: {plural(count, 'member')}"
+    title = f"bootstrap {sanitize(request.state.name)}: {plural(count, 'member')}"
     consequences = (
         "existing files and data are never overwritten",
         *provider.advice(),
@@ -264,8 +260,8 @@ def plan_destroy(request: Request) -> Plan:
     steps = tuple(
         _removal_step(step, own, "name-typed") for step in provider.teardown_steps(delete=data == DELETE)
     )
-    _refuse_other_clusters(steps[0], request.snapshot)
-    name = sanitize(request.snapshot.name)
+    _refuse_other_clusters(steps[0], request.state)
+    name = sanitize(request.state.name)
     fate = "delete" if data == DELETE else "archive"
     later = provider.additional_nodes()
     count = plural(len(provider.member_names()) + len(later), "member")
@@ -273,16 +269,16 @@ def plan_destroy(request: Request) -> Plan:
     consequences = (
         f"remove cluster {name} ({count}) and {fate} its data",
         *((too,) if later else ()),
-        *_unknown_nodes(request.snapshot),
+        *_unknown_nodes(request.state),
         "save a snapshot first if you may need the data",
     )
     return make_plan(request, DESTROY.id, f"tear down {name}", steps, consequences, (), dangerous=True)
 
 
-def _unknown_nodes(snapshot: ClusterState) -> tuple[str, ...]:
+def _unknown_nodes(state: ClusterState) -> tuple[str, ...]:
     """Return a warning about unreachable nodes, which may run additional members."""
-    silent = [node.name for node in snapshot.nodes if node.run_state is RunState.UNKNOWN]
-    if snapshot.members_known or not silent:
+    silent = [node.name for node in state.nodes if node.run_state is RunState.UNKNOWN]
+    if state.members_known or not silent:
         return ()
     names = sanitize(", ".join(silent))
     return (f"no member answers, and the state of {names} is unknown: other members there are not removed",)

@@ -96,12 +96,12 @@ def kubernetes_warning(key: bytes) -> str:
 
 
 @guard("writes-accepted")
-def _writes_accepted(args: Args, snapshot: ClusterState) -> Answer:
+def _writes_accepted(args: Args, state: ClusterState) -> Answer:
     """Check that the cluster accepts writes. Args: ``grows``, whether the write needs more space."""
-    figures = quorum_status(snapshot)
+    figures = quorum_status(state)
     if not figures.has_quorum:
         return Answer(False, f"keys cannot be changed without a quorum: {figures.sentence()}")
-    if args["grows"] and any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()):
+    if args["grows"] and any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
         return Answer(False, "the alarm NOSPACE is raised: etcd rejects new values")
     return Answer(True, figures.sentence())
 

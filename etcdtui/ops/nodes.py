@@ -73,13 +73,13 @@ REPLACE = "replace the member instead"
 
 
 @guard("keeps-data")
-def _keeps_data(args: Args, snapshot: ClusterState) -> Answer:
+def _keeps_data(args: Args, state: ClusterState) -> Answer:
     """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum.
 
     Args: ``members`` and ``nodes`` (as for ``quorum-after-loss``), ``reason``.
     """
-    after = after_losing(snapshot, lost_rows(args, snapshot))
-    if snapshot.members_known and after.has_quorum:
+    after = after_losing(state, lost_rows(args, state))
+    if state.members_known and after.has_quorum:
         return Answer(False, args["reason"], True)
     text = f"{args['reason']}; {after.healthy} of {after.voters} voters would keep their data"
     return Answer(False, f"{text}, quorum is {after.quorum}")
@@ -136,7 +136,7 @@ def bare_stop(row: EndpointRow | None, node: Node, call: str = "") -> Step:
     )
 
 
-def stopped_first(plan: Plan, snapshot: ClusterState, provider: Provider) -> Plan:
+def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
     """Prepend stop steps to a resumed plan or an undo for running nodes whose data the plan moves."""
     stops: list[Step] = []
     known: set[str] = set()
@@ -144,12 +144,12 @@ def stopped_first(plan: Plan, snapshot: ClusterState, provider: Provider) -> Pla
         name = step.args.get("node", "")
         if step.verb == "nodes.stop":
             break
-        node = snapshot.node(name) if name not in known and step.verb in _DATA_MOVING_VERBS else None
+        node = state.node(name) if name not in known and step.verb in _DATA_MOVING_VERBS else None
         if node is not None and node.run_state.has_process:
             if isinstance(provider, Orchestrated):
                 return replace(plan, steps=(stop_all_step(provider, "nodes-stopped", None), *plan.steps))
             call = startable(provider).describe_stop(name)
-            stops.append(bare_stop(snapshot.row_of_node(name), node, call))
+            stops.append(bare_stop(state.row_of_node(name), node, call))
         known.add(name)
     return replace(plan, steps=(*stops, *plan.steps)) if stops else plan
 
@@ -225,15 +225,15 @@ def leadership_sentence(row: EndpointRow) -> str:
     return f"{name} is not the leader: the leader does not change"
 
 
-def budget_sentence(snapshot: ClusterState, row: EndpointRow, then: str = "then") -> str:
+def budget_sentence(state: ClusterState, row: EndpointRow, then: str = "then") -> str:
     """Describe the effect on the quorum of losing this member."""
-    if not snapshot.members_known:
+    if not state.members_known:
         return "the member list is unknown, so the effect on quorum is unknown"
     if not row.is_voter:
-        return f"quorum does not change: {quorum_status(snapshot).sentence()}"
-    after = after_losing(snapshot, [row])
-    if is_down(snapshot, row):
-        return f"{sanitize(row.name)} is already down: {quorum_status(snapshot).sentence()}"
+        return f"quorum does not change: {quorum_status(state).sentence()}"
+    after = after_losing(state, [row])
+    if is_down(state, row):
+        return f"{sanitize(row.name)} is already down: {quorum_status(state).sentence()}"
     if not after.has_quorum:
         text = f"{then} {after.healthy} of {after.voters} voters are healthy"
         return f"warning: {text}, quorum is {after.quorum}: the cluster rejects writes"
@@ -241,14 +241,14 @@ def budget_sentence(snapshot: ClusterState, row: EndpointRow, then: str = "then"
     return f"{text}, failure tolerance {after.failure_tolerance}"
 
 
-def start_sentence(snapshot: ClusterState, starting: list[Node]) -> str:
+def start_sentence(state: ClusterState, starting: list[Node]) -> str:
     """Describe the effect on the quorum of starting these nodes."""
-    if not snapshot.members_known:
+    if not state.members_known:
         return "the member list is unknown until enough members run for a quorum"
     names = {node.name for node in starting}
-    voters = snapshot.voters
+    voters = state.voters
     running = sum(
-        is_healthy_voter(snapshot, row)
+        is_healthy_voter(state, row)
         or row.reading.answered
         or (row.node is not None and (row.node.name in names or row.node.run_state is RunState.RUNNING))
         for row in voters
@@ -262,10 +262,10 @@ def plan_start_node(request: Request) -> Plan:
     row, node = target(request, "start")
     if node.run_state.has_process:
         raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
-    check = check_start(request.provider, request.snapshot, node.name)
-    check = check_votes(request.provider, request.snapshot, check)
+    check = check_start(request.provider, request.state, node.name)
+    check = check_votes(request.provider, request.state, check)
     steps = (with_data(start_step(request.provider, row, node), check),)
-    consequences = (start_sentence(request.snapshot, [node]), *filter(None, (check.sentence(),)))
+    consequences = (start_sentence(request.state, [node]), *filter(None, (check.sentence(),)))
     return make_plan(request, START_NODE.id, f"start {sanitize(node.name)}", steps, consequences, (row,))
 
 
@@ -296,7 +296,7 @@ def plan_stop_node(request: Request) -> Plan:
         *kept_data(request.provider, row, node, REPLACE),
     )
     consequences = (
-        budget_sentence(request.snapshot, row),
+        budget_sentence(request.state, row),
         leadership_sentence(row),
         f"{sanitize(node.name)} stays stopped until it is started",
         *owner_remarks(request.provider),
@@ -333,8 +333,8 @@ def plan_restart_node(request: Request) -> Plan:
         raise UsageError(f"{name} is not running{node_detail(node)}", "start it")
     _require_restartable(provider, node)
     quorum = loss([(row, node)], "restarting")
-    consequences = [budget_sentence(request.snapshot, row, "in between"), leadership_sentence(row)]
-    consequences += check_restart(provider, request.snapshot, [node.name])
+    consequences = [budget_sentence(request.state, row, "in between"), leadership_sentence(row)]
+    consequences += check_restart(provider, request.state, [node.name])
     if isinstance(provider, Orchestrated):
         steps = [restart_step(provider, row, node, (quorum,))]
     else:
@@ -388,7 +388,7 @@ def plan_kill_node(request: Request) -> Plan:
         undo=start_step(provider, row, node) if can_start(provider) else None,
     )
     consequences = (
-        budget_sentence(request.snapshot, row),
+        budget_sentence(request.state, row),
         _election_sentence(row),
         "the process cannot shut down cleanly; it replays its write-ahead log at the next start",
     )
@@ -417,12 +417,12 @@ def _stop_order(pair: tuple[EndpointRow | None, Node]) -> int:
 
 def plan_stop_all(request: Request) -> Plan:
     """Plan to stop all nodes. The first step carries the quorum guard for all of them."""
-    snapshot = request.snapshot
-    if not snapshot.nodes:
-        raise UsageError(f"{sanitize(snapshot.name)}: no nodes are known", sanitize(snapshot.provider_error))
-    pairs = [(snapshot.row_of_node(n.name), n) for n in snapshot.nodes if not n.run_state.has_ended]
+    state = request.state
+    if not state.nodes:
+        raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
+    pairs = [(state.row_of_node(n.name), n) for n in state.nodes if not n.run_state.has_ended]
     if not pairs:
-        raise AlreadyDone(f"{sanitize(snapshot.name)}: no node runs")
+        raise AlreadyDone(f"{sanitize(state.name)}: no node runs")
     pairs.sort(key=_stop_order)
     provider = request.provider
     if isinstance(provider, Orchestrated):
@@ -433,7 +433,7 @@ def plan_stop_all(request: Request) -> Plan:
         order = "the leader is stopped last, so that leadership does not move"
     steps[0] = replace(steps[0], guards=(loss(pairs, "stopping"),))
     consequences = (
-        f"{sanitize(snapshot.name)} rejects reads and writes until a quorum runs again",
+        f"{sanitize(state.name)} rejects reads and writes until a quorum runs again",
         order,
         "data directories are not changed",
         *owner_remarks(provider),

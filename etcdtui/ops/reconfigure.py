@@ -19,7 +19,7 @@ from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
-    FRESH_SNAPSHOT_TIMEOUT,
+    FRESH_TIMEOUT,
     Context,
     executor,
     report_progress,
@@ -101,7 +101,7 @@ def change_steps(
     backup_id = request.plan_id + tag
     if restart is not Restart.ROLLING:
         return tuple(_step(request, change, restart, backup_id, (), {}) for change in changes)
-    rolling = rolling_steps.plan_order(request.snapshot)
+    rolling = rolling_steps.plan_order(request.state)
     by_node = {change.node: change for change in changes}
     pairs = [(row, node) for row, node in rolling.pairs if node.name in by_node]
     if missing := sorted(by_node.keys() - {node.name for _, node in pairs}):
@@ -133,7 +133,7 @@ def _step(
         if not isinstance(provider, Orchestrated):
             before.append(startable(provider).describe_stop(name))
             after.append(startable(provider).describe_start(name))
-        elif (node := request.snapshot.node(name)) is not None:
+        elif (node := request.state.node(name)) is not None:
             # This refuses pods that lose their data or their member when they are deleted.
             after.append(nodes.restart_step(provider, None, node, (), Check("settled")).call)
     paths = sanitize(", ".join((*change.settings_paths, *change.paths)), 1000)
@@ -218,7 +218,7 @@ def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -
     old_run = ""
     if isinstance(provider, Orchestrated):
         results = edit()
-        node = context.fresh(FRESH_SNAPSHOT_TIMEOUT).node(name)
+        node = context.fresh(FRESH_TIMEOUT).node(name)
         if node is None or node.run_state is RunState.STOPPED:
             startable(provider).start_node(name)
         else:
@@ -228,11 +228,11 @@ def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -
         # Stop first: the kubelet would react to an edited manifest, and stopping saves a process's old flags.
         stop(startable(provider), name, STOP_TIMEOUT)
         results = edit()
-        context.fresh(FRESH_SNAPSHOT_TIMEOUT)
+        context.fresh(FRESH_TIMEOUT)
         EXECUTORS["node.start"]({"node": name}, context)
 
     def is_back() -> CheckResult:
-        state = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
+        state = context.fresh(FRESH_TIMEOUT)
         if restart is Restart.ROLLING:
             return run_check(Check("settled", {**args, "run": old_run}), state)
         node = state.node(name)

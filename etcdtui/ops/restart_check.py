@@ -25,7 +25,7 @@ _UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
 
 def check_restart(
     provider: Provider,
-    snapshot: ClusterState,
+    state: ClusterState,
     nodes: Iterable[str],
     *,
     changes_version: bool = False,
@@ -39,17 +39,17 @@ def check_restart(
     Args:
         changed: settings that get new values before the restart, so that their problems do not count.
     """
-    rows = [row for row in map(snapshot.row_of_node, nodes) if row is not None]
+    rows = [row for row in map(state.row_of_node, nodes) if row is not None]
     if not rows or not isinstance(provider, HasNodeConfig):
         return ()
     names = {row.name for row in rows}
-    facts = read_facts(provider, snapshot, READ_TIMEOUT)
+    facts = read_facts(provider, state, READ_TIMEOUT)
     # A member that is down has no connections to lose, and restarting it may be the first step of a repair.
     has_connections = any(row.reading.answered for row in rows)
-    peers = {row.name for row in snapshot.rows if row.reading.answered} if has_connections else set()
-    needed = [fact for fact in facts.certificates if _is_needed(fact, names, peers, len(snapshot.members))]
+    peers = {row.name for row in state.rows if row.reading.answered} if has_connections else set()
+    needed = [fact for fact in facts.certificates if _is_needed(fact, names, peers, len(state.members))]
     reasons = [
-        *(problem.message for problem in shared_problems(needed, snapshot.wall_time) if problem.is_fatal),
+        *(problem.message for problem in shared_problems(needed, state.wall_time) if problem.is_fatal),
         *(
             problem
             for problem in _setting_problems(facts, names, changes_version)
@@ -70,13 +70,13 @@ def check_restart(
     )
 
 
-def check_resumed(plan: Plan, provider: Provider, snapshot: ClusterState) -> Plan:
+def check_resumed(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
     """Repeat `check_restart` for the rest of an interrupted plan: the files may have changed since."""
     if plan.undoes or plan.action not in _RESTARTING_ACTIONS:
         return plan
     nodes = {step.args["node"] for step in plan.steps if step.verb in _RESTARTING_VERBS}
     changes_version = plan.action in ("upgrade", "downgrade")
-    lines = check_restart(provider, snapshot, nodes, changes_version=changes_version)
+    lines = check_restart(provider, state, nodes, changes_version=changes_version)
     return replace(plan, consequences=(*plan.consequences, *lines))
 
 

@@ -115,7 +115,7 @@ def _mismatch(
 @verifier("settings.running")
 def _runs_with(node: str, args: Args, context: Context) -> CheckResult:
     """Check the running process, its metrics and its log. Args: ``changes``."""
-    row = context.snapshot().row_of_node(node)
+    row = context.state().row_of_node(node)
     if row is None:
         return CheckResult(False, f"{node} is not listed")
     mismatch = _mismatch(context.provider, row, args["changes"], context.reader)
@@ -149,7 +149,7 @@ def plan_unset(request: Request) -> Plan:
 
 
 def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
-    provider, state = request.provider, request.snapshot
+    provider, state = request.provider, request.state
     rolling = rolling_steps.plan_order(state)
     _require_all_nodes(state)
     current = {node.name: read_settings(provider, node.name) for _, node in rolling.pairs}
@@ -267,7 +267,7 @@ def _after_nospace(
     request: Request, current: Mapping[str, MemberSettings], changes: Changes
 ) -> tuple[tuple[Step, ...], tuple[str, ...]]:
     """Return the steps that disarm an active NOSPACE alarm if there is room, and a note for the review."""
-    state = request.snapshot
+    state = request.state
     if not any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
         return (), ()
     quotas = (values.with_changes(own, changes).get(QUOTA) for own in current.values())

@@ -26,32 +26,30 @@ from etcdtui.providers.orchestrated import RECOVER_HINT, Orchestrated
 
 def plan_start_all(request: Request) -> Plan:
     """Plan to start all nodes and only then wait, because no member is healthy until a quorum is running."""
-    snapshot = request.snapshot
-    if not snapshot.nodes:
-        raise UsageError(f"{sanitize(snapshot.name)}: no nodes are known", sanitize(snapshot.provider_error))
+    state = request.state
+    if not state.nodes:
+        raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
     # The nodes of removed members stay stopped.
-    removed = (
-        {r.node.name for r in snapshot.rows if r.node and not r.member} if snapshot.members_known else ()
-    )
-    down = [node for node in snapshot.nodes if not node.run_state.has_process and node.name not in removed]
+    removed = {r.node.name for r in state.rows if r.node and not r.member} if state.members_known else ()
+    down = [node for node in state.nodes if not node.run_state.has_process and node.name not in removed]
     if not down:
-        raise AlreadyDone(f"{sanitize(snapshot.name)}: all nodes are already running")
+        raise AlreadyDone(f"{sanitize(state.name)}: all nodes are already running")
     if isinstance(request.provider, Orchestrated):
         return _start_together(request, request.provider, down)
-    checks = {node.name: check_start(request.provider, snapshot, node.name) for node in down}
+    checks = {node.name: check_start(request.provider, state, node.name) for node in down}
     lost = [node for node in down if checks[node.name].problem and not checks[node.name].overridable]
     # Start the node with the newest data first.
     down = sorted((n for n in down if n not in lost), key=lambda n: _progress(checks[n.name]), reverse=True)
     left = [f"{checks[node.name].problem}: it stays stopped; {checks[node.name].hint}" for node in lost]
     if not down:
         raise GuardRefused("; ".join(checks[node.name].problem for node in lost), checks[lost[0].name].hint)
-    rows = [snapshot.row_of_node(node.name) for node in down]
+    rows = [state.row_of_node(node.name) for node in down]
     steps = [
         with_data(start_step(request.provider, row, node, wait=False, guard=False), checks[node.name])
         for row, node in zip(rows, down, strict=True)
     ]
-    quorum = quorum_to_elect(snapshot)
-    running = len(snapshot.nodes) - len(down) - len(lost) - len(removed)
+    quorum = quorum_to_elect(state)
+    running = len(state.nodes) - len(down) - len(lost) - len(removed)
     data = _voter_data(
         request, {name: check.held for name, check in checks.items() if check.held is not None}
     )
@@ -72,7 +70,7 @@ def plan_start_all(request: Request) -> Plan:
         steps.append(wait_step("wait until all members are healthy", Check("cluster-healthy"), START_TIMEOUT))
     consequences = (
         *left,
-        start_sentence(snapshot, down),
+        start_sentence(state, down),
         order,
         *filter(None, (checks[node.name].sentence() for node in down)),
     )
@@ -83,17 +81,15 @@ def plan_start_all(request: Request) -> Plan:
 
 def _start_together(request: Request, provider: Orchestrated, down: list[Node]) -> Plan:
     """Plan a single call that starts all nodes. An orchestrator cannot hold some nodes back."""
-    snapshot = request.snapshot
+    state = request.state
     if why := provider.start_blocked_reason():
         scale = "scale down to the running nodes, then scale up again"
-        raise GuardRefused(why, scale if quorum_status(snapshot).has_quorum else RECOVER_HINT)
-    step, consequences = start_all_step(provider), [start_sentence(snapshot, down)]
+        raise GuardRefused(why, scale if quorum_status(state).has_quorum else RECOVER_HINT)
+    step, consequences = start_all_step(provider), [start_sentence(state, down)]
     held = _voter_data(request, {})
-    if (gap := find_gap(held, quorum_to_elect(snapshot))) is not None:
+    if (gap := find_gap(held, quorum_to_elect(state))) is not None:
         step = _with_data_loss_guard(step, gap)
-    if unread := [
-        sanitize(node.name) for node in down if snapshot.leader_id is None and node.name not in held
-    ]:
+    if unread := [sanitize(node.name) for node in down if state.leader_id is None and node.name not in held]:
         consequences.append(
             f"the data of {', '.join(unread)} cannot be compared in advance: if disks were rolled back, "
             "acknowledged writes may be lost"
@@ -103,9 +99,9 @@ def _start_together(request: Request, provider: Orchestrated, down: list[Node]) 
 
 def _voter_data(request: Request, known: Mapping[str, StoredData]) -> dict[str, StoredData]:
     """Return the data of all voters, or nothing if there is a leader, since no election can happen then."""
-    if request.snapshot.leader_id is not None:
+    if request.state.leader_id is not None:
         return {}
-    return data_without_leader(request.provider, request.snapshot, known)
+    return data_without_leader(request.provider, request.state, known)
 
 
 def _progress(check: StartCheck) -> tuple[int, int]:

@@ -179,7 +179,7 @@ class HasFindings(Protocol):
     def note(self) -> str:
         """Return a short, possibly empty summary as of the last `nodes` call. Must not block."""
 
-    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
+    def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return the findings. Must not block."""
 
 

@@ -38,9 +38,9 @@ class _Member:
     """The reason why a port (by role) or the configuration (None) has not been read."""
 
 
-def read_facts(provider: Provider, snapshot: ClusterState, timeout: float) -> ClusterFacts:
+def read_facts(provider: Provider, state: ClusterState, timeout: float) -> ClusterFacts:
     """Read all facts in parallel, within `timeout` seconds. Never raises: see `ClusterFacts.unchecked`."""
-    rows = {row.name: row for row in reversed(snapshot.rows) if _is_member(snapshot, row)}
+    rows = {row.name: row for row in reversed(state.rows) if _is_member(state, row)}
     members = [_Member(row) for row in reversed(rows.values())]
     tasks: list[Callable[[], None]] = []
     for member in members:
@@ -57,18 +57,14 @@ def read_facts(provider: Provider, snapshot: ClusterState, timeout: float) -> Cl
     certificates = _certificates(members)
     return ClusterFacts(
         certificates,
-        {
-            member.row.name: _settings(member.config, member.row, snapshot)
-            for member in members
-            if member.config
-        },
+        {member.row.name: _settings(member.config, member.row, state) for member in members if member.config},
         tuple(unchecked for member in members for unchecked in _unchecked(member)),
         len({fact.certificate.fingerprint for fact in certificates if fact.certificate}),
     )
 
 
-def _is_member(snapshot: ClusterState, row: EndpointRow) -> bool:
-    return row.member is not None or (not snapshot.members_known and not snapshot.is_foreign(row))
+def _is_member(state: ClusterState, row: EndpointRow) -> bool:
+    return row.member is not None or (not state.members_known and not state.is_foreign(row))
 
 
 def _peer_urls(row: EndpointRow) -> list[str]:
@@ -124,9 +120,9 @@ def _read_port(provider: Provider, member: _Member, role: Role, url: str) -> Non
     member.served[role] = (url, certificate)
 
 
-def _settings(config: NodeConfig, row: EndpointRow, snapshot: ClusterState) -> MemberSettings:
+def _settings(config: NodeConfig, row: EndpointRow, state: ClusterState) -> MemberSettings:
     settings, peer_urls = config.settings, row.member.peer_urls if row.member else ()
-    problems = (*startup_problems(settings), *rejoin_problems(settings, peer_urls, len(snapshot.members)))
+    problems = (*startup_problems(settings), *rejoin_problems(settings, peer_urls, len(state.members)))
     return replace(settings, problems=(*settings.problems, *problems))
 
 

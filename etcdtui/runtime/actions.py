@@ -21,7 +21,7 @@ from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
-from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, READ_ONLY_VERBS, only_reads
+from etcdtui.ops.engine.executors import FRESH_TIMEOUT, READ_ONLY_VERBS, only_reads
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_if_temporary
@@ -52,13 +52,13 @@ def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
     return [(step.verb, step.args.get("node"), step.args.get("member")) for step in changing]
 
 
-def _refuse_other_cluster(action_id: str, snapshot: ClusterState, row: EndpointRow) -> None:
+def _refuse_other_cluster(action_id: str, state: ClusterState, row: EndpointRow) -> None:
     """Raise GuardRefused if the action would touch the etcd of another cluster."""
     node, status = row.node, row.reading.status
-    if node is None or status is None or not snapshot.is_foreign(row):
+    if node is None or status is None or not state.is_foreign(row):
         return
     name = sanitize(node.name)
-    if not was_replaced_by(status.cluster_id, snapshot.cluster_id):
+    if not was_replaced_by(status.cluster_id, state.cluster_id):
         raise GuardRefused(
             f"{name} runs the etcd of another cluster: {sanitize(node.detail)}",
             "use a profile of that cluster; if a restore has replaced it, stop etcd on the host first",
@@ -101,14 +101,14 @@ class ActionService:
             options: the values of the action's fields, either parsed or as typed.
         """
         session = self._session
-        first = session.snapshot()
+        first = session.state()
 
-        def attempt(snapshot: ClusterState) -> Plan:
-            current = row if row is None or snapshot is first else snapshot.row_by_key(row.key) or row
-            return self._plan(action_id, snapshot, current, options)
+        def attempt(state: ClusterState) -> Plan:
+            current = row if row is None or state is first else state.row_by_key(row.key) or row
+            return self._plan(action_id, state, current, options)
 
         try:
-            return retry_if_temporary(attempt, lambda: session.fresh(FRESH_SNAPSHOT_TIMEOUT), first)
+            return retry_if_temporary(attempt, lambda: session.fresh(FRESH_TIMEOUT), first)
         except (UsageError, GuardRefused) as error:
             self._check_other_console(error)
             raise
@@ -116,20 +116,20 @@ class ActionService:
     def _plan(
         self,
         action_id: str,
-        snapshot: ClusterState,
+        state: ClusterState,
         row: EndpointRow | None,
         options: Mapping[str, Any] | None,
     ) -> Plan:
         action = self._action(action_id)
         if row is not None:
-            _refuse_other_cluster(action_id, snapshot, row)
+            _refuse_other_cluster(action_id, state, row)
         values = engine_action.values(action, options or {})
         session, request = self._session, self._request(row, values, uuid.uuid4().hex[:12])
         if action_id in _REBUILDING_ACTIONS:
-            snapshot = session.check_data(snapshot, "planning")
-        plan = action.plan(replace(request, snapshot=snapshot, reader=session.reader, scan=session.scan))
+            state = session.check_data(state, "planning")
+        plan = action.plan(replace(request, state=state, reader=session.reader, scan=session.scan))
         if action_id not in _REBUILDING_ACTIONS:
-            self._check_data(plan, snapshot)
+            self._check_data(plan, state)
         public = engine_action.without_secret_values(action, values)
         plan = replace(plan, target="" if row is None else row.key, options=public)
         interrupted = (
@@ -162,9 +162,9 @@ class ActionService:
             PlanStale: if the cluster, its members or the steps have changed.
             UsageError: if nothing is left to do or the action is not available.
         """
-        snapshot = self._session.snapshot()
-        check_plan(plan, snapshot)
-        row = snapshot.row_by_key(plan.target) or snapshot.find(plan.target) if plan.target else None
+        state = self._session.state()
+        check_plan(plan, state)
+        row = state.row_by_key(plan.target) or state.find(plan.target) if plan.target else None
         if plan.target and row is None:
             raise PlanStale(f"{sanitize(plan.target, 40)} no longer exists", "make a new plan")
         new_plan = self.prepare(plan.action, row, plan.options)
@@ -189,7 +189,7 @@ class ActionService:
         self, row: EndpointRow | None, options: Mapping[str, Any] | None = None, plan_id: str = ""
     ) -> Request:
         session = self._session
-        return Request(session.snapshot(), session.provider, row, options or {}, plan_id, session.snapshots)
+        return Request(session.state(), session.provider, row, options or {}, plan_id, session.snapshots)
 
     def _action(self, action_id: str) -> Action:
         for action in self.actions():
@@ -205,7 +205,7 @@ class ActionService:
 
         These include the change lock, if there is one. Checking it can block for a few seconds.
         """
-        verdicts_of_guards = guards.review(plan, self._session.snapshot())
+        verdicts_of_guards = guards.review(plan, self._session.state())
         if self._lock is None or only_reads(plan.steps):
             return verdicts_of_guards
         if self._asked != plan.id:
@@ -254,7 +254,7 @@ class ActionService:
             return True
         if not accepted:
             return False
-        loss = self._session.check_data(self._session.fresh(FRESH_SNAPSHOT_TIMEOUT)).data_loss
+        loss = self._session.check_data(self._session.fresh(FRESH_TIMEOUT)).data_loss
         return loss is None or not loss.keeper
 
     def already_done(self, plan: Plan) -> str:
@@ -264,12 +264,12 @@ class ActionService:
         """
         if plan.action not in _RUN_STATE_ACTIONS or plan.origin:
             return ""
-        snapshot = self._session.snapshot()
-        if not all(guards.evaluate(check, snapshot).ok for check in guards.cluster_checks(plan)):
+        state = self._session.state()
+        if not all(guards.evaluate(check, state).ok for check in guards.cluster_checks(plan)):
             return ""
         node = plan.steps[0].args.get("node", "") if plan.steps else ""
         try:
-            self._plan(plan.action, snapshot, snapshot.row_of_node(node), plan.options)
+            self._plan(plan.action, state, state.row_of_node(node), plan.options)
         except AlreadyDone as done:
             return done.message
         except EtcdtuiError:
@@ -317,40 +317,40 @@ class ActionService:
 
     def interrupted(self) -> tuple[InterruptedPlan, ...]:
         """Return the interrupted plans of this cluster, oldest first."""
-        plans = resume.interrupted_plans(self.store, self._session.snapshot())
+        plans = resume.interrupted_plans(self.store, self._session.state())
         snapshot_copies.delete_unused_copies(self.store)
         return plans
 
     def resume(self, plan: InterruptedPlan) -> Plan:
         """Return a plan for the remaining steps. Raises UsageError if none remain."""
         interrupted = self._reload(plan)
-        old, snapshot = interrupted.entry.plan, self._session.snapshot()
-        if not old.undoes and resume.serves_again(interrupted, snapshot):
+        old, state = interrupted.entry.plan, self._session.state()
+        if not old.undoes and resume.serves_again(interrupted, state):
             # The old cluster has accepted writes since, so the old plan understates the data loss.
             return self._prepare_again(interrupted)
         if not old.undoes and any(action.id == old.action and action.replanned for action in self.actions()):
             with contextlib.suppress(UsageError):
                 return self._prepare_again(interrupted)
-        rest = resume.finish_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
-        rest = nodes.stopped_first(rest, snapshot, self._session.provider)
-        rest = check_resumed(rest, self._session.provider, snapshot)
-        self._check_data(rest, snapshot)
+        rest = resume.finish_plan(interrupted, state, uuid.uuid4().hex[:12])
+        rest = nodes.stopped_first(rest, state, self._session.provider)
+        rest = check_resumed(rest, self._session.provider, state)
+        self._check_data(rest, state)
         return guard_resume(rest, interrupted, self._session.provider)
 
     def _prepare_again(self, interrupted: InterruptedPlan) -> Plan:
         old = interrupted.entry.plan
-        new_plan = self.prepare(old.action, self._session.snapshot().row_by_key(old.target), old.options)
+        new_plan = self.prepare(old.action, self._session.state().row_by_key(old.target), old.options)
         return replace(new_plan, title=f"finish: {new_plan.title}", origin=interrupted.id)
 
     def undo(self, plan: InterruptedPlan) -> Plan:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
         # Poll again, because clients may have written to the new cluster up to this moment.
-        interrupted, snapshot = self._reload(plan), self._session.fresh(FRESH_SNAPSHOT_TIMEOUT)
+        interrupted, state = self._reload(plan), self._session.fresh(FRESH_TIMEOUT)
         key = (self._lock or ChangeLock()).key
-        undo = resume.undo_plan(interrupted, snapshot, uuid.uuid4().hex[:12])
-        undo = nodes.stopped_first(undo, snapshot, self._session.provider)
-        self._check_data(undo, snapshot)
-        return guard_undo(undo, interrupted, snapshot, self._session.provider, key)
+        undo = resume.undo_plan(interrupted, state, uuid.uuid4().hex[:12])
+        undo = nodes.stopped_first(undo, state, self._session.provider)
+        self._check_data(undo, state)
+        return guard_undo(undo, interrupted, state, self._session.provider, key)
 
     def dismiss(self, plan: InterruptedPlan) -> None:
         """Remove a plan from the list and change nothing else. Raises UsageError or StoreError."""

@@ -60,7 +60,7 @@ class WatchedCluster(Protocol):
     def profile(self) -> str:
         """Name of the profile."""
 
-    def can_judge(self, snapshot: ClusterState) -> bool:
+    def can_judge(self, state: ClusterState) -> bool:
         """Return whether missing data can be blamed on the cluster. False while hosts are connecting."""
 
     def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
@@ -89,17 +89,17 @@ class Alerts:
         for thread in [target.stop() for target in self._targets]:
             thread.join(max(0.0, deadline - time.monotonic()))
 
-    def _on_poll(self, snapshot: ClusterState) -> None:
-        if not self._session.can_judge(snapshot) or snapshot.paused:
+    def _on_poll(self, state: ClusterState) -> None:
+        if not self._session.can_judge(state) or state.paused:
             return
         # Only root causes are sent, not the findings that follow from them.
         active = {
-            f"{finding.check} {finding.row}".strip(): _describe(finding, snapshot)
-            for finding in ranked(findings(snapshot))
+            f"{finding.check} {finding.row}".strip(): _describe(finding, state)
+            for finding in ranked(findings(state))
             if finding.severity is Severity.CRITICAL and not finding.follows
         }
         for target in self._targets:
-            target.update(active, snapshot)
+            target.update(active, state)
 
     def _on_attempt(self, target: str, error: str) -> None:
         """Add an event when the result differs from the target's previous attempt."""
@@ -113,13 +113,13 @@ def _configured(settings: OnFinding) -> list[str]:
     return [name for name in _TARGETS if getattr(settings, name)]
 
 
-def _describe(finding: Finding, snapshot: ClusterState) -> str:
+def _describe(finding: Finding, state: ClusterState) -> str:
     """Return the message of a finding, with the names of the affected members if it lacks them."""
     message = sanitize(finding.message, 350)
     if finding.row:
-        label, rows = "member", [row for row in snapshot.rows if row.key == finding.row]
+        label, rows = "member", [row for row in state.rows if row.key == finding.row]
     else:
-        label, rows = "not responding:", [row for row in snapshot.rows if not row.reading.answered]
+        label, rows = "not responding:", [row for row in state.rows if not row.reading.answered]
     if all(sanitize(row.name, 60) in message for row in rows):
         return message
     return sanitize(f"{message} ({label} {names(rows)})", 500)
@@ -235,21 +235,21 @@ class _Target:
         self._is_stopping = False
         self._thread = spawn(self._run, f"alerts-{name}")
 
-    def update(self, active: Mapping[str, str], snapshot: ClusterState) -> None:
+    def update(self, active: Mapping[str, str], state: ClusterState) -> None:
         """Queue an alert for each change that has lasted for one poll interval. Does no I/O."""
-        now = snapshot.taken_at
+        now = state.taken_at
         self._changed_at = {
             key: self._changed_at.get(key, now) for key in active.keys() ^ self._active.keys()
         }
         for key, since in list(self._changed_at.items()):
-            if since == now or now - since < snapshot.refresh:
+            if since == now or now - since < state.refresh:
                 continue
             del self._changed_at[key]
             if key in active:
                 message = self._active[key] = active[key]
             else:
                 message = self._active.pop(key)
-            alert = _Alert(_payload(self._profile, key, message, key in active, snapshot.wall_time))
+            alert = _Alert(_payload(self._profile, key, message, key in active, state.wall_time))
             with self._wakeup:
                 self._queues.setdefault(key, deque(maxlen=_MAX_QUEUED)).append(alert)
                 self._wakeup.notify()

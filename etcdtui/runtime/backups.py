@@ -67,7 +67,7 @@ class SavedCluster(Protocol):
     def profile(self) -> str:
         """Name of the profile."""
 
-    def snapshot(self) -> ClusterState:
+    def state(self) -> ClusterState:
         """Return the latest polled state, of any age."""
 
     def fresh(self, timeout: float) -> ClusterState:
@@ -114,9 +114,9 @@ class Backups:
     def _run(self) -> None:
         while not self._stop.wait(self._interval()):
             try:
-                snapshot = self._session.snapshot()
-                if snapshot.cluster_id is not None and snapshot.answers:
-                    self._check(f"{snapshot.cluster_id:x}")
+                state = self._session.state()
+                if state.cluster_id is not None and state.answers:
+                    self._check(f"{state.cluster_id:x}")
             except _Stopped:
                 return
             except EtcdtuiError as error:
@@ -197,14 +197,14 @@ class Backups:
     def _save(self, store: SnapshotStore) -> None:
         from etcdtui.ops.backups import save_snapshot
 
-        snapshot = self._session.fresh(10)
-        if not (quorum := quorum_status(snapshot)).has_quorum:
+        state = self._session.fresh(10)
+        if not (quorum := quorum_status(state)).has_quorum:
             raise GuardRefused(f"{quorum.sentence()}; recent writes may be missing")
-        if loss := self._session.check_data(snapshot).data_loss:
+        if loss := self._session.check_data(state).data_loss:
             raise GuardRefused(loss.sentence(), "see `etcdtui diagnose`")
-        row = save_snapshot.source(snapshot)
+        row = save_snapshot.source(state)
         saved = save_snapshot.save(
-            self._session.reader(row.endpoint), snapshot, row, store, self._raise_if_stopped,
+            self._session.reader(row.endpoint), state, row, store, self._raise_if_stopped,
             cluster=self._session.profile, recipient=self._settings.recipient,
         )  # fmt: skip
         self._error, self._saved_at = "", time.monotonic()

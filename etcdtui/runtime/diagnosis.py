@@ -54,16 +54,16 @@ class Source(NamedTuple):
     check: str
     """The name under which a failure is reported as not checked."""
     read: Callable[..., Iterable[Finding]]
-    """Takes the session, the snapshot and, with `per_row`, a row. May block and raise EtcdtuiError."""
+    """Takes the session, the state and, with `per_row`, a row. May block and raise EtcdtuiError."""
     per_row: bool = True
 
 
 def complete(
-    session: OpenCluster, snapshot: ClusterState, report: HealthReport, *, with_hashes: bool = False
+    session: OpenCluster, state: ClusterState, report: HealthReport, *, with_hashes: bool = False
 ) -> tuple[Finding, ...]:
     """Return the findings of a health report plus the findings of all sources."""
-    findings = startup.without_repetitions([*report.findings, *gather(session, snapshot)])
-    corrupt = any(alarm.kind == "CORRUPT" for alarm in snapshot.alarms or ())
+    findings = startup.without_repetitions([*report.findings, *gather(session, state)])
+    corrupt = any(alarm.kind == "CORRUPT" for alarm in state.alarms or ())
     if with_hashes or corrupt:
         data = compare_data(session)
         # The alarm does not always name the right member. The hashes do.
@@ -76,13 +76,13 @@ def complete(
             ]
         if with_hashes or data.severity is Severity.CRITICAL:
             findings.append(data)
-    return combine(snapshot, (*_failed_reads(snapshot, report, findings), *findings))
+    return combine(state, (*_failed_reads(state, report, findings), *findings))
 
 
-def _failed_reads(snapshot: ClusterState, report: HealthReport, findings: list[Finding]) -> Iterable[Finding]:
+def _failed_reads(state: ClusterState, report: HealthReport, findings: list[Finding]) -> Iterable[Finding]:
     """Report endpoints that fail a linearizable read, unless another finding explains it."""
     causes = [finding for finding in findings if finding.is_problem and finding.check != "known issues"]
-    if snapshot.alarms or any(f.check == "quorum" and f.severity is Severity.CRITICAL for f in causes):
+    if state.alarms or any(f.check == "quorum" and f.severity is Severity.CRITICAL for f in causes):
         return
     explained = " ".join(finding.message for finding in causes)
     for endpoint in report.endpoints:
@@ -94,45 +94,45 @@ def _failed_reads(snapshot: ClusterState, report: HealthReport, findings: list[F
 def compare_data(session: OpenCluster) -> Finding:
     """Compare the hashes of all voters. If that fails, the result is a warning, because it was requested."""
     try:
-        if session.snapshot().behind_proxy:
-            raise UsageError(session.snapshot().members_error)
+        if session.state().behind_proxy:
+            raise UsageError(session.state().members_error)
         revision, hashes = hash_data(session)
     except EtcdtuiError as error:
         return warning("data", f"not checked: {error}", cause="The data could not be compared.")
-    return compare_hashes(session.snapshot(), revision, hashes)
+    return compare_hashes(session.state(), revision, hashes)
 
 
 def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
     """List the clients and key ranges of the slow requests that the members logged in the last hour."""
-    snapshot, source, lines, members = session.snapshot(), session.logs, list[str](), 0
-    nodes = [row.node.name for row in snapshot.rows if row.node is not None]
+    state, source, lines, members = session.state(), session.logs, list[str](), 0
+    nodes = [row.node.name for row in state.rows if row.node is not None]
     if source is None or not nodes:
         yield not_checked("clients", "this needs the members' logs: connect with --ssh or --context")
         return
     for node in nodes:
         try:
-            lines += (line for _, line in last_hour(source.log_tail(node, LINES), snapshot.wall_time))
+            lines += (line for _, line in last_hour(source.log_tail(node, LINES), state.wall_time))
             members += 1
         except (EtcdtuiError, OSError) as error:
             yield not_checked("clients", f"{node}: {error}")
     if members:
         groups = slow_clients.top_groups(lines, _MAX_CLIENTS)
-        names = slow_clients.resolve(session, snapshot, {group.address for group in groups})
+        names = slow_clients.resolve(session, state, {group.address for group in groups})
         text = f"{'top' if groups else 'no'} slow requests of the last hour, in {LINES} lines of each log"
         details = (*(group.describe(names) for group in groups), slow_clients.LIMITS)
         yield replace(ok("clients", text), details=details)
 
 
-def gather(session: OpenCluster, snapshot: ClusterState) -> tuple[Finding, ...]:
+def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
     """Run all sources in parallel, for at most `DIAGNOSIS_TIMEOUT` seconds."""
-    jobs = [(source, row) for source in SOURCES for row in (snapshot.rows if source.per_row else (None,))]
+    jobs = [(source, row) for source in SOURCES for row in (state.rows if source.per_row else (None,))]
     results: list[list[Finding]] = [[] for _ in jobs]
     errors = dict.fromkeys(range(len(jobs)), f"no result within {DIAGNOSIS_TIMEOUT:g} s")
 
     def run(index: int) -> None:
         source, row = jobs[index]
         try:
-            results[index].extend(source.read(session, snapshot, *([row] if row else [])))
+            results[index].extend(source.read(session, state, *([row] if row else [])))
         except (EtcdtuiError, OSError) as error:
             errors[index] = str(error)
         else:
@@ -147,23 +147,23 @@ def gather(session: OpenCluster, snapshot: ClusterState) -> tuple[Finding, ...]:
     return tuple(dict.fromkeys(findings))
 
 
-def _data(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
+def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     """Check that a stopped node still has its data. Skipped in Kubernetes, where that needs a pod."""
-    node, stranger = row.node, snapshot.members_known and row.member is None
+    node, stranger = row.node, state.members_known and row.member is None
     if node is None or stranger or not node.run_state.has_ended or isinstance(session.provider, Orchestrated):
         return
     try:
-        check = check_start(session.provider, snapshot, node.name)
+        check = check_start(session.provider, state, node.name)
     except NodeError as error:
         if "/member is damaged" not in error.message:
             raise
-        yield from startup.explain(snapshot, row, error.message)
+        yield from startup.explain(state, row, error.message)
         return
     if check.problem:
-        serves = quorum_status(snapshot).has_quorum
+        serves = quorum_status(state).has_quorum
         severity, remedy = (Severity.WARNING, "replace-member") if serves else (Severity.CRITICAL, "")
         hint = check.hint
-        if len(snapshot.nodes) == 1 and check.held is not None and not check.held.empty:
+        if len(state.nodes) == 1 and check.held is not None and not check.held.empty:
             remedy, hint = "salvage", "no other member has a copy: salvage the data, or restore a backup"
         yield Finding("lost data", severity, check.problem, remedy, row.key, as_sentence(hint))
 
@@ -183,10 +183,10 @@ def _unread_volume(session: OpenCluster, state: ClusterState, row: EndpointRow) 
         )
 
 
-def _hanging(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
+def _hanging(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     """Find out why a member that runs does not answer: it has no file descriptors left, or it is blocked."""
     stopped = row.node is not None and row.node.run_state.cannot_answer
-    if row.state is not State.DOWN or stopped or row.member is None or snapshot.leader_id is None:
+    if row.state is not State.DOWN or stopped or row.member is None or state.leader_id is None:
         return
     name, hint = (
         sanitize(row.name, 60),
@@ -213,17 +213,17 @@ def _hanging(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> 
         yield critical("stuck member", text, row=row.key, manual=_CHECK_DISK)
 
 
-def _stale_term(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
+def _stale_term(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     """Find a member whose raft loop is blocked: it still answers, but with the leader of an old term.
 
     A member that is only cut off from its peers forgets its leader within two election timeouts.
     """
-    before, leadership = row.reading.answer, snapshot.leadership
+    before, leadership = row.reading.answer, state.leadership
     if before is None or leadership is None or not before.leader or before.raft_term >= leadership[0]:
         return
-    if row not in cut_off(snapshot) or not snapshot.is_ours(before):
+    if row not in cut_off(state) or not state.is_ours(before):
         return
-    wait = 2 * _election_timeout(snapshot, row) + _STEP_DOWN_MARGIN
+    wait = 2 * _election_timeout(state, row) + _STEP_DOWN_MARGIN
     terms = f"it stays in raft term {before.raft_term}, while the quorum is in term {leadership[0]}"
     if wait > _MAX_STEP_DOWN_WAIT:
         text = f"{sanitize(row.name, 60)} is stuck, or was cut off less than {wait:g} s ago: {terms}"
@@ -236,48 +236,48 @@ def _stale_term(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) 
         yield critical("stuck member", text, row=row.key, manual=_CHECK_DISK)
 
 
-def _election_timeout(snapshot: ClusterState, row: EndpointRow) -> float:
+def _election_timeout(state: ClusterState, row: EndpointRow) -> float:
     """Return a member's election timeout in seconds; etcd's default if its settings are unknown."""
-    settings = snapshot.facts.settings.get(row.name) if snapshot.facts else None
+    settings = state.facts.settings.get(row.name) if state.facts else None
     value = settings.get("election-timeout") if settings else ""
     return int(value if value.isdecimal() else COMPARED_SETTINGS["election-timeout"]) / 1000
 
 
-def _member_lists(session: OpenCluster, snapshot: ClusterState) -> Iterable[Finding]:
+def _member_lists(session: OpenCluster, state: ClusterState) -> Iterable[Finding]:
     """Compare the member lists of all endpoints. A difference must persist: a change may be in progress."""
-    rows = [row for row, _ in snapshot.answering]
-    if len(rows) < 2 or not snapshot.members_known:
+    rows = [row for row, _ in state.answering]
+    if len(rows) < 2 or not state.members_known:
         return ()
     differences: tuple[Finding, ...] = ()
     for pause in (0.0, _MEMBER_CHANGE_TIMEOUT):
         time.sleep(pause)
         lists = {row.name: session.reader(row.endpoint).member_list(_CONNECT_TIMEOUT) for row in rows}
         lists = {name: members for name, members in lists.items() if not is_proxy_list(members)}
-        if not (differences := tuple(compare_member_lists(snapshot, lists))):
+        if not (differences := tuple(compare_member_lists(state, lists))):
             break
     return differences
 
 
-def _log(session: OpenCluster, snapshot: ClusterState, row: EndpointRow) -> Iterable[Finding]:
+def _log(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     source = session.logs
     if source is None or row.node is None:
         return
-    yield from log_findings(snapshot, row, source.log_tail(row.node.name, LINES))
+    yield from log_findings(state, row, source.log_tail(row.node.name, LINES))
 
 
-def _earlier_revision(_: OpenCluster, snapshot: ClusterState) -> Iterable[Finding]:
+def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:
     """Compare the revision with the highest one of the last day, and store it for the next run.
 
     A restore also lowers the raft index. That tells it from a new leader that has not applied everything.
     """
-    leader = snapshot.leader_row
+    leader = state.leader_row
     status = leader.reading.answer if leader is not None else None
-    if status is None or snapshot.cluster_id is None:
+    if status is None or state.cluster_id is None:
         return
-    file = paths.state_dir() / "revisions" / f"{snapshot.cluster_id:x}.json"
+    file = paths.state_dir() / "revisions" / f"{state.cluster_id:x}.json"
     with contextlib.suppress(OSError, ValueError, TypeError):
         revision, index, when = json.loads(file.read_bytes())
-        ago = snapshot.wall_time - when
+        ago = state.wall_time - when
         if status.revision < revision and status.raft_index < index and ago < _DAY:
             before = f"{duration(ago)} ago" if ago >= 0 else "before"
             text = f"the revision is {status.revision}, and was {revision} {before}"
@@ -285,7 +285,7 @@ def _earlier_revision(_: OpenCluster, snapshot: ClusterState) -> Iterable[Findin
             return
     with contextlib.suppress(OSError):
         file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        text = json.dumps([status.revision, status.raft_index, snapshot.wall_time])
+        text = json.dumps([status.revision, status.raft_index, state.wall_time])
         paths.replace_file(file, text, durable=False)
 
 

@@ -50,62 +50,60 @@ class FactsWatcher:
         self._provider, self._reader_of, self._publish = provider, reader_of, publish
         self._facts = ClusterFacts(valid_since=opened_at)
         self._worker = Worker(self._refresh, failed)
-        self._snapshot = ClusterState(provider.name)
+        self._state = ClusterState(provider.name)
         self._credential_files = self._credential_stamp()
         self._read_state: object = None
         self._turns = itertools.count()
         self._read_at = time.monotonic() - MIN_READ_INTERVAL + FIRST_READ_DELAY
         self._checked_at = time.monotonic()
 
-    def on_poll(self, snapshot: ClusterState) -> None:
+    def on_poll(self, state: ClusterState) -> None:
         """Start a background read if one is due. Does not block."""
-        self._snapshot, now = snapshot, time.monotonic()
-        if snapshot.paused or not snapshot.rows or now - self._read_at < MIN_READ_INTERVAL:
+        self._state, now = state, time.monotonic()
+        if state.paused or not state.rows or now - self._read_at < MIN_READ_INTERVAL:
             return
-        if now - self._checked_at >= HANDSHAKE_INTERVAL or _state_of(snapshot) != self._read_state:
+        if now - self._checked_at >= HANDSHAKE_INTERVAL or _state_of(state) != self._read_state:
             self._worker.wake()
 
     def close(self) -> None:
         self._worker.close()
 
-    def read(self, snapshot: ClusterState, timeout: float) -> ClusterFacts:
+    def read(self, state: ClusterState, timeout: float) -> ClusterFacts:
         """Read all facts now, and return them condensed."""
         self._read_at = self._checked_at = time.monotonic()
-        self._read_state = _state_of(snapshot)
+        self._read_state = _state_of(state)
         self._reload_credentials()
-        facts, now = read_facts(self._provider, snapshot, timeout), time.time()
+        facts, now = read_facts(self._provider, state, timeout), time.time()
         if self._facts.certificates and self._facts.valid_since and _has_invalid_certificate(facts, now):
             # Our copy of a CA file on a host or in a Secret is outdated after a CA rotation.
             self._reload_credentials(force=True)
-            facts, now = read_facts(self._provider, snapshot, timeout), time.time()
+            facts, now = read_facts(self._provider, state, timeout), time.time()
         valid_since = None if _has_invalid_certificate(facts, now) else self._facts.valid_since or now
-        self._facts = replace(
-            facts, valid_since=valid_since, kubernetes_compacts=self._is_kubernetes(snapshot)
-        )
+        self._facts = replace(facts, valid_since=valid_since, kubernetes_compacts=self._is_kubernetes(state))
         condensed = self._facts.condensed(now)
         self._publish(condensed)
         return condensed
 
     def _refresh(self) -> None:
-        snapshot, facts = self._snapshot, self._facts
+        state, facts = self._state, self._facts
         self._checked_at = time.monotonic()
         if (
             self._checked_at - self._read_at >= FULL_READ_INTERVAL
-            or _state_of(snapshot) != self._read_state
+            or _state_of(state) != self._read_state
             or _has_invalid_certificate(facts, time.time())
             or any(settings.problems for settings in facts.settings.values())
             or self._credential_stamp() != self._credential_files
-            or self._serves_another_certificate(snapshot)
+            or self._serves_another_certificate(state)
         ):
-            self.read(snapshot, READ_TIMEOUT)
+            self.read(state, READ_TIMEOUT)
 
-    def _serves_another_certificate(self, snapshot: ClusterState) -> bool:
+    def _serves_another_certificate(self, state: ClusterState) -> bool:
         """Check one member, each in turn: a handshake costs about as much CPU as a poll of the cluster."""
         known = {
             (fact.url, fact.certificate.fingerprint) for fact in self._facts.certificates if fact.certificate
         }
         known_urls = {url for url, _ in known}
-        urls = [row.endpoint for row, _ in snapshot.answering if row.endpoint in known_urls]
+        urls = [row.endpoint for row, _ in state.answering if row.endpoint in known_urls]
         if not urls:
             return False
         url = urls[next(self._turns) % len(urls)]
@@ -128,20 +126,20 @@ class FactsWatcher:
             with contextlib.suppress(EtcdtuiError):
                 self._provider.renew_credentials()
 
-    def _is_kubernetes(self, snapshot: ClusterState) -> bool:
+    def _is_kubernetes(self, state: ClusterState) -> bool:
         """Return whether kube-apiserver compacts the store. Only asks if the store looks uncompacted."""
-        leader = snapshot.leader_row
-        if leader is not None and uncompacted_history(snapshot) is not None:
+        leader = state.leader_row
+        if leader is not None and uncompacted_history(state) is not None:
             with contextlib.suppress(EtcdtuiError):
                 reader = self._reader_of(leader.endpoint)
                 return reader.get(_KUBERNETES_COMPACTION_KEY, HANDSHAKE_TIMEOUT) is not None
         return self._facts.kubernetes_compacts
 
 
-def _state_of(snapshot: ClusterState) -> object:
+def _state_of(state: ClusterState) -> object:
     """Return a value that changes when the facts should be read again."""
-    rows = [(row.name, row.endpoint, row.reading.answered, row.node is None) for row in snapshot.rows]
-    return rows, uncompacted_history(snapshot) is None
+    rows = [(row.name, row.endpoint, row.reading.answered, row.node is None) for row in state.rows]
+    return rows, uncompacted_history(state) is None
 
 
 def _has_invalid_certificate(facts: ClusterFacts, now: float) -> bool:

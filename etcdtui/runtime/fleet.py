@@ -169,7 +169,7 @@ class Fleet:
         cluster = self._clusters[session.profile]
         cluster.session, cluster.adopted = session, True
         cluster.prompter.opened = True
-        session.subscribe(lambda snapshot: self._seen(cluster, snapshot))
+        session.subscribe(lambda state: self._seen(cluster, state))
 
     def open(self, name: str) -> Session:
         """Return a cluster's running session, and allow it to prompt the operator.
@@ -276,7 +276,7 @@ class Fleet:
     def _use(self, cluster: _Cluster, provider: Provider) -> None:
         """Create a session for the cluster and start polling."""
         session = Session.of(provider, cluster.profile, self._settings(cluster.profile))
-        session.subscribe(lambda snapshot: self._seen(cluster, snapshot))
+        session.subscribe(lambda state: self._seen(cluster, state))
         session.start_background_tasks()
         with self._lock:
             closed = self._closed
@@ -286,21 +286,21 @@ class Fleet:
         else:
             session.start()
 
-    def _seen(self, cluster: _Cluster, snapshot: ClusterState) -> None:
+    def _seen(self, cluster: _Cluster, state: ClusterState) -> None:
         now = time.monotonic()
-        if is_settled(snapshot):
+        if is_settled(state):
             cluster.settled_at = now
         elif now - cluster.settled_at < ELECTION_GRACE_PERIOD:
             # Do not report a lost quorum during a normal leader election.
             return
-        known = snapshot.members_known or snapshot.members_denied or not snapshot.answers
+        known = state.members_known or state.members_denied or not state.answers
         if not known and now - cluster.began < ELECTION_GRACE_PERIOD:
             return
         # Do not report an outage while the hosts are still being probed.
-        examining = snapshot.is_pending and not (snapshot.answers or cluster.problem)
-        if examining and cluster.session is not None and not cluster.session.can_judge(snapshot):
+        examining = state.is_pending and not (state.answers or cluster.problem)
+        if examining and cluster.session is not None and not cluster.session.can_judge(state):
             return
-        self._report(cluster, summarize(cluster.profile.name, snapshot, cluster.problem))
+        self._report(cluster, summarize(cluster.profile.name, state, cluster.problem))
 
     def _report(self, cluster: _Cluster, summary: Summary) -> None:
         old = cluster.summary

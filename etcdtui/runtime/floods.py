@@ -56,15 +56,15 @@ class _Prefix(NamedTuple):
     """The largest prefix directly below this one, if it is known."""
 
 
-def find_flood(session: OpenCluster, snapshot: ClusterState) -> Iterator[Finding]:
+def find_flood(session: OpenCluster, state: ClusterState) -> Iterator[Finding]:
     """Report a dominating prefix. Sizes are estimated from samples.
 
     One application's store normally has one prefix, and pods normally dominate a large Kubernetes cluster.
     Their size alone is not reported, unless the database is close to its quota.
     """
-    in_use = max((status.db_size_in_use or status.db_size for status in snapshot.answers), default=0)
-    is_filling = any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()) or any(
-        finding.check == "database size" and finding.is_problem for finding in findings(snapshot)
+    in_use = max((status.db_size_in_use or status.db_size for status in state.answers), default=0)
+    is_filling = any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()) or any(
+        finding.check == "database size" and finding.is_problem for finding in findings(state)
     )
     if not is_filling and in_use < _MIN_DATABASE_BYTES:
         return
@@ -88,7 +88,7 @@ def find_flood(session: OpenCluster, snapshot: ClusterState) -> Iterator[Finding
     is_large |= is_filling and prefix.keys >= _MIN_KEYS and prefix.size * 4 >= in_use
     if not is_large and prefix.keys < _MIN_KEYS:
         return
-    quota = _read_quota(session, snapshot)
+    quota = _read_quota(session, state)
     room_in_keys = ((quota or DEFAULT_QUOTA) - in_use) * prefix.keys / prefix.size
     fast_rate = max(1.0, room_in_keys / GROWTH_HORIZON)
     intervals = _growth(reader, prefix, began)
@@ -113,13 +113,13 @@ def find_flood(session: OpenCluster, snapshot: ClusterState) -> Iterator[Finding
     )
 
 
-def _read_quota(session: OpenCluster, snapshot: ClusterState) -> int | None:
+def _read_quota(session: OpenCluster, state: ClusterState) -> int | None:
     """Return the smallest known quota. Before etcd 3.6 only the metrics have it, so scrape them if needed."""
-    quotas = [status.db_size_quota or measured_quota(snapshot, row) for row, status in snapshot.answering]
-    if not any(quotas) and not snapshot.metrics_errors and (leader := snapshot.leader_row) is not None:
+    quotas = [status.db_size_quota or measured_quota(state, row) for row, status in state.answering]
+    if not any(quotas) and not state.metrics_errors and (leader := state.leader_row) is not None:
         metrics = MetricsReader(0)
         metrics.read(leader.endpoint, session.reader(leader.endpoint), _METRICS_TIMEOUT)
-        return measured_quota(replace(snapshot, measures=metrics.measures()), leader)
+        return measured_quota(replace(state, measures=metrics.measures()), leader)
     return min(filter(None, quotas), default=None)
 
 

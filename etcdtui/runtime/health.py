@@ -36,7 +36,7 @@ _DEADLINE = "context deadline exceeded"
 
 
 def check(
-    snapshot: ClusterState,
+    state: ClusterState,
     reader_of: Callable[[str], EtcdReader],
     *,
     dial_timeout: float = 2.0,
@@ -53,11 +53,11 @@ def check(
         wall_time: the report's timestamp, in Unix seconds.
         on_result: called from another thread with each endpoint's result as soon as it is available.
     """
-    rows = [row for row in snapshot.rows if row.endpoint]
+    rows = [row for row in state.rows if row.endpoint]
     results: dict[str, EndpointHealth] = {}
 
     def run(row: EndpointRow) -> None:
-        results[row.endpoint] = result = _check_row(row, snapshot, reader_of, dial_timeout, timeout)
+        results[row.endpoint] = result = _check_row(row, state, reader_of, dial_timeout, timeout)
         on_result(result)
 
     run_all((partial(run, row) for row in rows), "health", dial_timeout + timeout + 0.5)
@@ -65,15 +65,15 @@ def check(
         results.get(row.endpoint) or EndpointHealth(row.endpoint, row.name, False, error=_DEADLINE)
         for row in rows
     )
-    return HealthReport(endpoints, findings(snapshot), wall_time)
+    return HealthReport(endpoints, findings(state), wall_time)
 
 
 def add_provider_findings(
-    polled: tuple[Finding, ...], provider: Provider, snapshot: ClusterState
+    polled: tuple[Finding, ...], provider: Provider, state: ClusterState
 ) -> tuple[Finding, ...]:
     """Return the polled findings plus the provider's findings. Known issues are merged into one finding."""
     try:
-        own = provider.findings(snapshot) if isinstance(provider, HasFindings) else ()
+        own = provider.findings(state) if isinstance(provider, HasFindings) else ()
     except EtcdtuiError as error:
         own = (not_checked("nodes", str(error)),)
     issues = [finding for finding in (*polled, *own) if finding.check == "known issues"]
@@ -88,7 +88,7 @@ def add_provider_findings(
 
 def _check_row(
     row: EndpointRow,
-    snapshot: ClusterState,
+    state: ClusterState,
     reader_of: Callable[[str], EtcdReader],
     dial_timeout: float,
     timeout: float,
@@ -105,7 +105,7 @@ def _check_row(
             return EndpointHealth(row.endpoint, row.name, None, note=LEARNER_NOTE)
         return EndpointHealth(row.endpoint, row.name, False, took, _message(error))
     note = "permission denied for the key; quorum confirmed" if error is not None else ""
-    alarm = _alarm_error(reader, timeout - took) if _lists_alarms(row, snapshot) else ""
+    alarm = _alarm_error(reader, timeout - took) if _lists_alarms(row, state) else ""
     return EndpointHealth(row.endpoint, row.name, not alarm, took, alarm, note)
 
 
@@ -140,9 +140,9 @@ def _with_retries(
             return time.monotonic() - began, None
 
 
-def _lists_alarms(row: EndpointRow, snapshot: ClusterState) -> bool:
+def _lists_alarms(row: EndpointRow, state: ClusterState) -> bool:
     """Return whether the server is 3.5.0 or newer, or its version unknown."""
-    own = [row.reading.status] if row.reading.status is not None else list(snapshot.answers)
+    own = [row.reading.status] if row.reading.status is not None else list(state.answers)
     versions = [v for v in (parse_version(status.version) for status in own) if v is not None]
     return not versions or max(versions) >= (3, 5, 0)
 

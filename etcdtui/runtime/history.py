@@ -1,6 +1,6 @@
-"""Records a day of cluster snapshots, events and metrics in an SQLite file that consoles share.
+"""Records a day of cluster states, events and metrics in an SQLite file that consoles share.
 
-A snapshot is stored when it differs visibly from the previous one, and otherwise every
+A state is stored when it differs visibly from the previous one, and otherwise every
 `UNCHANGED_RECORD_INTERVAL` seconds. Several consoles may write to the file. Duplicates are skipped.
 """
 
@@ -21,7 +21,7 @@ from typing import Any, TypeVar
 import msgspec
 
 import etcdtui.model.facts
-import etcdtui.model.measures  # noqa: F401  # needed to resolve types when snapshots are decoded
+import etcdtui.model.measures  # noqa: F401  # needed to resolve types when states are decoded
 from etcdtui import paths
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState
@@ -35,7 +35,7 @@ T = TypeVar("T")
 HISTORY_RETENTION_PERIOD = 86_400.0
 """Retention in seconds. Older records are deleted only after this much newer history has been recorded."""
 UNCHANGED_RECORD_INTERVAL = 10.0
-"""Interval in seconds between stored snapshots while nothing changes."""
+"""Interval in seconds between stored states while nothing changes."""
 METRICS_SLOT_SECONDS = 5
 """Time resolution of the stored metrics in seconds."""
 MAX_QUEUED_WRITES = 100
@@ -125,10 +125,10 @@ class History:
 
     # -- writing ---------------------------------------------------------------------------
 
-    def record(self, snapshot: ClusterState) -> None:
-        """Queue a snapshot and its metrics. They are stored only if they add new information."""
-        if snapshot.rows:
-            self._enqueue(lambda: self._record(snapshot))
+    def record(self, state: ClusterState) -> None:
+        """Queue a state and its metrics. They are stored only if they add new information."""
+        if state.rows:
+            self._enqueue(lambda: self._record(state))
 
     def note(self, event: Event) -> None:
         """Queue an event. It is skipped if another console has already recorded it."""
@@ -161,25 +161,25 @@ class History:
             self.trouble = trouble
             self._failed(trouble)
 
-    def _record(self, snapshot: ClusterState) -> None:
-        at, looks = snapshot.wall_time, _visible_state(snapshot)
+    def _record(self, state: ClusterState) -> None:
+        at, looks = state.wall_time, _visible_state(state)
         last = self._one("SELECT max(at) FROM snapshots WHERE at <= ?", at)
         changed = looks != self._visible_state
         if changed or last is None or at - last >= UNCHANGED_RECORD_INTERVAL:
-            data = zlib.compress(msgspec.json.encode(replace(snapshot, history=())), 1)
+            data = zlib.compress(msgspec.json.encode(replace(state, history=())), 1)
             self._db.execute("INSERT OR IGNORE INTO snapshots VALUES (?, ?, ?)", (at, changed, data))
-            # Update this only after the insert. If the database was busy, the next snapshot must record the
+            # Update this only after the insert. If the database was busy, the next state must record the
             # change.
             self._visible_state = looks
         rows = [
             (int(at // METRICS_SLOT_SECONDS), row.key, *(chart.value(measures) for chart in CHARTS))
-            for row in snapshot.rows
-            if (measures := snapshot.measures.get(row.endpoint)) is not None
-            and snapshot.taken_at - measures.at < 2 * METRICS_SLOT_SECONDS
+            for row in state.rows
+            if (measures := state.measures.get(row.endpoint)) is not None
+            and state.taken_at - measures.at < 2 * METRICS_SLOT_SECONDS
         ]
         self._db.executemany(_NEW_MEASURES, rows)
-        if snapshot.taken_at - self._pruned_at > _PRUNE_INTERVAL:
-            self._pruned_at = snapshot.taken_at
+        if state.taken_at - self._pruned_at > _PRUNE_INTERVAL:
+            self._pruned_at = state.taken_at
             self._prune(at)
 
     def _note(self, event: Event) -> None:
@@ -210,17 +210,17 @@ class History:
     # -- reading ---------------------------------------------------------------------------
 
     def moment(self, at: float) -> ClusterState | None:
-        """Return the last snapshot at or before this time, or None if there is none."""
+        """Return the last state at or before this time, or None if there is none."""
         query = "SELECT data FROM snapshots WHERE at <= ? ORDER BY at DESC LIMIT 1"
         return next((self._decoded(data, ClusterState) for (data,) in self._read(query, at)), None)
 
     def changes(self, since: float, until: float) -> Iterator[ClusterState]:
-        """Yield the first snapshot in a time range, and each later one that differs from its predecessor."""
+        """Yield the first state in a time range, and each later one that differs from its predecessor."""
         query = "SELECT data FROM snapshots WHERE at >= ? AND at <= ? AND (changed OR at = ?) ORDER BY at"
         ((first,),) = self._read("SELECT min(at) FROM snapshots WHERE at >= ?", since)
         rows = self._read(query, since, until, first)
         decoded = (self._decoded(data, ClusterState) for (data,) in rows)
-        yield from (snapshot for snapshot in decoded if snapshot is not None)
+        yield from (state for state in decoded if state is not None)
 
     def events(self, until: float, since: float = 0.0) -> tuple[Event, ...]:
         """Return the events in a time range, oldest first.
@@ -278,10 +278,10 @@ class History:
         return row[0] if row else None
 
 
-def _visible_state(snapshot: ClusterState) -> Hashable:
-    """Return the parts of a snapshot that an operator would notice if they changed."""
+def _visible_state(state: ClusterState) -> Hashable:
+    """Return the parts of a state that an operator would notice if they changed."""
     rows = tuple(
         (row.key, row.state, row.reading.reason, row.node and (row.node.run_state, row.node.pid))
-        for row in snapshot.rows
+        for row in state.rows
     )
-    return rows, snapshot.leadership, snapshot.members, snapshot.alarms, snapshot.provider_error
+    return rows, state.leadership, state.members, state.alarms, state.provider_error

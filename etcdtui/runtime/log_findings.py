@@ -58,17 +58,17 @@ _RESPONSE_SIZE = re.compile(r"\bsize:(\d+)")
 _REMOTE_ADDRESS = re.compile(r'(?:"remote-addr":|rejected connection from )"([^"]+):\d+"')
 
 
-def log_findings(snapshot: ClusterState, row: EndpointRow, lines: Sequence[str]) -> Iterator[Finding]:
+def log_findings(state: ClusterState, row: EndpointRow, lines: Sequence[str]) -> Iterator[Finding]:
     """Yield all findings in the last lines of a member's log, which are untrusted text."""
     status = row.reading.answer
     if status is None and startup.recognize(startup.reported_reason(row)) is None:
         error = _startup_error(row, lines)
         if startup.recognize(error):
-            yield from startup.explain(snapshot, row, error)
+            yield from startup.explain(state, row, error)
         elif error:
             yield startup.unknown_failure(row, error)
-    hosts = slow_clients.member_hosts(snapshot)
-    for finding in complaints(row.name, lines, snapshot.wall_time, snapshot.facts, hosts):
+    hosts = slow_clients.member_hosts(state)
+    for finding in complaints(row.name, lines, state.wall_time, state.facts, hosts):
         # The crashes of a member that is down are part of the finding about that.
         if status is not None or finding.check != "restarts":
             yield finding

@@ -98,14 +98,14 @@ class PlannedWork:
         self._launching = True
         return launched
 
-    def mark(self, snapshot: ClusterState) -> ClusterState:
+    def mark(self, state: ClusterState) -> ClusterState:
         """Return the cluster state with the activities of the running plans."""
-        return self.explain(snapshot, [entry for entry in self._running() if _is_for(entry, snapshot)])
+        return self.explain(state, [entry for entry in self._running() if _is_for(entry, state)])
 
-    def explain(self, snapshot: ClusterState, plans: Sequence[StoredPlan]) -> ClusterState:
+    def explain(self, state: ClusterState, plans: Sequence[StoredPlan]) -> ClusterState:
         """Return the cluster state with the activities of these plans."""
         with self._lock:
-            now = snapshot.taken_at
+            now = state.taken_at
             self._last_seen |= {plan.id: (plan, now) for plan in plans}
             self._last_seen = {
                 key: seen for key, seen in self._last_seen.items() if now - seen[1] < POLL_LAG_GRACE
@@ -113,24 +113,24 @@ class PlannedWork:
             launched = self._launching or time.monotonic() < self._launch_deadline
             if not self._last_seen and not launched:
                 self._progress, self._planned_exits, self._election_since = {}, set(), None
-                return snapshot
+                return state
             rows = []
-            for row in snapshot.rows:
+            for row in state.rows:
                 causes = [_cause(plan, row) for plan in plans]
                 # Another process may finish its plan before this one has seen the member respond.
                 causes += [c for plan, _ in self._last_seen.values() if (c := _cause(plan, row)) and c.starts]
                 if launched:
                     causes.append(Cause(_LAUNCH, Activity.STARTING, starts=True, done=not self._launching))
                 cause = next(filter(None, causes), None)
-                rows.append(replace(row, activity=self._activity(cause, row, snapshot) if cause else None))
+                rows.append(replace(row, activity=self._activity(cause, row, state) if cause else None))
             active = any(row.activity for row in rows)
-            self._last_active |= {_subject(row): snapshot.wall_time for row in rows if row.activity}
-            if snapshot.members_known and not active:
+            self._last_active |= {_subject(row): state.wall_time for row in rows if row.activity}
+            if state.members_known and not active:
                 self._launch_deadline = 0.0
             self._planned_exits = {
                 _subject(r) for r in rows if r.activity and _run_state(r) is RunState.FAILED
             }
-            marked = _with_rows(snapshot, rows, stopped=self._planned_exits)
+            marked = _with_rows(state, rows, stopped=self._planned_exits)
             active = active or any(map(_changes_nodes, plans))
             return replace(marked, as_planned=self._no_other_failure(marked) and active)
 
@@ -141,44 +141,44 @@ class PlannedWork:
             return replace(event, severity=Severity.OK)
         return event
 
-    def _activity(self, cause: Cause, row: EndpointRow, snapshot: ClusterState) -> Activity | None:
+    def _activity(self, cause: Cause, row: EndpointRow, state: ClusterState) -> Activity | None:
         """Return the activity of a row, or None if its step does not explain its state."""
         if not cause.starts:
             return cause.activity
-        key, state = (cause.id, _subject(row)), _run_state(row)
-        now, failed_before = snapshot.taken_at, key[1] in self._planned_exits or cause.id == _LAUNCH
+        key, run_state = (cause.id, _subject(row)), _run_state(row)
+        now, failed_before = state.taken_at, key[1] in self._planned_exits or cause.id == _LAUNCH
         seen = self._progress.setdefault(key, _Progress(now, failed_before))
         if cause.done and seen.done_since is None:
             seen.done_since = now
         responds = is_responding(row)
         seen.went_down |= not responds
-        seen.failed_before &= state is RunState.FAILED and now - seen.since < POLL_LAG_GRACE
+        seen.failed_before &= run_state is RunState.FAILED and now - seen.since < POLL_LAG_GRACE
         # Until then, an answer may come from the process that the step replaces.
         is_new = seen.went_down or cause.done or not cause.restarts
         is_current = (row.reading.read_at or 0) >= seen.since
-        if state is RunState.FAILED:
+        if run_state is RunState.FAILED:
             failed = not seen.failed_before
-        elif state is RunState.STOPPED:
+        elif run_state is RunState.STOPPED:
             overdue = seen.done_since is not None and now - seen.done_since >= POLL_LAG_GRACE
             failed = overdue or (seen.ran and not cause.restarts)
         else:
-            failed = state is RunState.FROZEN or (seen.answered and row.state is State.DOWN)
-        seen.ran |= state.has_process and is_current
+            failed = run_state is RunState.FROZEN or (seen.answered and row.state is State.DOWN)
+        seen.ran |= run_state.has_process and is_current
         seen.answered |= responds and is_new and is_current
         is_learner = cause.activity is Activity.STARTING and row.state is State.LEARNER
-        healthy = is_new and (is_learner or is_healthy_voter(snapshot, row))
+        healthy = is_new and (is_learner or is_healthy_voter(state, row))
         seen.over |= failed or (healthy and is_current)
         return None if seen.over or healthy else cause.activity
 
-    def _no_other_failure(self, snapshot: ClusterState) -> bool:
+    def _no_other_failure(self, state: ClusterState) -> bool:
         """Return whether the activities explain all members that do not respond, and a missing leader."""
-        if is_settled(snapshot):
+        if is_settled(state):
             self._election_since = None
         elif self._election_since is None:
-            self._election_since = snapshot.taken_at
-        elif snapshot.taken_at - self._election_since > ELECTION_TIMEOUT:
+            self._election_since = state.taken_at
+        elif state.taken_at - self._election_since > ELECTION_TIMEOUT:
             return False
-        rows = [row for row in snapshot.rows if row.member is not None or not snapshot.members_known]
+        rows = [row for row in state.rows if row.member is not None or not state.members_known]
         return all(row.activity or row.reading.answered for row in rows)
 
     def _running(self) -> list[StoredPlan]:
@@ -197,23 +197,23 @@ class PlannedWork:
         return [entry for entry in self._stored if entry.running]
 
 
-def _with_rows(snapshot: ClusterState, rows: Sequence[EndpointRow], stopped: set[str]) -> ClusterState:
+def _with_rows(state: ClusterState, rows: Sequence[EndpointRow], stopped: set[str]) -> ClusterState:
     """Replace the rows, and show some nodes as stopped. The etcd of a removed member exits with an error."""
 
     def shown(node: Node) -> Node:
         return replace(node, run_state=RunState.STOPPED, detail="") if node.name in stopped else node
 
     rows = [replace(row, node=shown(row.node)) if row.node is not None else row for row in rows]
-    return replace(snapshot, rows=tuple(rows), nodes=tuple(map(shown, snapshot.nodes)))
+    return replace(state, rows=tuple(rows), nodes=tuple(map(shown, state.nodes)))
 
 
-def _is_for(entry: StoredPlan, snapshot: ClusterState) -> bool:
+def _is_for(entry: StoredPlan, state: ClusterState) -> bool:
     plan = entry.plan
-    if plan.place and snapshot.place:
-        return plan.place == snapshot.place
-    if plan.cluster_id is None or snapshot.cluster_id is None:
-        return plan.cluster_name == snapshot.name
-    return snapshot.cluster_id in (plan.cluster_id, plan.founds)
+    if plan.place and state.place:
+        return plan.place == state.place
+    if plan.cluster_id is None or state.cluster_id is None:
+        return plan.cluster_name == state.name
+    return state.cluster_id in (plan.cluster_id, plan.founds)
 
 
 def _subject(row: EndpointRow) -> str:

@@ -222,7 +222,7 @@ class Poller:
                     break
                 self._cv.wait(deadline - time.monotonic())
             self._waiting -= 1
-            return self._snapshot(set(late), timeout)
+            return self._state(set(late), timeout)
 
     def api(self, url: str) -> EtcdReader:
         """Return the connection to an endpoint. Raises ProviderError or ConfigError."""
@@ -261,8 +261,8 @@ class Poller:
                         self._publish_at = self._held_until
                         return
                 self._publish_at = self._held_until = None
-                snapshot = self._snapshot(self._hanging(now - self.patience), self.patience)
-            self._publish(snapshot)
+                state = self._state(self._hanging(now - self.patience), self.patience)
+            self._publish(state)
         finally:
             with self._cv:
                 self._turn_by(min(self._next_tick, self._publish_at or self._next_tick))
@@ -567,7 +567,7 @@ class Poller:
 
     # -- the cluster state -----------------------------------------------------------------
 
-    def _snapshot(self, late: set[str], waited: float) -> ClusterState:
+    def _state(self, late: set[str], waited: float) -> ClusterState:
         """Return the current state, with the results of `late` workers as unknown. Requires the lock."""
         known = self._known
         readings = dict(known.readings)

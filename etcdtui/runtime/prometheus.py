@@ -68,14 +68,14 @@ class Prometheus:
     """Namespace of the members' pods, if they run in Kubernetes."""
 
     def charts(
-        self, snapshot: ClusterState, row: EndpointRow, until: float, seconds: float, count: int
+        self, state: ClusterState, row: EndpointRow, until: float, seconds: float, count: int
     ) -> dict[str, Values]:
         """Return `count` evenly spaced samples per chart for a member; see `History.charts`.
 
         Raises ProviderError if Prometheus does not respond or has no metrics for the member.
         """
         window = round(max(_MIN_RATE_WINDOW, 2 * seconds / count))
-        for labels in _labels(snapshot, row, self.namespace):
+        for labels in _labels(state, row, self.namespace):
             queries = _queries(labels, row.member_id, window)
             samples = {chart.key: self._range(queries[chart.key], until, seconds, count) for chart in CHARTS}
             if any(value is not None for values in samples.values() for value in values):
@@ -110,13 +110,13 @@ class Prometheus:
             raise ProviderError(f"{self.url} returned no metrics: {reason}") from None
 
 
-def _labels(snapshot: ClusterState, row: EndpointRow, namespace: str) -> Iterator[str]:
+def _labels(state: ClusterState, row: EndpointRow, namespace: str) -> Iterator[str]:
     """Yield label selectors that may identify a member: first by instance address, then by pod name.
 
     The port is ignored if no other member has the same host.
     """
     host, netloc = urlsplit(row.endpoint).hostname or "", urlsplit(row.endpoint).netloc
-    alone = sum(urlsplit(other.endpoint).hostname == host for other in snapshot.rows) == 1
+    alone = sum(urlsplit(other.endpoint).hostname == host for other in state.rows) == 1
     address = re.escape(host) + "(:.*)?" if alone else re.escape(netloc)
     yield f"instance=~{json.dumps(address)}"
     if row.node is not None:

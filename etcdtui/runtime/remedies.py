@@ -36,9 +36,9 @@ class RemedyPlanner:
     """
 
     def __init__(
-        self, snapshot: ClusterState, provider: Provider, backups: Snapshots, *, read_only: bool = False
+        self, state: ClusterState, provider: Provider, backups: Snapshots, *, read_only: bool = False
     ) -> None:
-        self._request = Request(snapshot, _without_helper_pods(provider), None, {}, "diagnose", backups)
+        self._request = Request(state, _without_helper_pods(provider), None, {}, "diagnose", backups)
         self._actions = {action.id: action for action in actions_for(provider, read_only)}
         self._unavailable = (
             "the profile is read-only" if read_only else f"not supported for kind {provider.kind}"
@@ -46,18 +46,18 @@ class RemedyPlanner:
 
     def plan(self, remedy: Remedy) -> Remedy:
         """Return the remedy with all required arguments. Raises EtcdtuiError if it would be refused."""
-        snapshot, action = self._request.snapshot, self._actions.get(remedy.action)
+        state, action = self._request.state, self._actions.get(remedy.action)
         if action is None:
             raise UsageError(self._unavailable)
-        row = snapshot.row_by_key(remedy.row) or snapshot.row_of_node(remedy.row)
-        if action.scope is Scope.NODE and (row is None or snapshot.is_foreign(row)):
+        row = state.row_by_key(remedy.row) or state.row_of_node(remedy.row)
+        if action.scope is Scope.NODE and (row is None or state.is_foreign(row)):
             raise UsageError("it requires a member of this cluster")
         request, options = replace(self._request, row=row), dict(remedy.options)
         if missing := {field.name for field in action.fields if field.required} - options.keys():
             form = (prompt for prompt in prompts(action, request) if prompt.kind is not Kind.SECRET)
             options |= {prompt.name: prompt.proposal for prompt in form if prompt.name in missing}
         plan = action.plan(replace(request, options=values(action, options)))
-        refusals = [verdict for verdict in guards.review(plan, snapshot) if not verdict.ok]
+        refusals = [verdict for verdict in guards.review(plan, state) if not verdict.ok]
         for verdict in refusals:
             if not (remedy.override and verdict.overridable):
                 raise GuardRefused(verdict.reason)
@@ -135,39 +135,39 @@ class RemedyWatcher:
         self, planner: Callable[[ClusterState], RemedyPlanner], publish: Callable[[frozenset[str]], None]
     ) -> None:
         self._planner, self._publish = planner, publish
-        self._state: Hashable = None
+        self._planned_for: Hashable = None
         self._planned_at = 0.0
-        self._snapshot = ClusterState("")
+        self._state = ClusterState("")
         self._worker = Worker(self._plan, lambda _error: None)
 
     def close(self) -> None:
         self._worker.close()
 
-    def update(self, snapshot: ClusterState) -> None:
+    def update(self, state: ClusterState) -> None:
         """Take note of a new state; does not block. A healthy cluster causes no planning."""
-        candidates = tuple(_candidates(snapshot))
-        if not candidates and not snapshot.refused_remedies:
-            self._state = None
+        candidates = tuple(_candidates(state))
+        if not candidates and not state.refused_remedies:
+            self._planned_for = None
             return
-        rows = tuple((row.key, row.state, row.node and row.node.run_state) for row in snapshot.rows)
-        retry = snapshot.refused_remedies and time.monotonic() - self._planned_at > RETRY_INTERVAL
-        if (candidates, rows) != self._state or retry:
-            self._state, self._snapshot, self._planned_at = (candidates, rows), snapshot, time.monotonic()
+        rows = tuple((row.key, row.state, row.node and row.node.run_state) for row in state.rows)
+        retry = state.refused_remedies and time.monotonic() - self._planned_at > RETRY_INTERVAL
+        if (candidates, rows) != self._planned_for or retry:
+            self._planned_for, self._state, self._planned_at = (candidates, rows), state, time.monotonic()
             self._worker.wake(again=True)
 
     def _plan(self) -> None:
-        snapshot, refused = self._snapshot, set()
-        planner = self._planner(snapshot)
-        for candidates in _candidates(snapshot):
+        state, refused = self._state, set()
+        planner = self._planner(state)
+        for candidates in _candidates(state):
             for remedy in candidates:
                 try:
                     planner.plan(remedy)
                     break
                 except (EtcdtuiError, OSError):
                     refused.add(remedy.key)
-        if refused != snapshot.refused_remedies or snapshot is not self._snapshot:
+        if refused != state.refused_remedies or state is not self._state:
             self._publish(frozenset(refused))
 
 
-def _candidates(snapshot: ClusterState) -> Iterator[tuple[Remedy, ...]]:
-    return (finding.remedies for finding in polled_findings(snapshot) if finding.remedies)
+def _candidates(state: ClusterState) -> Iterator[tuple[Remedy, ...]]:
+    return (finding.remedies for finding in polled_findings(state) if finding.remedies)

@@ -197,27 +197,29 @@ class Session:
             self._audit = AuditLog(paths.audit_file())
         return self._audit
 
-    def snapshot(self) -> ClusterState:
+    def state(self) -> ClusterState:
         """Return the latest cluster state. It is empty before the first poll."""
         return self._latest
+
+    snapshot = state  # the name that the recipes of released versions use
 
     def fresh(self, timeout: float) -> ClusterState:
         """Return a cluster state from polls that started after this call; see `Poller.fresh`.
 
         It also becomes the latest state, so that later plans are based on it.
         """
-        snapshot = self._poller.fresh(timeout)
-        self._keep_latest(snapshot)
-        return snapshot
+        state = self._poller.fresh(timeout)
+        self._keep_latest(state)
+        return state
 
-    def _keep_latest(self, snapshot: ClusterState) -> ClusterState:
-        """Store a snapshot unless a newer one exists. Return it with the planned work marked."""
+    def _keep_latest(self, state: ClusterState) -> ClusterState:
+        """Store a state unless a newer one exists. Return it with the planned work marked."""
         if self._planned is not None:
-            snapshot = self._planned.mark(snapshot)
+            state = self._planned.mark(state)
         with self._lock:
-            if snapshot.seq > self._latest.seq:
-                self._latest = snapshot
-        return snapshot
+            if state.seq > self._latest.seq:
+                self._latest = state
+        return state
 
     def watch_plans(self) -> PlannedWork:
         """Mark the outages that plans cause from now on. `fresh`, which guards use, is not affected."""
@@ -243,10 +245,10 @@ class Session:
         def trouble(text: str) -> None:
             self.note(Severity.WARNING, f"no history is kept: {text}", "provider")
 
-        def record(snapshot: ClusterState) -> None:
+        def record(state: ClusterState) -> None:
             # The state is incomplete until all endpoints have been polled.
             if self._opened:
-                history.record(snapshot)
+                history.record(state)
 
         try:
             self.history = history = History(history_file(self.profile), trouble)
@@ -337,7 +339,7 @@ class Session:
 
             settings = self.provider.profile_keys() if isinstance(self.provider, DetectsSettings) else {}
             namespace = str(settings.get("namespace", ""))
-            return Prometheus(self.prometheus, namespace).charts(self.snapshot(), row, until, seconds, count)
+            return Prometheus(self.prometheus, namespace).charts(self.state(), row, until, seconds, count)
         return self.history.charts(row.key, until, seconds, count) if self.history is not None else {}
 
     def refresh_now(self) -> None:
@@ -394,62 +396,59 @@ class Session:
     def note(self, severity: Severity, text: str, kind: str = "action") -> None:
         self._publish([Event(time.time(), kind, severity, sanitize(text))])
 
-    def _arrived(self, snapshot: ClusterState) -> None:
-        snapshot = self._keep_latest(snapshot)
-        old, self._published = self._published, snapshot
+    def _arrived(self, state: ClusterState) -> None:
+        state = self._keep_latest(state)
+        old, self._published = self._published, state
         with self._lock:
             watchers = list(self._watchers)
         for watcher in watchers:
-            watcher(snapshot)
+            watcher(state)
         try:
-            self._add_events(old, snapshot)
+            self._add_events(old, state)
         except EtcdtuiError as error:
             # For example, a stored plan is unreadable. Report it in the timeline and keep polling.
             self.note(Severity.CRITICAL, str(error), "provider")
 
-    def _add_events(self, old: ClusterState, snapshot: ClusterState) -> None:
+    def _add_events(self, old: ClusterState, state: ClusterState) -> None:
         """Add the events since the previous state to the timeline."""
-        if len(snapshot.answers) < len(old.answers) and not self._closed:
-            self._remember(snapshot)
+        if len(state.answers) < len(old.answers) and not self._closed:
+            self._remember(state)
             self._data.remember(old)
         self._publish_new_events()
-        if event := self._replacement.check(snapshot):
+        if event := self._replacement.check(state):
             self._publish([event])
-        agreed = self._last_agreed(snapshot)
+        agreed = self._last_agreed(state)
         if self._opened:
-            self._publish(list(between(old, snapshot, agreed)))
-        elif agreed is snapshot or not self.can_judge(snapshot):
+            self._publish(list(between(old, state, agreed)))
+        elif agreed is state or not self.can_judge(state):
             pass
-        elif first := initial_event(snapshot):
+        elif first := initial_event(state):
             self._opened = True
             self._publish([first])
         if not self._reported_interrupted and (self._opened or self._waited_long()):
             self._reported_interrupted = True
             self._report_interrupted()
 
-    def _last_agreed(self, snapshot: ClusterState) -> ClusterState:
-        """Return the state to compare leader and quorum with. During an election it is `snapshot` itself."""
-        if _is_planned_outage(snapshot):
-            return snapshot
-        if is_settled(snapshot):
+    def _last_agreed(self, state: ClusterState) -> ClusterState:
+        """Return the state to compare leader and quorum with. During an election it is `state` itself."""
+        if _is_planned_outage(state):
+            return state
+        if is_settled(state):
             self._disagree_since = None
         elif self._disagree_since is None:
-            self._disagree_since = snapshot.taken_at
-        if (
-            self._disagree_since is not None
-            and snapshot.taken_at - self._disagree_since < ELECTION_GRACE_PERIOD
-        ):
-            return snapshot
-        agreed, self._agreed = self._agreed, snapshot
+            self._disagree_since = state.taken_at
+        if self._disagree_since is not None and state.taken_at - self._disagree_since < ELECTION_GRACE_PERIOD:
+            return state
+        agreed, self._agreed = self._agreed, state
         return agreed
 
     @staticmethod
-    def _remember(snapshot: ClusterState) -> None:
+    def _remember(state: ClusterState) -> None:
         """Store the latest state of the members' data, which is checked before they are started again."""
-        if snapshot.cluster_id is not None:
+        if state.cluster_id is not None:
             from etcdtui.ops.engine.last_seen import remember
 
-            remember(snapshot)
+            remember(state)
 
     def _publish_new_events(self) -> None:
         from etcdtui.providers.base import EventSource
@@ -471,12 +470,12 @@ class Session:
         """Whether the cluster has responded, or `FIRST_ANSWER_WAIT` has passed."""
         return bool(self._latest.answers) or self._waited_long()
 
-    def can_judge(self, snapshot: ClusterState) -> bool:
-        if _is_planned_outage(snapshot):
+    def can_judge(self, state: ClusterState) -> bool:
+        if _is_planned_outage(state):
             return False
-        if snapshot.is_pending:
+        if state.is_pending:
             return time.monotonic() - self._began >= PENDING_WAIT
-        return bool(snapshot.answers) or self._waited_long()
+        return bool(state.answers) or self._waited_long()
 
     def _waited_long(self) -> bool:
         return time.monotonic() - self._began >= FIRST_ANSWER_WAIT
@@ -505,33 +504,31 @@ class Session:
         """Return write access to a member. Raises Unreachable or UsageError."""
         if self.read_only:
             raise UsageError("read-only mode", "restart without --read-only")
-        snapshot = self._latest
-        row = snapshot.rows[0] if snapshot.behind_proxy else snapshot.row_of_member(member_id)
+        state = self._latest
+        row = state.rows[0] if state.behind_proxy else state.row_of_member(member_id)
         if row is None or not row.endpoint:
             raise Unreachable(f"member {member_id:x} has no endpoint")
         return cast("EtcdWriter", self._poller.api(row.endpoint))
 
     def check_health(
         self,
-        snapshot: ClusterState | None = None,
+        state: ClusterState | None = None,
         timeout: float | None = None,
         on_result: Callable[[EndpointHealth], object] = bool,
     ) -> HealthReport:
         """Check the health of all endpoints and of the cluster.
 
         Args:
-            snapshot: a current cluster state; None polls the cluster first.
+            state: a current cluster state; None polls the cluster first.
             timeout: seconds that an endpoint has to respond; by default etcdctl's timeouts, up to 7 s.
             on_result: called from another thread with each endpoint's result as soon as it is available.
         """
         from etcdtui.runtime import health
 
-        snapshot = snapshot or self.fresh(self._poller.timeout * 2)
+        state = state or self.fresh(self._poller.timeout * 2)
         limits = {} if timeout is None else {"dial_timeout": min(timeout, 2.0), "timeout": timeout}
-        report = health.check(snapshot, self.reader, wall_time=time.time(), on_result=on_result, **limits)
-        return replace(
-            report, findings=health.add_provider_findings(report.findings, self.provider, snapshot)
-        )
+        report = health.check(state, self.reader, wall_time=time.time(), on_result=on_result, **limits)
+        return replace(report, findings=health.add_provider_findings(report.findings, self.provider, state))
 
     def diagnose(
         self, on_result: Callable[[EndpointHealth], object] = bool, *, compare_data: bool = False
@@ -546,29 +543,29 @@ class Session:
 
         timeout = self._poller.patience
         deadline = time.monotonic() + timeout
-        snapshot = self._poller.fresh(timeout, compare_all=True)
-        snapshot = self._keep_latest(snapshot)
+        state = self._poller.fresh(timeout, compare_all=True)
+        state = self._keep_latest(state)
         # Right after connecting to the hosts, the addresses of their members are still guesses.
-        while self.connects_first and time.monotonic() < deadline and any(map(_is_guessed, snapshot.rows)):
+        while self.connects_first and time.monotonic() < deadline and any(map(_is_guessed, state.rows)):
             time.sleep(0.3)
-            snapshot = self.fresh(timeout)
-        snapshot = self.check_data(snapshot, "thorough")
-        snapshot = replace(snapshot, facts=self._facts.read(snapshot, DIAGNOSIS_TIMEOUT))
-        report = self.check_health(snapshot, on_result=on_result)
-        findings = complete(self, snapshot, report, with_hashes=compare_data)
-        return replace(report, findings=self.plan_remedies(findings, snapshot))
+            state = self.fresh(timeout)
+        state = self.check_data(state, "thorough")
+        state = replace(state, facts=self._facts.read(state, DIAGNOSIS_TIMEOUT))
+        report = self.check_health(state, on_result=on_result)
+        findings = complete(self, state, report, with_hashes=compare_data)
+        return replace(report, findings=self.plan_remedies(findings, state))
 
     def compare_data(self) -> Finding:
         """Compare the data of all voters. This reads their whole databases."""
         from etcdtui.runtime.diagnosis import compare_data
 
-        return self.plan_remedies([compare_data(self)], self.snapshot())[0]
+        return self.plan_remedies([compare_data(self)], self.state())[0]
 
-    def plan_remedies(self, findings: Sequence[Finding], snapshot: ClusterState) -> tuple[Finding, ...]:
+    def plan_remedies(self, findings: Sequence[Finding], state: ClusterState) -> tuple[Finding, ...]:
         """Return the findings, each with the first remedy that can be planned now, or with none."""
         if not any(finding.remedies for finding in findings):
             return tuple(findings)
-        return self._remedy_planner(snapshot).choose_all(findings)
+        return self._remedy_planner(state).choose_all(findings)
 
     def watch_remedies(self) -> None:
         """Keep `ClusterState.refused_remedies` up to date from now on. Call it once."""
@@ -577,20 +574,20 @@ class Session:
             self._poller.refused_remedies = refused
             self._poller.changed()
 
-        def update(snapshot: ClusterState) -> None:
+        def update(state: ClusterState) -> None:
             if self._remedies is None:
                 # Imported here, in the poller's thread, so that the first frame does not wait for it.
                 from etcdtui.runtime.remedies import RemedyWatcher
 
                 self._remedies = RemedyWatcher(self._remedy_planner, publish)
-            self._remedies.update(snapshot)
+            self._remedies.update(state)
 
         self.subscribe(update)
 
-    def _remedy_planner(self, snapshot: ClusterState) -> RemedyPlanner:
+    def _remedy_planner(self, state: ClusterState) -> RemedyPlanner:
         from etcdtui.runtime.remedies import RemedyPlanner
 
-        return RemedyPlanner(snapshot, self.whole_provider, self.snapshots, read_only=self.changes_forbidden)
+        return RemedyPlanner(state, self.whole_provider, self.snapshots, read_only=self.changes_forbidden)
 
     # -- actions ---------------------------------------------------------------------------
 
@@ -649,9 +646,9 @@ class Session:
         )
 
 
-def _is_planned_outage(snapshot: ClusterState) -> bool:
+def _is_planned_outage(state: ClusterState) -> bool:
     """Return whether a running plan is the only reason why the cluster has no quorum."""
-    return snapshot.as_planned and not (snapshot.members_known and quorum_status(snapshot).has_quorum)
+    return state.as_planned and not (state.members_known and quorum_status(state).has_quorum)
 
 
 def _is_guessed(row: EndpointRow) -> bool:

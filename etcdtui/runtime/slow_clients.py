@@ -104,10 +104,10 @@ def top_groups(lines: Iterable[str], count: int) -> list[Group]:
     return largest[:count] if client is None or client in largest[:count] else [*largest[: count - 1], client]
 
 
-def member_hosts(snapshot: ClusterState) -> dict[str, str]:
+def member_hosts(state: ClusterState) -> dict[str, str]:
     """Name the addresses of the members' hosts. This sends no request to the overloaded cluster."""
     names = dict.fromkeys(("127.0.0.1", "::1"), "the member's own host, or a tunnel")
-    for member in snapshot.members:
+    for member in state.members:
         for url in (*member.client_urls, *member.peer_urls):
             with contextlib.suppress(ValueError):
                 names.setdefault(urlsplit(url).hostname or "", f"host of {member.label}")
@@ -115,9 +115,9 @@ def member_hosts(snapshot: ClusterState) -> dict[str, str]:
     return names
 
 
-def resolve(session: OpenCluster, snapshot: ClusterState, addresses: set[str]) -> dict[str, str]:
+def resolve(session: OpenCluster, state: ClusterState, addresses: set[str]) -> dict[str, str]:
     """Name addresses after members, and after the API servers, nodes and pods that the cluster stores."""
-    names = member_hosts(snapshot)
+    names = member_hosts(state)
     wanted, reader = addresses - {"", "127.0.0.1", "::1"}, KeyReader(session)
     with contextlib.suppress(EtcdtuiError):
         for root in ROOTS if wanted else ():

@@ -26,7 +26,7 @@ from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, effective_keys, format_key, keymap_problems
 from etcdtui.ui.screens.main import MainScreen, footer_line
 from etcdtui.ui.spans import Line, Span, width_of
-from etcdtui.ui.threads import EventHappened, SnapshotReady, report_crashes, run
+from etcdtui.ui.threads import EventHappened, StateReady, report_crashes, run
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
@@ -156,7 +156,7 @@ class EtcdtuiApp(AppActions):
                 self.keys["health"]
             )
 
-        main = MainScreen(self.session.snapshot(), self.session.read_only, keys, key_of, demo=self._demo)
+        main = MainScreen(self.session.state(), self.session.read_only, keys, key_of, demo=self._demo)
         main.choice = remembered(self.settings)
         return main
 
@@ -191,16 +191,16 @@ class EtcdtuiApp(AppActions):
             self.action_perform(self._first_action)
 
     def _subscribe(self) -> None:
-        """Start the session and display its snapshots and events."""
+        """Start the session and display its states and events."""
         session = self.session
         self._unsubscribe = [
-            session.subscribe(lambda snapshot: self._forward(SnapshotReady(session, snapshot))),
+            session.subscribe(lambda state: self._forward(StateReady(session, state))),
             session.subscribe_events(lambda event: self._forward(EventHappened(session, event))),
         ]
         self._load_actions()
         self._early = session.events()
         self.main.timeline.add(self._early)
-        self.main.show(session.snapshot())
+        self.main.show(session.state())
         run(self, self._start_polling, lambda _: None, self._failed, "etcdtui-start")
 
     def open_cluster(self, session: Session) -> None:
@@ -212,7 +212,7 @@ class EtcdtuiApp(AppActions):
             self._use(session)
         with self.batch_update():
             self.pop_screen()
-            self.main.turn_to(session.snapshot(), session.read_only)
+            self.main.turn_to(session.state(), session.read_only)
             self._subscribe()
 
     def _start_polling(self) -> None:
@@ -233,26 +233,26 @@ class EtcdtuiApp(AppActions):
         if self._prompter is not None:
             self._prompter.detach()
 
-    def _forward(self, message: SnapshotReady | EventHappened) -> None:
+    def _forward(self, message: StateReady | EventHappened) -> None:
         # The event loop may already be closed.
         with contextlib.suppress(RuntimeError):
             self.post_message(message)
 
     # -- messages --------------------------------------------------------------------------
 
-    def on_snapshot_ready(self, message: SnapshotReady) -> None:
-        """Draw a snapshot and update open panels."""
+    def on_state_ready(self, message: StateReady) -> None:
+        """Draw a state and update open panels."""
         if not self.is_running or message.source is not self.session:
             # The console is closing or has switched to another cluster.
             return
         if self.past.at is None:
-            self.main.show(message.snapshot)
+            self.main.show(message.state)
         self._draw_charts()
         self._draw_findings()
-        self.flow.snapshot_arrived()
+        self.flow.state_arrived()
         self._check_interrupted()
-        if (update := getattr(self.screen, "update_snapshot", None)) is not None:
-            update(message.snapshot)
+        if (update := getattr(self.screen, "update_state", None)) is not None:
+            update(message.state)
 
     def _draw_charts(self) -> None:
         """Draw the selected member's metrics if the terminal is large enough."""
@@ -266,14 +266,14 @@ class EtcdtuiApp(AppActions):
         self._strip.update(self.past.at)
 
     def _draw_findings(self) -> None:
-        """Draw the findings for the displayed snapshot if the terminal is large enough."""
+        """Draw the findings for the displayed state if the terminal is large enough."""
         main = self.main
-        if main.room_for_findings and any(row.reading.read_at for row in main.snapshot.rows):
+        if main.room_for_findings and any(row.reading.read_at for row in main.state.rows):
             from etcdtui.model.findings import findings
             from etcdtui.ui.finding_lines import first_lines
 
             # For a demo cluster, known issues of the etcd version appear only in the health check.
-            visible = [f for f in findings(main.snapshot) if not self._demo or f.check != "known issues"]
+            visible = [f for f in findings(main.state) if not self._demo or f.check != "known issues"]
             width, height = main.size.width, main.room_for_findings
             main.show_findings(first_lines(visible, self.remedies(), width, height))
 

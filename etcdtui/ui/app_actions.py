@@ -133,7 +133,7 @@ class AppActions(Console):
             if action.id == action_id:
                 if row := row or self._row_to_fix(action_id):
                     self.main.endpoints.move_to(row)
-                target = self.main.snapshot.row_by_key(row) if row else self.main.selected
+                target = self.main.state.row_by_key(row) if row else self.main.selected
                 self.flow.begin(action, target, self._remedy_options(action_id, target, offered))
                 return
         reason = "in read-only mode" if self.session.read_only else "for this cluster"
@@ -154,7 +154,7 @@ class AppActions(Console):
         """Return the options with which a finding offers this action for this row; empty if none does."""
         from etcdtui.model.findings import findings
 
-        offered = offered or [remedy for f in findings(self.main.snapshot) for remedy in f.remedies]
+        offered = offered or [remedy for f in findings(self.main.state) for remedy in f.remedies]
         targets = ("", row.key if row else "")
         return next((dict(r.options) for r in offered if r.action == action_id and r.row in targets), {})
 
@@ -192,7 +192,7 @@ class AppActions(Console):
         def compare() -> None:
             run(self, self.session.compare_data, screen.show_finding, lambda e: screen.show_error(str(e)))
 
-        cached_report = preliminary_report(self.main.snapshot, checked=is_live)
+        cached_report = preliminary_report(self.main.state, checked=is_live)
         # `remedies` shows the palette's key for an action that has none of its own.
         keys = {action.id: self.bound.get(action.id) or self.keys["palette"] for action in self.actions}
         screen = HealthScreen(cached_report, start, compare, self.remedies(), keys)
@@ -209,7 +209,7 @@ class AppActions(Console):
         from etcdtui.ui.screens.reports import DetailsScreen
 
         if (row := self.main.selected) is not None:
-            self.push_screen(DetailsScreen(self.main.snapshot, row))
+            self.push_screen(DetailsScreen(self.main.state, row))
 
     def action_log(self) -> None:
         row, source = self.main.selected, self.session.logs
@@ -261,7 +261,7 @@ class AppActions(Console):
                     self.main.endpoints.move_to(screen.row)
                 self.call_later(command.run)
 
-        rows = {row.name: row.key for row in self.main.snapshot.rows}
+        rows = {row.name: row.key for row in self.main.state.rows}
         screen = CommandScreen(self.commands(), rows)
         self.push_screen(screen, run_it)
 
@@ -275,7 +275,7 @@ class AppActions(Console):
                 "No metrics: no history is recorded" if row else "No metrics: select a member", "warning"
             )
         else:
-            self.push_screen(ChartsScreen(self.session, self.main.snapshot.rows, row, self.past.at))
+            self.push_screen(ChartsScreen(self.session, self.main.state.rows, row, self.past.at))
 
     def action_keys(self) -> None:
         from etcdtui.ui.screens.keys import KeysScreen
@@ -408,7 +408,7 @@ class AppActions(Console):
 
         main = self.main
         screen = ColumnsScreen(
-            status_columns(main.snapshot), main.columns, main.choice or ColumnChoice(), self._choose_columns
+            status_columns(main.state), main.columns, main.choice or ColumnChoice(), self._choose_columns
         )
         self.push_screen(screen)
 

@@ -212,8 +212,8 @@ class ActionFlow:
 
         self._app.push_screen(InterruptedScreen(plans), decided)
 
-    def snapshot_arrived(self) -> None:
-        """Check the plan under review against the latest snapshot."""
+    def state_arrived(self) -> None:
+        """Check the plan under review against the latest state."""
         if self._review is not None:
             self._review.show_verdicts(tuple(self._session.verdicts(self._review.plan)))
 
@@ -249,7 +249,7 @@ class ActionFlow:
             done = str(report.phase) == "done"
             post(self._app, lambda: panel.advance(at + done, "" if done else note, report.end))
 
-        before = self._session.snapshot()
+        before = self._session.state()
 
         def work() -> Result:
             return self._session.execute(
@@ -275,7 +275,7 @@ class ActionFlow:
             # Clear the notice. If another plan is interrupted, the periodic check shows it again.
             self._app.main.interrupted = ""
             panel.dismiss(None)
-            text = result_message(result, before, self._session.snapshot())
+            text = result_message(result, before, self._session.state())
             self._app.call_later(self._app.tell, f"{result.plan.title}: Done", text)
         else:
             panel.finish(result)
@@ -294,7 +294,7 @@ class ActionFlow:
     def _follow_up(self, result: Result | None) -> None:
         if offer := self._offer_after(result):
             action = next(action for action in self._session.actions() if action.id == offer.action)
-            self.begin(action, self._session.snapshot().row_by_key(offer.row), dict(offer.options))
+            self.begin(action, self._session.state().row_by_key(offer.row), dict(offer.options))
 
     def leave(self) -> None:
         """Quit. If a plan is running, ask whether to quit now or after the current step."""

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 _Choose = Callable[["History", float], float | None]
 _Moment = tuple[float, ClusterState, tuple[Event, ...]]
-"""Time, snapshot and the events up to that time. A snapshot without rows means the live view."""
+"""Time, state and the events up to that time. A state without rows means the live view."""
 
 
 class Past:
@@ -52,7 +52,7 @@ class Past:
         """Return to the live view."""
         if self.at is not None:
             self.at = None
-            self._app.main.show_moment(self._session.snapshot(), self._session.events())
+            self._app.main.show_moment(self._session.state(), self._session.events())
 
     def _go_to(self, choose: _Choose) -> None:
         """Show the point in time that `choose` computes from the currently displayed time."""
@@ -68,8 +68,8 @@ class Past:
                 return None
             if at >= time.time() - 1:
                 return time.time(), ClusterState(""), ()
-            snapshot = history.moment(at)
-            return None if snapshot is None else (at, snapshot, history.events(at))
+            state = history.moment(at)
+            return None if state is None else (at, state, history.events(at))
 
         run(self._app, read, self._show, lambda error: self._app.say(str(error), "error"), "etcdtui-past")
 
@@ -79,10 +79,10 @@ class Past:
         if moment is None:
             self._app.say("The history begins here")
             return
-        self.at, snapshot, events = moment
-        if not snapshot.rows:
+        self.at, state, events = moment
+        if not state.rows:
             self.leave()
             return
         ago = duration(time.time() - self.at)
         clock = time.strftime("%a %H:%M:%S", time.localtime(self.at))
-        self._app.main.show_moment(snapshot, events, f" {clock} · {ago} ago · esc: now ")
+        self._app.main.show_moment(state, events, f" {clock} · {ago} ago · esc: now ")

@@ -69,7 +69,7 @@ MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(
 )
 
 
-def _status_tone(snapshot: ClusterState, row: EndpointRow, key: str, text: str) -> str:
+def _status_tone(state: ClusterState, row: EndpointRow, key: str, text: str) -> str:
     if row.activity is not None and key != "name":
         return "learner" if key == "state" else "dim"
     if key == "state":
@@ -85,29 +85,27 @@ def _status_tone(snapshot: ClusterState, row: EndpointRow, key: str, text: str) 
     if not row.reading.answered or key in ("id", "endpoint") or text in ("false", "-"):
         return "dim"
     status = row.reading.status
-    if key == "raft_term" and status is not None and status.raft_term != snapshot.raft_term:
+    if key == "raft_term" and status is not None and status.raft_term != state.raft_term:
         return "warn"
     return ""
 
 
-def status_sheet(snapshot: ClusterState) -> tuple[tuple[Column, ...], Sheet]:
-    columns = status_columns(snapshot)
+def status_sheet(state: ClusterState) -> tuple[tuple[Column, ...], Sheet]:
+    columns = status_columns(state)
     rows = []
-    for row in snapshot.rows:
-        texts = [
-            (c.key, "" if row.activity and c.key == "errors" else c.text(snapshot, row)) for c in columns
-        ]
-        rows.append((row.key, tuple(Cell(t, _status_tone(snapshot, row, k, t)) for k, t in texts)))
+    for row in state.rows:
+        texts = [(c.key, "" if row.activity and c.key == "errors" else c.text(state, row)) for c in columns]
+        rows.append((row.key, tuple(Cell(t, _status_tone(state, row, k, t)) for k, t in texts)))
     return columns, Sheet(tuple(c.key for c in columns), tuple(rows))
 
 
-def member_sheet(snapshot: ClusterState) -> Sheet:
+def member_sheet(state: ClusterState) -> Sheet:
     styles = ("dim", "", "strong", "", "", "dim", "")
     rows = []
     # The endpoint table has a row for every member. Use its order.
-    for member in (row.member for row in snapshot.rows if row.member is not None):
-        cells = [Cell(t, style) for t, style in zip(member_cells(snapshot, member), styles, strict=True)]
-        if not member.started and not snapshot.as_planned:
+    for member in (row.member for row in state.rows if row.member is not None):
+        cells = [Cell(t, style) for t, style in zip(member_cells(state, member), styles, strict=True)]
+        if not member.started and not state.as_planned:
             cells[1] = Cell(cells[1].text, "warn")
         if member.is_learner:
             cells[5] = Cell(cells[5].text, "learner")
@@ -115,37 +113,37 @@ def member_sheet(snapshot: ClusterState) -> Sheet:
     return Sheet(tuple(c.key for c in MEMBER_COLUMNS), tuple(rows))
 
 
-def _identity(snapshot: ClusterState) -> Line:
-    versions = sorted({sanitize(s.version) for s in snapshot.answers})
-    parts: list[Sequence[Span]] = [[Span(f" {sanitize(snapshot.name, 24)} ", "badge")]]
-    if snapshot.cluster_id is not None:
-        parts.append([Span(f"{snapshot.cluster_id:x}", "dim")])
+def _identity(state: ClusterState) -> Line:
+    versions = sorted({sanitize(s.version) for s in state.answers})
+    parts: list[Sequence[Span]] = [[Span(f" {sanitize(state.name, 24)} ", "badge")]]
+    if state.cluster_id is not None:
+        parts.append([Span(f"{state.cluster_id:x}", "dim")])
     if versions:
         parts.append([Span("etcd " + " + ".join(versions), "warn" if len(versions) > 1 else "")])
-    if snapshot.leader_id is not None:
-        name = sanitize(snapshot.label(snapshot.leader_id), 24)
+    if state.leader_id is not None:
+        name = sanitize(state.label(state.leader_id), 24)
         parts.append(
-            [Span(f"{GLYPHS[State.LEADER]} leader {name}", "leader"), Span(f", term {snapshot.raft_term}")]
+            [Span(f"{GLYPHS[State.LEADER]} leader {name}", "leader"), Span(f", term {state.raft_term}")]
         )
-    elif snapshot.answers:
-        parts.append([Span("No leader", "dim" if snapshot.as_planned else "bad")])
-    if snapshot.members_known:
-        learners = sum(m.is_learner for m in snapshot.members)
+    elif state.answers:
+        parts.append([Span("No leader", "dim" if state.as_planned else "bad")])
+    if state.members_known:
+        learners = sum(m.is_learner for m in state.members)
         extra = f", {plural(learners, 'learner')}" if learners else ""
-        parts.append([Span(plural(len(snapshot.members), "member") + extra)])
+        parts.append([Span(plural(len(state.members), "member") + extra)])
     first, *rest = parts
     return (*first, Span(" "), *joined(rest, DOT))
 
 
-def _voter_markers(snapshot: ClusterState, well: str = "ok") -> Line:
+def _voter_markers(state: ClusterState, well: str = "ok") -> Line:
     """Return a status marker for each voter and learner.
 
     Args:
         well: the tone used for healthy voters.
     """
     markers = []
-    for row in snapshot.voters:
-        if is_healthy_voter(snapshot, row):
+    for row in state.voters:
+        if is_healthy_voter(state, row):
             markers.append(Span("● ", well))
         elif row.activity is not None:
             markers.append(Span(f"{ACTIVITY_GLYPH} ", "learner"))
@@ -154,24 +152,24 @@ def _voter_markers(snapshot: ClusterState, well: str = "ok") -> Line:
         else:
             # A hollow marker means that the voter responds but does not follow the current leader.
             markers.append(Span("○ ", "warn") if row.reading.answered else Span("✖ ", "bad"))
-    markers += [Span("◐ ", "learner") for m in snapshot.members if m.is_learner]
+    markers += [Span("◐ ", "learner") for m in state.members if m.is_learner]
     return tuple(markers)
 
 
-def _unknown_line(snapshot: ClusterState, width: int) -> Line:
+def _unknown_line(state: ClusterState, width: int) -> Line:
     """Return a line that explains why the quorum status is unknown, or an empty line if it is known."""
-    now, markers = quorum_status(snapshot), _voter_markers(snapshot)
+    now, markers = quorum_status(state), _voter_markers(state)
     tail: Line = (DOT, Span("c", "key", "app.health"))
     if now.confirmed:
         return ()
     if now.voters == 0 or not now.known:
-        if not any(r.reading.read_at for r in snapshot.rows):
+        if not any(r.reading.read_at for r in state.rows):
             return (Span("Connecting", "dim"),)
-        hint = next((r.reading.hint for r in snapshot.rows if r.reading.hint), "")
-        why = f"Voters unknown: {sanitize(snapshot.members_error) or 'no endpoint is responding'}"
-        if hint and not snapshot.answers:
+        hint = next((r.reading.hint for r in state.rows if r.reading.hint), "")
+        why = f"Voters unknown: {sanitize(state.members_error) or 'no endpoint is responding'}"
+        if hint and not state.answers:
             # Show only the hint. The row's detail lines show the error.
-            denied = any(r.state is State.NOT_PERMITTED for r in snapshot.rows)
+            denied = any(r.state is State.NOT_PERMITTED for r in state.rows)
             why = f"{'Not permitted' if denied else 'No answer'}: {sanitize(hint)}"
         line: Line = (*markers, Span(why, "warn"))
     elif now.is_uncertain:
@@ -208,14 +206,14 @@ MIN_PROBLEM_WIDTH = 34
 """Width in cells that is reserved for the problem text before less urgent details are added."""
 
 
-def _problem_line(snapshot: ClusterState, worst: Headline, key: str, width: int) -> Line:
+def _problem_line(state: ClusterState, worst: Headline, key: str, width: int) -> Line:
     """Return the most severe problem with the key that fixes it, plus other details if they fit."""
-    now, rejected = quorum_status(snapshot), worst.severity is Severity.CRITICAL and not worst.healthy
+    now, rejected = quorum_status(state), worst.severity is Severity.CRITICAL and not worst.healthy
     action = f"app.perform('{worst.remedy}','{worst.row}')" if worst.remedy else "app.health"
     if worst.remedy == INTERRUPTED:
         action = "app.unfinished"
-    lead: Line = _voter_markers(snapshot, "warn" if rejected else "ok")
-    if not now.has_quorum and (snapshot.answers or too_few_run(snapshot)):
+    lead: Line = _voter_markers(state, "warn" if rejected else "ok")
+    if not now.has_quorum and (state.answers or too_few_run(state)):
         lead += (Span(" No quorum ", "alert"), Span(" "))
     glyph, tone = SIGN[worst.severity]
     text = f"{glyph} {worst.text}" if worst.healthy else worst.text
@@ -226,9 +224,7 @@ def _problem_line(snapshot: ClusterState, worst: Headline, key: str, width: int)
         status = next((line for line in longer if width_of(line) + 3 + cell_len(text) <= room), short)
         lead += (*status, DOT)
         room -= width_of(status) + 3
-    alarms = [
-        f"{sanitize(a.kind)} {sanitize(snapshot.label(a.member_id), 12)}" for a in snapshot.alarms or ()
-    ]
+    alarms = [f"{sanitize(a.kind)} {sanitize(state.label(a.member_id), 12)}" for a in state.alarms or ()]
     facts: list[Line] = [(Span(f" ⚠ Alarm {alarm} ", "alert"),) for alarm in alarms if rejected]
     facts += [line for line in _tolerance(now) if now.has_quorum and not worst.healthy]
     needed = min(cell_len(text), MIN_PROBLEM_WIDTH)
@@ -237,27 +233,27 @@ def _problem_line(snapshot: ClusterState, worst: Headline, key: str, width: int)
     return (*lead, Span(text, tone), *tail, *((Span("  "), *fact) if fact else ()))
 
 
-def _planned_line(snapshot: ClusterState) -> Line:
+def _planned_line(state: ClusterState) -> Line:
     """Return the header's line for a cluster whose members a plan is stopping, starting or adding."""
-    now = quorum_status(snapshot)
+    now = quorum_status(state)
     serves = f"{now.healthy} of {now.voters} voters healthy" if now.has_quorum else "no writes meanwhile"
-    activities = Span(sanitize(snapshot.activities) or "electing a leader", "learner")
-    return (*_voter_markers(snapshot), activities, DOT, Span(serves, "strong"))
+    activities = Span(sanitize(state.activities) or "electing a leader", "learner")
+    return (*_voter_markers(state), activities, DOT, Span(serves, "strong"))
 
 
-def _problems(snapshot: ClusterState) -> Line:
+def _problems(state: ClusterState) -> Line:
     spans: list[Span] = []
-    if snapshot.alarms is None and snapshot.answers:
+    if state.alarms is None and state.answers:
         spans.append(Span("Alarms unknown ", "warn"))
-    if snapshot.provider_error:
-        spans.append(Span(f"nodes: {sanitize(snapshot.provider_error)} ", "warn"))
-    elif snapshot.members_error and snapshot.members_known:
+    if state.provider_error:
+        spans.append(Span(f"nodes: {sanitize(state.provider_error)} ", "warn"))
+    elif state.members_error and state.members_known:
         spans.append(Span("Member list outdated ", "warn"))
     return tuple(spans)
 
 
 def header_lines(
-    snapshot: ClusterState,
+    state: ClusterState,
     read_only: bool,
     width: int,
     outdated: float = 0,
@@ -269,40 +265,38 @@ def header_lines(
     """Return the two header lines: the cluster identity, and the quorum status with any problems.
 
     Args:
-        outdated: age of the snapshot in seconds if the next one is overdue, else 0.
+        outdated: age of the state in seconds if the next one is overdue, else 0.
         key_of: maps an action ID to its key, falling back to the key of the health check.
         past: label of the displayed point in time, or empty for the live view.
         tour: suggestions shown while the demo cluster is healthy. None for other clusters.
         interrupted: see `headline`.
     """
-    badges = [Span(past, "alert") if past else Span(f" {snapshot.refresh:g}s ", "dim")]
+    badges = [Span(past, "alert") if past else Span(f" {state.refresh:g}s ", "dim")]
     if outdated:
         badges.insert(0, Span(f" Not updated for {duration(outdated)} ", "alert"))
     if read_only:
         badges.insert(0, Span(" Read-only ", "badge"))
-    if snapshot.paused:
+    if state.paused:
         badges[-1:] = [Span(" "), Span(" Paused ", "caution")]
-    first = spread(_identity(snapshot), badges, width)
-    if (worst := headline(snapshot, interrupted, demo=tour is not None)) is not None:
-        return first, (Span(" "), *_problem_line(snapshot, worst, key_of(worst.remedy), width - 1))
-    if snapshot.as_planned and (snapshot.activities or not quorum_status(snapshot).has_quorum):
-        return first, fitted((Span(" "), *_planned_line(snapshot)), width)
-    if unknown := _unknown_line(snapshot, width - 2):
+    first = spread(_identity(state), badges, width)
+    if (worst := headline(state, interrupted, demo=tour is not None)) is not None:
+        return first, (Span(" "), *_problem_line(state, worst, key_of(worst.remedy), width - 1))
+    if state.as_planned and (state.activities or not quorum_status(state).has_quorum):
+        return first, fitted((Span(" "), *_planned_line(state)), width)
+    if unknown := _unknown_line(state, width - 2):
         return first, (Span(" "), *unknown)
-    markers = _voter_markers(snapshot)
-    longest, *shorter, _ = ((Span(" "), *markers, *line) for line in _tolerance(quorum_status(snapshot)))
+    markers = _voter_markers(state)
+    longest, *shorter, _ = ((Span(" "), *markers, *line) for line in _tolerance(quorum_status(state)))
     if tour:
-        return first, fitted(
-            (Span(" "), *markers, *_tolerance(quorum_status(snapshot))[-2], DOT, *tour), width
-        )
+        return first, fitted((Span(" "), *markers, *_tolerance(quorum_status(state))[-2], DOT, *tour), width)
     used = width_of(longest)
-    if problems := _problems(snapshot):
+    if problems := _problems(state):
         room = max(width - used - 1, width * 3 // 5)
         problems = tuple(span._replace(text=without_middle(span.text, room)) for span in problems)
         fitting = (line for line in (longest, *shorter) if width_of(line) + width_of(problems) < width)
         return first, spread(next(fitting, shorter[-1]), problems, width)
     # The provider's note is shown only if it does not shorten the quorum status.
-    notes = (Span(f"{text} ", "dim") for text in _notes(sanitize(snapshot.provider_note, 60)))
+    notes = (Span(f"{text} ", "dim") for text in _notes(sanitize(state.provider_note, 60)))
     note = next(((note,) for note in notes if used + width_of((note,)) < width), ())
     return first, spread(longest, note, width)
 
@@ -317,32 +311,32 @@ def _notes(text: str) -> Iterator[str]:
         yield rest.partition(",")[0]
 
 
-def _loss(snapshot: ClusterState, row: EndpointRow) -> Span:
+def _loss(state: ClusterState, row: EndpointRow) -> Span:
     if row.activity is not None:
         return Span(f"{sanitize(row.name, 40)} is {row.activity_text} as planned", "learner")
-    text = sanitize(loss_sentence(snapshot, row))
-    if not row.is_voter or not quorum_status(snapshot).known:
+    text = sanitize(loss_sentence(state, row))
+    if not row.is_voter or not quorum_status(state).known:
         return Span(text)
-    after = after_losing(snapshot, [row])
+    after = after_losing(state, [row])
     if not after.has_quorum:
         return Span(text, "bad")
     return Span(text, "ok" if after.failure_tolerance else "warn")
 
 
-def _condition(snapshot: ClusterState, row: EndpointRow) -> Line:
+def _condition(state: ClusterState, row: EndpointRow) -> Line:
     reading = row.reading
     sign, style = row.state_text, STATE_STYLES[row.state]
     if row.activity is not None:
         return (Span(sign, "learner"),)
     if reading.answered:
-        errors = errors_text(snapshot, row)
+        errors = errors_text(state, row)
         error_span = Span(f"errors: {errors}", "bad") if errors else Span("no errors", "dim")
         return joined(
             [[Span(sign, style)], [Span(f"RTT {coarse_rtt(reading.shown_rtt)}")], [error_span]], DOT
         )
     if reading.answered_at is not None:
-        sign += f" {duration(snapshot.taken_at - reading.answered_at)}"
-    reason = "waits for its peers" if waits_for_peers(snapshot, row) else sanitize(reading.reason)
+        sign += f" {duration(state.taken_at - reading.answered_at)}"
+    reason = "waits for its peers" if waits_for_peers(state, row) else sanitize(reading.reason)
     return joined([[Span(sign, style)], [Span(reason)]], DOT)
 
 
@@ -363,21 +357,21 @@ def _node(row: EndpointRow) -> list[Sequence[Span]]:
 
 
 def detail_lines(
-    snapshot: ClusterState, row: EndpointRow | None, hidden: Sequence[Column], width: int, height: int
+    state: ClusterState, row: EndpointRow | None, hidden: Sequence[Column], width: int, height: int
 ) -> list[Line]:
     """Return the detail lines for the selected row: failure impact, state, node and hidden columns."""
     if row is None:
         return [(Span(" No row selected", "dim"),)]
     rest: list[Sequence[Span]] = []
     for column in hidden:
-        text = column.text(snapshot, row)
+        text = column.text(state, row)
         shown = column.key in COLUMNS_IN_DETAILS or column.key.startswith(NODE_COLUMN_PREFIX)
         if not shown and text not in ("", "-"):
             rest.append([Span(f"{column.title} ", "dim"), Span(text)])
     known = row.member is not None or row.reading.status is not None
-    first: Line = (_loss(snapshot, row),) if known else (Span(sanitize(row.name, 40), "strong"),)
+    first: Line = (_loss(state, row),) if known else (Span(sanitize(row.name, 40), "strong"),)
     room = width - 4
-    lines = [*wrapped(first, room), *wrapped(_condition(snapshot, row), room)]
+    lines = [*wrapped(first, room), *wrapped(_condition(state, row), room)]
     lines += _packed([*_node(row), *rest], room, height - len(lines))
     if len(lines) > height:
         lines[height - 1 :] = [fitted((*lines[height - 1], Span(" "), *lines[height]), room)]

@@ -18,25 +18,25 @@ if TYPE_CHECKING:
     from textual.app import App
 
 
-class SnapshotReady(Message, bubble=False):
+class StateReady(Message, bubble=False):
     """A new cluster state. It replaces an earlier state that has not been drawn yet.
 
     Args:
         source: the session that sent it. The console may have switched to another session since.
     """
 
-    def __init__(self, source: object, snapshot: ClusterState) -> None:
+    def __init__(self, source: object, state: ClusterState) -> None:
         super().__init__()
         self.source = source
-        self.snapshot = snapshot
+        self.state = state
 
     def can_replace(self, message: Message) -> bool:
         """Return whether an older message can be dropped."""
-        return isinstance(message, SnapshotReady) and message.source is self.source
+        return isinstance(message, StateReady) and message.source is self.source
 
 
 class EventHappened(Message, bubble=False):
-    """A new event for the timeline; see `SnapshotReady`."""
+    """A new event for the timeline; see `StateReady`."""
 
     def __init__(self, source: object, event: Event) -> None:
         super().__init__()

@@ -175,17 +175,15 @@ def test_open_session_notices_a_certificate_that_its_connection_never_sees(secur
     ) as session:
 
         def messages():
-            return " ".join(finding.message for finding in findings(session.snapshot()))
+            return " ".join(finding.message for finding in findings(session.state()))
 
         session.start_background_tasks()
         session.start()
-        wait_until(
-            lambda: "3 certificates valid" in messages() and session.snapshot().answers, "a first read"
-        )
+        wait_until(lambda: "3 certificates valid" in messages() and session.state().answers, "a first read")
         ca.write(directory, "server", days=-1)
         wait_until(lambda: "expired" in messages(), "the expiry is reported")
-        assert ranked(findings(session.snapshot()))[0].severity.value == "critical"
-        assert session.snapshot().answers
+        assert ranked(findings(session.state()))[0].severity.value == "critical"
+        assert session.state().answers
         ca.write(directory, "server")
         wait_until(lambda: "3 certificates valid" in messages(), "the finding is resolved")
 

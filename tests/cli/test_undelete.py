@@ -419,7 +419,7 @@ def test_time_is_found_in_the_recorded_history(store: Store, capsys: pytest.Capt
         session = undelete._cluster(parsed("diff", "/", "--endpoints", store.cluster.urls[0]), stack)
         history = History(history_file(session.profile), print)
         stack.callback(history.close)
-        history.record(session.snapshot())
+        history.record(session.state())
         while history.moment(time.time()) is None:
             time.sleep(0.01)
     before = datetime.now().astimezone().isoformat()

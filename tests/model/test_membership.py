@@ -39,38 +39,38 @@ def seen(
     seats += [Seat(20 + n, 20 + n, started=False, up=False) for n in range(unstarted)]
     if learner:
         seats.append(Seat(9, 9, learner=True, seen=learner))
-    return World(seats, version, leader).snapshot()
+    return World(seats, version, leader).state()
 
 
-def since(snapshot: ClusterState, ages: dict[int, float]) -> ClusterState:
+def since(state: ClusterState, ages: dict[int, float]) -> ClusterState:
     """Return the state in which these members, by ID, have been responding for this many seconds."""
     rows = tuple(
-        replace(row, reading=replace(row.reading, answering_since=snapshot.taken_at - ages[row.member_id]))
+        replace(row, reading=replace(row.reading, answering_since=state.taken_at - ages[row.member_id]))
         if row.member_id in ages
         else row
-        for row in snapshot.rows
+        for row in state.rows
     )
-    return replace(snapshot, rows=rows)
+    return replace(state, rows=rows)
 
 
-def add(snapshot: ClusterState) -> Prediction:
-    return membership.predict_add(snapshot, learner=True, peer_urls=NEW)
+def add(state: ClusterState) -> Prediction:
+    return membership.predict_add(state, learner=True, peer_urls=NEW)
 
 
-def add_voter(snapshot: ClusterState) -> Prediction:
-    return membership.predict_add(snapshot, learner=False, peer_urls=NEW)
+def add_voter(state: ClusterState) -> Prediction:
+    return membership.predict_add(state, learner=False, peer_urls=NEW)
 
 
 def remove(member: int) -> Callable[[ClusterState], Prediction]:
-    return lambda snapshot: membership.predict_remove(snapshot, member)
+    return lambda state: membership.predict_remove(state, member)
 
 
-def promote(snapshot: ClusterState) -> Prediction:
-    return membership.predict_promote(snapshot, 9)
+def promote(state: ClusterState) -> Prediction:
+    return membership.predict_promote(state, 9)
 
 
-def update(snapshot: ClusterState, *urls: str) -> Prediction:
-    return membership.predict_update(snapshot, 2, urls or NEW)
+def update(state: ClusterState, *urls: str) -> Prediction:
+    return membership.predict_update(state, 2, urls or NEW)
 
 
 FEW = membership.NOT_ENOUGH_STARTED
@@ -78,7 +78,7 @@ UNHEALTHY = membership.UNHEALTHY
 
 
 @pytest.mark.parametrize(
-    ("predict", "snapshot", "message", "explanation"),
+    ("predict", "state", "message", "explanation"),
     [
         (add, seen(3), "", ""),
         (add, seen(1), "", ""),
@@ -126,11 +126,11 @@ UNHEALTHY = membership.UNHEALTHY
 )  # fmt: skip
 def test_refusals_are_predicted(
     predict: Callable[[ClusterState], Prediction],
-    snapshot: ClusterState,
+    state: ClusterState,
     message: str,
     explanation: str,
 ) -> None:
-    found = predict(snapshot)
+    found = predict(state)
     assert (found.refused, found.message, found.wait) == (bool(message), message, 0.0)
     assert found.explanation.startswith(explanation) and bool(found.explanation) == bool(explanation)
 
@@ -177,15 +177,15 @@ def test_failed_poll_is_remembered_after_the_member_responds_again():
     assert readings.answered(readings.answered(reading, status, 4, 5), status, 6, 7).has_failed
 
 
-def at(snapshot: ClusterState, indexes: dict[int, int]) -> ClusterState:
+def at(state: ClusterState, indexes: dict[int, int]) -> ClusterState:
     """Return the state with these raft indexes, by member ID."""
     rows = []
-    for row in snapshot.rows:
+    for row in state.rows:
         status = row.reading.status
         if status is not None and row.member_id in indexes:
             status = replace(status, raft_index=indexes[row.member_id])
         rows.append(replace(row, reading=replace(row.reading, status=status)))
-    return replace(snapshot, rows=tuple(rows))
+    return replace(state, rows=tuple(rows))
 
 
 @pytest.mark.parametrize(("index", "refused"), [(899, True), (900, False), (1000, False)])
@@ -221,7 +221,7 @@ UP, DOWN = build.up, build.down
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "row", "sentence"),
+    ("state", "row", "sentence"),
     [
         (build.snapshot([UP(1), UP(2), UP(3)]), 0,
          "If n1 fails, a new leader is elected and quorum holds with 2 of 3 voters"),
@@ -238,8 +238,8 @@ UP, DOWN = build.up, build.down
         (build.snapshot([], nodes=[build.node(4)]), 0, "n4 is not a member: quorum does not depend on it"),
     ],
 )  # fmt: skip
-def test_effect_of_a_member_failure_is_described(snapshot: ClusterState, row: int, sentence: str) -> None:
-    assert loss_sentence(snapshot, snapshot.rows[row]) == sentence
+def test_effect_of_a_member_failure_is_described(state: ClusterState, row: int, sentence: str) -> None:
+    assert loss_sentence(state, state.rows[row]) == sentence
 
 
 def test_unhealthy_voter_reasons() -> None:

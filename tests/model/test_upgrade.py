@@ -28,14 +28,14 @@ from tests.ops.worlds import simple
 def running(*texts: str, db_size: int = 20480, quota: int | None = None) -> ClusterState:
     """Return a cluster whose members run these versions. An empty version means that the member is down."""
     down = tuple(n for n, text in enumerate(texts, 1) if not text)
-    snapshot = simple(len(texts), down)
+    state = simple(len(texts), down)
     rows = []
-    for row, text in zip(snapshot.rows, texts, strict=True):
+    for row, text in zip(state.rows, texts, strict=True):
         status = row.reading.status
         if status is not None:
             status = replace(status, version=text, db_size=db_size, db_size_quota=quota)
         rows.append(replace(row, reading=replace(row.reading, status=status)))
-    return replace(snapshot, rows=tuple(rows))
+    return replace(state, rows=tuple(rows))
 
 
 def closed(gates: tuple[Gate, ...]) -> list[str]:
@@ -124,15 +124,15 @@ _TEXTS = st.builds("3.{}.{}".format, st.integers(4, 7), st.integers(0, 30))
 
 @given(st.lists(_TEXTS, min_size=1, max_size=5), _TEXTS)
 def test_allowed_changes_span_at_most_one_minor_version(now: list[str], to: str) -> None:
-    snapshot, target = running(*now), parse_version(to)
-    low, high = lowest(snapshot), highest(snapshot)
+    state, target = running(*now), parse_version(to)
+    low, high = lowest(state), highest(state)
     assert target
     assert low
     assert high
-    if not any(gate.hard for gate in upgrade_gates(snapshot, target) if not gate.ok):
+    if not any(gate.hard for gate in upgrade_gates(state, target) if not gate.ok):
         assert high.minor <= target.minor
         assert target[1] - low[1] in (0, 1)
-    if not closed(downgrade_gates(snapshot, target)):
+    if not closed(downgrade_gates(state, target)):
         assert target < high
         assert low[1] - target[1] in (0, 1)
         # 3.5 can be downgraded to late 3.4 versions, or while a member still runs the older minor version.

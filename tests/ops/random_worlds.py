@@ -137,7 +137,7 @@ class World:
         elif self.leader not in able:
             self.leader = rng.choice(able)
 
-    def snapshot(self) -> ClusterState:
+    def state(self) -> ClusterState:
         rows, members, nodes = [], [], []
         for seat in self.seats:
             member = _member(seat.id, seat.number, seat.learner, seat.started)

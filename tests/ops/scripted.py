@@ -158,7 +158,7 @@ class Cluster(GrowingProvider):
     _revision: int = 10
 
     def __post_init__(self) -> None:
-        self._since = {row.endpoint: self.clock.now - 60 for row in self.world.snapshot().rows}
+        self._since = {row.endpoint: self.clock.now - 60 for row in self.world.state().rows}
         self._latest = self._read()
 
     # -- the script ------------------------------------------------------------------------
@@ -226,7 +226,7 @@ class Cluster(GrowingProvider):
     def provider(self) -> Cluster:
         return self
 
-    def snapshot(self) -> ClusterState:
+    def state(self) -> ClusterState:
         return self._latest
 
     def fresh(self, timeout: float) -> ClusterState:
@@ -235,7 +235,7 @@ class Cluster(GrowingProvider):
         return self._latest
 
     def _read(self) -> ClusterState:
-        now, seen = self.clock.now, self.world.snapshot()
+        now, seen = self.clock.now, self.world.state()
         rows = tuple(replace(row, reading=self._dated(row.endpoint, row.reading)) for row in seen.rows)
         return replace(seen, **{"rows": rows, "taken_at": now, **self.fields})
 
@@ -257,7 +257,7 @@ class Cluster(GrowingProvider):
     # -- Provider --------------------------------------------------------------------------
 
     def nodes(self) -> tuple[Node, ...]:
-        return self.world.snapshot().nodes
+        return self.world.state().nodes
 
     def start_node(self, node: str) -> str:
         return self._change("node.start", node)
@@ -358,17 +358,17 @@ class Api:
 
     def member_list(self, timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:
         with self._call("member_list"):
-            return self._cluster.lists.get(self._member) or self._cluster.world.snapshot().members
+            return self._cluster.lists.get(self._member) or self._cluster.world.state().members
 
     def member_add(self, peer_urls: Sequence[str], timeout: float, *, learner: bool) -> Member:
         number = int(peer_urls[0].split(".")[3].split(":")[0])
         args = {"member": None, "peer_urls": peer_urls, "learner": learner, "node": f"n{number}"}
         with self._change("member.add", f"add n{number} as a {'learner' if learner else 'voter'}", args):
-            return self._cluster.world.snapshot().members[-1]
+            return self._cluster.world.state().members[-1]
 
     def member_update(self, member_id: int, peer_urls: Sequence[str], timeout: float) -> None:
         with self._call("member.update", f"n{self._member}: {self._name(member_id)} is at {peer_urls[0]}"):
-            urls, listed = tuple(peer_urls), self._cluster.world.snapshot().members
+            urls, listed = tuple(peer_urls), self._cluster.world.state().members
             now = tuple(replace(m, peer_urls=urls) if m.id == member_id else m for m in listed)
             self._cluster.fields["members"] = now
 

@@ -40,15 +40,15 @@ def options(kind: str, rng: Random) -> dict[str, Any]:
     return {"peer_urls": "http://10.9.9.9:2380"} if kind == "update-peer-urls" else {}
 
 
-def planned(kind: str, snapshot: ClusterState, rng: Random) -> Plan:
+def planned(kind: str, state: ClusterState, rng: Random) -> Plan:
     action = BY_ID[kind]
-    rows = snapshot.rows
+    rows = state.rows
     if kind == "promote":
         rows = tuple(r for r in rows if r.member is not None and r.member.is_learner) or rows
     elif kind == "replace-member":
         rows = tuple(r for r in rows if not r.reading.answered) or rows
     row = rng.choice(rows) if action.scope is Scope.NODE else None
-    return action.plan(Request(snapshot, PROVIDER, row, options(kind, rng), "p"))
+    return action.plan(Request(state, PROVIDER, row, options(kind, rng), "p"))
 
 
 def carried_out(plan: Plan, world: World, rng: Random, until: int) -> str:
@@ -57,22 +57,22 @@ def carried_out(plan: Plan, world: World, rng: Random, until: int) -> str:
     Args:
         until: index of the step before which the plan is interrupted.
     """
-    snapshot: ClusterState | None = None
+    state: ClusterState | None = None
     for index, step in enumerate(plan.steps[:until]):
         if index and rng.random() < 0.04:
             disturb(world, rng)
-            snapshot = None
+            state = None
         if step.guards or index == 0:
             # Give the guards a fresh snapshot, as the runner does.
-            snapshot = snapshot or world.snapshot()
+            state = state or world.state()
             checks = (*guards.cluster_checks(plan, index), *step.guards)
-            if not all(guards.evaluate(check, snapshot).ok for check in checks):
+            if not all(guards.evaluate(check, state).ok for check in checks):
                 return "refused" if not index else "stopped by a guard"
         if step.verb == "wait":
             continue
         worked, before = world.works, (world.voting, world.voters)
         world.run_step(step, rng)
-        snapshot = None
+        state = None
         if worked and not world.works:
             raise AssertionError(
                 f"{plan.title}: {step.title} left {world.voting} of {world.voters} voters, quorum is "
@@ -89,7 +89,7 @@ def next_launch(plan: Plan, done: int, world: World, rng: Random) -> Plan:
         states += [StepState()] * (len(plan.steps) - done - 1)
     entry = StoredPlan(plan, tuple(states), "lab", "paper", OWNER, {}, "")
     way = resume.undo_plan if rng.random() < 0.5 else resume.finish_plan
-    return way(InterruptedPlan(entry, "cut off"), world.snapshot(), "q")
+    return way(InterruptedPlan(entry, "cut off"), world.state(), "q")
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,7 @@ def test_no_step_of_any_plan_leaves_fewer_voters_than_quorum(chunk: int) -> None
         world = draw(rng)
         kind = rng.choice(KINDS)
         try:
-            plan = planned(kind, world.snapshot(), rng)
+            plan = planned(kind, world.state(), rng)
         except EtcdtuiError:
             ends["no plan"] += 1
             continue

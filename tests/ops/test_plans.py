@@ -36,9 +36,9 @@ class Bare:
     close = PlanningProvider.close
 
 
-def make(action: str, snapshot: ClusterState, name: str = "") -> Plan:
-    row = snapshot.row_of_node(name) if name else None
-    return BY_ID[action].plan(Request(snapshot, PlanningProvider(), row, {}, "p1"))
+def make(action: str, state: ClusterState, name: str = "") -> Plan:
+    row = state.row_of_node(name) if name else None
+    return BY_ID[action].plan(Request(state, PlanningProvider(), row, {}, "p1"))
 
 
 def test_keys_and_ids_are_unique_and_avoid_reserved_keys() -> None:

@@ -38,7 +38,7 @@ def draw_state(rng):
     ]
     behind = rng.choice(member_ids) if rng.random() < 0.1 else None
     gaps = [RevisionGap(behind, other, 3, 8) for other in member_ids if behind not in (None, other)]
-    return replace(world.snapshot(), alarms=tuple(alarms), revision_gaps=tuple(gaps))
+    return replace(world.state(), alarms=tuple(alarms), revision_gaps=tuple(gaps))
 
 
 def test_every_offered_remedy_can_be_planned():

@@ -37,16 +37,16 @@ def disks(*indexes: int, term: int = 5) -> dict[str, StoredData]:
     return {f"n{n}": disk(n, index, term if n == last else 5) for n, index in enumerate(indexes, 1)}
 
 
-def planned(snapshot: ClusterState, provider: Disks) -> Plan:
-    return plan_start_all(Request(snapshot, provider, None, {}, "p1"))
+def planned(state: ClusterState, provider: Disks) -> Plan:
+    return plan_start_all(Request(state, provider, None, {}, "p1"))
 
 
 def order(plan: Plan) -> list[str | None]:
     return [step.args.get("node") for step in plan.steps]
 
 
-def refusals(plan: Plan, snapshot: ClusterState) -> list[str]:
-    return [verdict.reason for verdict in review(plan, snapshot) if not verdict.ok and verdict.loses_data]
+def refusals(plan: Plan, state: ClusterState) -> list[str]:
+    return [verdict.reason for verdict in review(plan, state) if not verdict.ok and verdict.loses_data]
 
 
 def test_gap_is_found_if_a_quorum_lacks_committed_entries() -> None:
@@ -70,7 +70,7 @@ def test_gap_is_found_if_a_quorum_lacks_committed_entries() -> None:
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "held", "steps", "says"),
+    ("state", "held", "steps", "says"),
     [
         (ALL_DOWN, disks(700, 650, 700), ["n1", "n3", "n2", None], "all nodes are started without waiting"),
         (ALL_DOWN, disks(100, 90, 700), ["n3", "n1", None, "n2", None], "n3 has the newest data and runs"),
@@ -84,16 +84,16 @@ def test_gap_is_found_if_a_quorum_lacks_committed_entries() -> None:
     ],
 )  # fmt: skip
 def test_node_with_the_newest_data_is_started_first(
-    snapshot: ClusterState, held: dict[str, StoredData], steps: list[str | None], says: str
+    state: ClusterState, held: dict[str, StoredData], steps: list[str | None], says: str
 ) -> None:
     site = Disks(**held)
-    plan = planned(snapshot, site)
+    plan = planned(state, site)
     assert order(plan) == steps
     # Each node is inspected only once, because that is slow over SSH.
     assert len(site.asked) == len(set(site.asked))
     assert not any(step.guards for step in plan.steps)
     assert any(says in sentence for sentence in plan.consequences), plan.consequences
-    assert not refusals(plan, snapshot)
+    assert not refusals(plan, state)
 
 
 def test_learner_is_ignored_when_comparing_data() -> None:
@@ -141,7 +141,7 @@ def test_data_of_a_removed_member_is_ignored() -> None:
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "held", "name", "problem"),
+    ("state", "held", "name", "problem"),
     [
         # n1 is running without a leader, so starting n2 would form a quorum.
         (simple(3, down=(2, 3)), disks(100, 90, 700), "n2", "start n3 first, or recover the quorum from n3"),
@@ -153,9 +153,9 @@ def test_data_of_a_removed_member_is_ignored() -> None:
     ],
 )
 def test_starting_one_node_cannot_elect_a_leader_with_stale_data(
-    snapshot: ClusterState, held: dict[str, StoredData], name: str, problem: str
+    state: ClusterState, held: dict[str, StoredData], name: str, problem: str
 ) -> None:
-    check = check_votes(Disks(**held), snapshot, StartCheck(name, held[name]))
+    check = check_votes(Disks(**held), state, StartCheck(name, held[name]))
     assert bool(check.problem) == bool(problem)
     if problem:
         assert check.problem.startswith(

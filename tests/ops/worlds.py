@@ -127,7 +127,7 @@ class World:
     voting: frozenset[int]
     """Voters that are running and connected to the leader. Only these really count for quorum."""
     voters: int
-    snapshot: ClusterState
+    state: ClusterState
 
     @property
     def quorum(self) -> int:
@@ -189,8 +189,8 @@ def worlds(draw: st.DrawFn) -> World:
     return World(voting, voters, snapshot)
 
 
-def _stale(snapshot: ClusterState, numbers: list[int], leader: int) -> ClusterState:
+def _stale(state: ClusterState, numbers: list[int], leader: int) -> ClusterState:
     """Return a stale snapshot from a minute ago, when all members were healthy."""
     readings = {url(n): replace(answer(n, leader), read_at=NOW - 60) for n in numbers}
-    rows = join_rows(snapshot.members, snapshot.nodes, readings)
-    return replace(snapshot, rows=rows, paused=True)
+    rows = join_rows(state.members, state.nodes, readings)
+    return replace(state, rows=rows, paused=True)

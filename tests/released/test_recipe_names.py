@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 from importlib import import_module
+from types import SimpleNamespace
 
 import pytest
+
+from etcdtui.ops.engine.action import Request
+from etcdtui.runtime.session import Session
 
 RECIPE_NAMES = {
     "config.parse": "KINDS Profile Tree UiSettings _Common",
@@ -29,3 +33,10 @@ RECIPE_NAMES = {
 def test_recipe_names_stay_importable(module):
     imported = import_module(f"etcdtui.{module}")
     assert [name for name in RECIPE_NAMES[module].split() if not hasattr(imported, name)] == []
+
+
+def test_cluster_state_keeps_its_old_name_for_planners_and_executors():
+    provider = SimpleNamespace(name="demo")
+    session = Session(provider, profile="demo")
+    assert session.snapshot() is session.state()
+    assert Request(session.state(), provider).snapshot is session.state()

@@ -41,7 +41,7 @@ class Watched:
         self.notes: list[str] = []
         self.at = 100.0
 
-    def can_judge(self, snapshot: ClusterState) -> bool:
+    def can_judge(self, state: ClusterState) -> bool:
         return True
 
     def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:

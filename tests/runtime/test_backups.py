@@ -43,7 +43,7 @@ class FakeSession:
         self.cluster = cluster or snapshot([up(1)], wall_time=time.time())
         self.known = threading.Event()
 
-    def snapshot(self) -> ClusterState:
+    def state(self) -> ClusterState:
         return self.cluster
 
     def fresh(self, _timeout: float) -> ClusterState:

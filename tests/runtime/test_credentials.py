@@ -54,8 +54,8 @@ def count(member: Proc, text: str) -> int:
     return member.log.read_text(errors="replace").count(text)
 
 
-def reason(snapshot: ClusterState) -> str:
-    return snapshot.rows[0].reading.reason
+def reason(state: ClusterState) -> str:
+    return state.rows[0].reading.reason
 
 
 @contextlib.contextmanager

@@ -35,7 +35,7 @@ class Console:
             url: dial(Target(url, url.split("://")[1], None, Login(user))) for url in cluster.urls
         }
 
-    def snapshot(self) -> ClusterState:
+    def state(self) -> ClusterState:
         readings: dict[str, Reading] = {}
         members: tuple[Member, ...] = ()
         for url, end in self.ends.items():
@@ -48,7 +48,7 @@ class Console:
         return ClusterState("test", join_rows(members, (), readings), members, bool(members))
 
     def check(self, dial_timeout: float = 0.2) -> HealthReport:
-        return check(self.snapshot(), self.ends.__getitem__, dial_timeout=dial_timeout, wall_time=12.0)
+        return check(self.state(), self.ends.__getitem__, dial_timeout=dial_timeout, wall_time=12.0)
 
 
 @contextmanager
@@ -205,9 +205,9 @@ def test_user_without_read_permission_gets_the_same_verdict_as_etcdctl(tmp_path:
 def test_refused_connection_is_retried_until_the_dial_timeout(tmp_path: Path, version: str) -> None:
     with running(tmp_path, 1, version) as cluster, console(cluster) as ours:
         cluster.procs[0].kill()
-        snapshot = ours.snapshot()
+        state = ours.state()
         cluster.procs[0].start()
-        report = check(snapshot, ours.ends.__getitem__, dial_timeout=20, timeout=20, wall_time=0)
+        report = check(state, ours.ends.__getitem__, dial_timeout=20, timeout=20, wall_time=0)
         assert verdicts(report) == {cluster.urls[0]: True}
 
 

@@ -28,9 +28,9 @@ from tests.ui.scripted import healthy, leader_killed
 NOW = 1_790_000_000.0
 
 
-def at(snapshot: ClusterState, second: float, fsync: float | None = None) -> ClusterState:
-    measures = {row.endpoint: Measures(second, fsync=fsync) for row in snapshot.rows}
-    return replace(snapshot, wall_time=NOW + second, taken_at=second, measures=measures)
+def at(state: ClusterState, second: float, fsync: float | None = None) -> ClusterState:
+    measures = {row.endpoint: Measures(second, fsync=fsync) for row in state.rows}
+    return replace(state, wall_time=NOW + second, taken_at=second, measures=measures)
 
 
 @pytest.fixture
@@ -174,8 +174,8 @@ def test_events_before_the_recording_began_are_recorded(tmp_path):
         assert texts() == ["early", "late"]
 
 
-def down(snapshot: ClusterState | None) -> int:
-    return sum(row.state is State.DOWN for row in snapshot.rows) if snapshot is not None else 0
+def down(state: ClusterState | None) -> int:
+    return sum(row.state is State.DOWN for row in state.rows) if state is not None else 0
 
 
 def test_reading_a_closed_history_raises_provider_error(history: History) -> None:

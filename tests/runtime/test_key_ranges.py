@@ -34,7 +34,7 @@ class Memory(KeyReader):
     others_write = True
 
     def __init__(self, keys: list[bytes]) -> None:
-        super().__init__(SimpleNamespace(snapshot=self._snapshot))  # type: ignore[arg-type]
+        super().__init__(SimpleNamespace(state=self._state))  # type: ignore[arg-type]
         self.used = 0
         """Database size in bytes."""
         self.stored = sorted(set(keys))
@@ -42,7 +42,7 @@ class Memory(KeyReader):
         self.answers: list[int] = []
         """Number of keys that each request had to count."""
 
-    def _snapshot(self) -> Any:
+    def _state(self) -> Any:
         status = SimpleNamespace(db_size_in_use=self.used, db_size=self.used)
         return SimpleNamespace(answers=(status,) * bool(self.used))
 

@@ -41,7 +41,7 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EtcdCluster]:
 def session(cluster: EtcdCluster) -> Iterator[Session]:
     opened = Session(EndpointsProvider("keys", cluster.urls), profile="keys", refresh=0.2)
     opened.start()
-    wait_until(lambda: bool(opened.snapshot().answers), "an answer")
+    wait_until(lambda: bool(opened.state().answers), "an answer")
     yield opened
     opened.close()
 

@@ -58,16 +58,16 @@ class Watched:
         return self.work.mark(replace(polled, taken_at=now))
 
 
-def problems(snapshot: ClusterState) -> str:
+def problems(state: ClusterState) -> str:
     return "; ".join(
         finding.message
-        for finding in findings(snapshot)
+        for finding in findings(state)
         if finding.is_problem and finding.check != "known issues"
     )
 
 
-def header(snapshot: ClusterState) -> str:
-    return "".join(span.text for span in header_lines(snapshot, False, 120, tour=())[1])
+def header(state: ClusterState) -> str:
+    return "".join(span.text for span in header_lines(state, False, 120, tour=())[1])
 
 
 def test_restart_is_shown_as_stopping_and_starting(tmp_path: Path) -> None:
@@ -192,10 +192,8 @@ def test_real_plans_raise_no_warning_in_another_session(tmp_path: Path) -> None:
         watcher.watch_plans()
         for session in (actor, watcher):
             session.start()
-            wait_until(
-                lambda session=session: session.snapshot().leader_id and session.events(), "a leader", 30
-            )
-        watcher.subscribe(lambda snapshot: polls.append(snapshot) if watcher.can_judge(snapshot) else None)
+            wait_until(lambda session=session: session.state().leader_id and session.events(), "a leader", 30)
+        watcher.subscribe(lambda state: polls.append(state) if watcher.can_judge(state) else None)
         run("restart-node", {}, "node.start", "n1: starting as planned")
         run("scale", {"voters": 2}, "node.start", "n2: joining as planned")
         run("scale", {"voters": 1}, "member.remove", "n2: stopping as planned")

@@ -75,8 +75,8 @@ def test_member_charts_are_loaded_from_prometheus(tmp_path: Path) -> None:
             session_on(gone, tmp_path, prometheus=address) as session,
             pytest.raises(ProviderError, match="has no metrics for"),
         ):
-            wait_until(lambda: bool(session.snapshot().rows), "it is listed")
-            session.charts(session.snapshot().rows[0], time.time(), 60, 30)
+            wait_until(lambda: bool(session.state().rows), "it is listed")
+            session.charts(session.state().rows[0], time.time(), 60, 30)
 
 
 def test_metrics_of_other_processes_on_the_host_are_excluded(tmp_path: Path) -> None:

@@ -156,7 +156,7 @@ def test_planning_waits_for_an_election_to_finish(
         )
         electing = replace(shot, rows=rows)
         assert not quorum_status(electing).has_quorum
-        monkeypatch.setattr(session, "snapshot", lambda: electing)
+        monkeypatch.setattr(session, "state", lambda: electing)
         plan = session.prepare("remove-member", row_named(electing, "n3"))
         assert plan.target == row_named(shot, "n3").key
 
@@ -165,7 +165,7 @@ def test_planning_waits_for_the_member_list(local, tmp_path, monkeypatch):
     with opened(local, tmp_path) as (session, watch):
         _, shot = watch.until(ready(3))
         unread = replace(shot, members=(), members_known=False, members_error="no endpoint answers")
-        monkeypatch.setattr(session, "snapshot", lambda: unread)
+        monkeypatch.setattr(session, "state", lambda: unread)
         assert {"node.stop", "node.start"} <= {step.verb for step in session.prepare("rolling-restart").steps}
 
 
@@ -217,7 +217,7 @@ def test_endpoints_provider_offers_no_node_actions(local: LocalProvider, tmp_pat
         assert offered >= {"move-leader", "compact", "defrag", "snapshot-save"}
         assert offered.isdisjoint({"start-node", "kill-node", "rolling-restart", "restore", "recover-quorum"})
         with pytest.raises(UsageError, match="not supported"):
-            session.prepare("stop-node", session.snapshot().rows[0])
+            session.prepare("stop-node", session.state().rows[0])
 
 
 def test_plan_for_another_cluster_does_nothing(local: LocalProvider, tmp_path: Path) -> None:
@@ -226,7 +226,7 @@ def test_plan_for_another_cluster_does_nothing(local: LocalProvider, tmp_path: P
         with opened(local, tmp_path) as (session, watch), opened(other, tmp_path) as (elsewhere, there):
             watch.until(ready(3))
             there.until(ready(1))
-            plan = session.prepare("stop-node", session.snapshot().rows[0])
+            plan = session.prepare("stop-node", session.state().rows[0])
             with pytest.raises((PlanStale, GuardRefused)):
                 elsewhere.execute(plan)
             until_healthy(elsewhere, 1)
@@ -261,7 +261,7 @@ def test_snapshot_is_never_older_than_the_last_fresh_poll(local: LocalProvider, 
     with opened(local, tmp_path) as (session, _):
         for _ in range(20):
             shot = session.fresh(5)
-            assert session.snapshot().seq >= shot.seq
+            assert session.state().seq >= shot.seq
 
 
 def test_stop_delayed_by_a_watch_reports_the_reason(tmp_path: Path) -> None:

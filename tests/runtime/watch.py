@@ -17,9 +17,9 @@ class Watch:
         self.seen: list[tuple[float, ClusterState]] = []
         self._cv = threading.Condition()
 
-    def __call__(self, snapshot: ClusterState) -> None:
+    def __call__(self, state: ClusterState) -> None:
         with self._cv:
-            self.seen.append((time.monotonic(), snapshot))
+            self.seen.append((time.monotonic(), state))
             self._cv.notify_all()
 
     def until(
@@ -29,9 +29,9 @@ class Watch:
         deadline = time.monotonic() + scaled_timeout(timeout)
         with self._cv:
             while True:
-                for at, snapshot in self.seen:
-                    if at >= since and test(snapshot):
-                        return at, snapshot
+                for at, state in self.seen:
+                    if at >= since and test(state):
+                        return at, state
                 left = deadline - time.monotonic()
                 if left <= 0:
                     last = self.seen[-1][1] if self.seen else None
@@ -45,12 +45,12 @@ class Watch:
 def settled(count: int) -> Callable[[ClusterState], bool]:
     """Return a condition that is true when all `count` members respond and agree on a leader."""
 
-    def test(snapshot: ClusterState) -> bool:
-        leaders = {s.leader for s in snapshot.answers}
+    def test(state: ClusterState) -> bool:
+        leaders = {s.leader for s in state.answers}
         return (
-            snapshot.members_known
-            and len(snapshot.members) == count
-            and len(snapshot.answers) == count
+            state.members_known
+            and len(state.members) == count
+            and len(state.answers) == count
             and len(leaders) == 1
             and 0 not in leaders
         )

@@ -47,7 +47,7 @@ def cluster(
 def console(provider: LocalProvider, root: Path, **options: Any) -> Iterator[Session]:
     """Yield a session once it has listed the nodes. Like a real console, it has its own provider instance."""
     with session_on(LocalProvider(provider.directory), root, **options) as session:
-        wait_until(lambda: bool(session.snapshot().nodes), "the nodes are listed")
+        wait_until(lambda: bool(session.state().nodes), "the nodes are listed")
         yield session
 
 
@@ -73,7 +73,7 @@ def session_on(provider: Provider, root: Path, **options: Any) -> Iterator[Sessi
 
 def ready(session: Session, count: int = 3, answering: int | None = None) -> ClusterState:
     """Wait until the cluster has `count` members and `answering` of them (default: all) agree on a leader."""
-    shot = session.snapshot()
+    shot = session.state()
 
     def agreed() -> bool:
         nonlocal shot
@@ -89,10 +89,8 @@ def ready(session: Session, count: int = 3, answering: int | None = None) -> Clu
 
 def leads(session: Session) -> ClusterState:
     """Wait until the session's snapshot has a leader, even if other members are down."""
-    wait_until(
-        lambda: session.snapshot().members_known and session.snapshot().leader_id is not None, "a leader"
-    )
-    return session.snapshot()
+    wait_until(lambda: session.state().members_known and session.state().leader_id is not None, "a leader")
+    return session.state()
 
 
 def members(session: Session) -> list[str]:
@@ -123,7 +121,7 @@ def do(
 def prepare(session: Session, action: str, node: str = "", options: Mapping[str, Any] | None = None) -> Plan:
     """Refresh the cluster state and return the plan for an action."""
     session.fresh(20)
-    row = session.snapshot().find(node) if node else None
+    row = session.state().find(node) if node else None
     return session.prepare(action, row, options or {})
 
 
@@ -165,8 +163,8 @@ def only_planned_events(session: Session) -> Iterator[None]:
     session.watch_plans()
     earlier, critical = len(session.events()), set()
 
-    def note(snapshot: ClusterState) -> None:
-        critical.update(f.message for f in findings(snapshot) if f.severity is Severity.CRITICAL)
+    def note(state: ClusterState) -> None:
+        critical.update(f.message for f in findings(state) if f.severity is Severity.CRITICAL)
 
     unsubscribe = session.subscribe(note)
     yield

@@ -10,8 +10,8 @@ from etcdtui.runtime.history import History
 class Written(History):
     """A `History` whose methods return only after the data is written."""
 
-    def record(self, snapshot: ClusterState) -> None:
-        super().record(snapshot)
+    def record(self, state: ClusterState) -> None:
+        super().record(state)
         self._work.join()
 
     def note(self, event: Event) -> None:

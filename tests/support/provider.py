@@ -129,7 +129,7 @@ class DirectContext:
     _apis: dict[str, EtcdWriter] = field(default_factory=dict)
     _latest: ClusterState = field(default_factory=lambda: ClusterState("lab"))
 
-    def snapshot(self) -> ClusterState:
+    def state(self) -> ClusterState:
         return self._latest
 
     def fresh(self, timeout: float) -> ClusterState:

@@ -46,10 +46,10 @@ def main() -> int:
                     session.started.wait()
                 elif word == "same":
                     for _ in range(int(number)):
-                        session.feed(replace(SCENES[scene](), seq=session.snapshot().seq + 1))
+                        session.feed(replace(SCENES[scene](), seq=session.state().seq + 1))
                         time.sleep(0.2)
                 elif word == "bump":
-                    session.feed(bumped(session.snapshot(), int(number)))
+                    session.feed(bumped(session.state(), int(number)))
                 os.write(replies, f"{len(session.executed)} run\n".encode())
 
     threading.Thread(target=obey, daemon=True).start()

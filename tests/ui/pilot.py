@@ -67,9 +67,9 @@ async def focused(app: EtcdtuiApp, pilot: Pilot[int], id: str) -> None:
     await until(pilot, lambda: app.focused is not None and app.focused.id == id)
 
 
-async def feed(pilot: Pilot[int], session: ScriptedSession, snapshot: Any) -> None:
+async def feed(pilot: Pilot[int], session: ScriptedSession, state: Any) -> None:
     """Feed a snapshot and wait until it is drawn."""
-    session.feed(snapshot)
+    session.feed(state)
     app = pilot.app
     assert isinstance(app, EtcdtuiApp)
-    await until(pilot, lambda: app.main.snapshot is snapshot)
+    await until(pilot, lambda: app.main.state is state)

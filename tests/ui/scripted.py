@@ -284,7 +284,7 @@ class ScriptedSession(Session):
         self._listeners.append(callback)
         return lambda: self._listeners.remove(callback)
 
-    def snapshot(self) -> ClusterState:
+    def state(self) -> ClusterState:
         return self._latest
 
     def events(self) -> tuple[Event, ...]:
@@ -310,11 +310,11 @@ class ScriptedSession(Session):
 
     def check_health(
         self,
-        snapshot: ClusterState | None = None,
+        state: ClusterState | None = None,
         timeout: float | None = None,
         told: Callable[[EndpointHealth], object] = bool,
     ) -> HealthReport:
-        del snapshot, timeout
+        del state, timeout
         self.health_runs += 1
         for row in self._latest.rows[:1]:
             told(EndpointHealth(row.endpoint, row.name, True, 0.0042))
@@ -363,7 +363,7 @@ class ScriptedSession(Session):
 
     @property
     def ready(self) -> bool:
-        return bool(self.snapshot().answers) or self.waited
+        return bool(self.state().answers) or self.waited
 
     def interrupted(self) -> tuple[InterruptedPlan, ...]:
         return self.left

@@ -42,11 +42,11 @@ def test_unsafe_member_name_is_refused(name: str) -> None:
 
 
 async def test_refused_command_shows_the_reason() -> None:
-    snapshot = healthy()
-    first, *rest = snapshot.rows
+    state = healthy()
+    first, *rest = state.rows
     assert first.member is not None
     hostile = replace(first, member=replace(first.member, name="-oProxyCommand=reboot"))
-    session = ScriptedSession(replace(snapshot, rows=(hostile, *rest)))
+    session = ScriptedSession(replace(state, rows=(hostile, *rest)))
     async with console(session, settings=UiSettings(commands=(SSH,))) as (app, pilot):
         await pilot.press("f5")
         await shows(app, pilot, "shell: refused: the member '-oProxyCommand=reboot'")

@@ -211,7 +211,7 @@ async def operating(provider: LocalProvider, size: tuple[int, int]) -> AsyncIter
     app = EtcdtuiApp(session, fleet=lambda: fleet)
     try:
         async with app.run_test(size=size, notifications=True) as pilot:
-            await until(pilot, lambda: app.main.snapshot.leader_id and app.main.snapshot.members)
+            await until(pilot, lambda: app.main.state.leader_id and app.main.state.members)
             if provider.directory.name == "filled":
                 # One real change, for the audit log.
                 plan = session.prepare("snapshot-save", None, {"directory": str(paths.state_dir() / "saved")})

@@ -64,7 +64,7 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
     reports.ValuesScreen: (lambda: reports.ValuesScreen("n1", [("ID", "1")]), lambda p: p.show_pairs([])),
     reports.DetailsScreen: (
         lambda: reports.DetailsScreen(healthy(), healthy().rows[0]),
-        lambda p: p.update_snapshot(healthy(5)),
+        lambda p: p.update_state(healthy(5)),
     ),
     reports.HealthScreen: (
         lambda: reports.HealthScreen(

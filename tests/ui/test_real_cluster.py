@@ -34,7 +34,7 @@ async def select(app: EtcdtuiApp, pilot: Pilot[int], wanted: Callable[[EndpointR
     """Move the cursor to the first row that matches, wrapping around at the end of the table."""
     await pilot.press("g")
     while (row := app.main.selected) is None or not wanted(row):
-        at_end = row is not None and row.key == app.main.snapshot.rows[-1].key
+        at_end = row is not None and row.key == app.main.state.rows[-1].key
         await pilot.press("g" if at_end else "j")
     return row
 
@@ -54,7 +54,7 @@ async def test_kill_leader_then_refuse_second_stop_then_restart(
             await pilot.press("y")
             await until(pilot, lambda: "Done" in _text(app), 30)
             await pilot.press("escape")
-            await until(pilot, lambda: app.main.snapshot.leader_id not in (None, old.member_id), 20)
+            await until(pilot, lambda: app.main.state.leader_id not in (None, old.member_id), 20)
             # The other follower may learn of the new leader slightly later.
             await shows(app, pilot, "Failure tolerance: 0", "✖ down")
             assert app.main.selected is not None and app.main.selected.key == old.key

@@ -141,11 +141,11 @@ def test_delete_does_not_select_a_change_of_the_cluster(typed: str) -> None:
 
 @pytest.mark.parametrize("width", range(60, 100, 3))
 def test_detail_lines_hold_only_whole_fields(width: int) -> None:
-    snapshot = newer()
-    columns, _ = status_sheet(snapshot)
-    row = snapshot.rows[0]
-    lines = detail_lines(snapshot, row, columns, width, 4)
-    whole = {f"{column.title} {column.text(snapshot, row)}" for column in columns} | {
+    state = newer()
+    columns, _ = status_sheet(state)
+    row = state.rows[0]
+    lines = detail_lines(state, row, columns, width, 4)
+    whole = {f"{column.title} {column.text(state, row)}" for column in columns} | {
         "node n1 running",
         "pid 4711",
     }
@@ -154,7 +154,5 @@ def test_detail_lines_hold_only_whole_fields(width: int) -> None:
 
 
 def test_member_list_has_the_order_of_the_endpoint_table() -> None:
-    snapshot = healthy()
-    assert (
-        member_sheet(replace(snapshot, members=snapshot.members[::-1])).keys == status_sheet(snapshot)[1].keys
-    )
+    state = healthy()
+    assert member_sheet(replace(state, members=state.members[::-1])).keys == status_sheet(state)[1].keys

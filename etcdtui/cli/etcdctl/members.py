@@ -64,8 +64,8 @@ def _member_id(words: Sequence[str]) -> int:
     return keys.integer(words[0], 16, "bad member ID arg ({}), expecting ID in Hex", BAD_ARGUMENTS)
 
 
-def _row(snapshot: ClusterState, member: int) -> EndpointRow:
-    for row in snapshot.rows:
+def _row(state: ClusterState, member: int) -> EndpointRow:
+    for row in state.rows:
         if row.member_id == member:
             return row
     raise LineError("etcdserver: member not found", ERROR)
@@ -153,9 +153,9 @@ def _add(args: argparse.Namespace, words: list[str]) -> None:
 
 def _remove(args: argparse.Namespace, words: list[str]) -> None:
     member_id = _member_id(words)
-    with _opened(args) as (session, snapshot):
-        row = _row(snapshot, member_id)
-        request = Request(snapshot, session.provider, row, {}, uuid.uuid4().hex[:12])
+    with _opened(args) as (session, state):
+        row = _row(state, member_id)
+        request = Request(state, session.provider, row, {}, uuid.uuid4().hex[:12])
         _execute(args, session, plan_membership_only(request))
     _report(args, member_id, "removed from")
 
@@ -164,15 +164,15 @@ def _update(args: argparse.Namespace, words: list[str]) -> None:
     member_id = _member_id(words)
     if not args.peer_urls:
         raise LineError("member peer urls not provided")
-    with _opened(args) as (session, snapshot):
-        _act(args, session, "update-peer-urls", _row(snapshot, member_id), {"peer_urls": args.peer_urls})
+    with _opened(args) as (session, state):
+        _act(args, session, "update-peer-urls", _row(state, member_id), {"peer_urls": args.peer_urls})
     _report(args, member_id, "updated in")
 
 
 def _promote(args: argparse.Namespace, words: list[str]) -> None:
     member_id = _member_id(words)
-    with _opened(args) as (session, snapshot):
-        row = _row(snapshot, member_id)
+    with _opened(args) as (session, state):
+        row = _row(state, member_id)
         if row.member is not None and not row.member.is_learner:
             raise LineError("etcdserver: can only promote a learner member", ERROR)
         _act(args, session, "promote", row)
@@ -238,9 +238,9 @@ def ctl(args: argparse.Namespace) -> int:
 def _move_leader(args: argparse.Namespace, words: list[str]) -> int:
     expect(words, 1, "move-leader command needs 1 argument")
     target = keys.integer(words[0], 16, "{}", BAD_ARGUMENTS)
-    with _opened(args) as (session, snapshot):
-        before = snapshot.leader_id or 0
-        _act(args, session, "move-leader", _row(snapshot, target))
+    with _opened(args) as (session, state):
+        before = state.leader_id or 0
+        _act(args, session, "move-leader", _row(state, target))
     write([f"Leadership transferred from {before:x} to {target:x}"])
     return 0
 
@@ -251,8 +251,8 @@ def _defrag(args: argparse.Namespace, words: list[str]) -> int:
     with cluster.opened(args) as opened:
         urls = endpoints.urls(opened, args)
     missing = False
-    with _opened(args) as (session, snapshot):
-        rows = [(snapshot.find(url), url) for url in urls]
+    with _opened(args) as (session, state):
+        rows = [(state.find(url), url) for url in urls]
         for row, url in sorted(rows, key=lambda pair: pair[0] is not None and pair[0].state is State.LEADER):
             began = time.monotonic()
             if row is None or not row.reading.answered:
@@ -260,9 +260,9 @@ def _defrag(args: argparse.Namespace, words: list[str]) -> int:
                 print(f"Failed to defragment etcd member[{url}]. ({sanitize(why)})", file=sys.stderr)
                 missing = True
                 continue
-            if len(snapshot.voters) == 1:
+            if len(state.voters) == 1:
                 # A single-member cluster is unavailable during defragmentation. etcdctl users expect that.
-                args.override = snapshot.name
+                args.override = state.name
             _act(args, session, "defrag-member", row, {"pause": 0})
             took = go_duration_text(time.monotonic() - began)
             write([f"Finished defragmenting etcd member[{url}]. took {took}"])

@@ -36,20 +36,20 @@ _Check = Callable[[ClusterState], Iterator[Finding]]
 
 
 @lru_cache(maxsize=2)
-def findings(snapshot: ClusterState) -> tuple[Finding, ...]:
+def findings(state: ClusterState) -> tuple[Finding, ...]:
     """Run all checks in a fixed order. Each remedy is the first candidate not known to be refused."""
-    results = combine(snapshot, (finding for check in _CHECKS for finding in check(snapshot)))
-    if not snapshot.refused_remedies:
+    results = combine(state, (finding for check in _CHECKS for finding in check(state)))
+    if not state.refused_remedies:
         return results
-    return tuple(_skip_refused(finding, snapshot.refused_remedies) for finding in results)
+    return tuple(_skip_refused(finding, state.refused_remedies) for finding in results)
 
 
-def combine(snapshot: ClusterState, results: Iterable[Finding]) -> tuple[Finding, ...]:
+def combine(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, ...]:
     """Relate findings to each other, so that no remedy starts a member that is known to fail again."""
-    linked = link_causes(dict.fromkeys(_without_planned(snapshot, results)))
-    if snapshot.data_loss is not None:
+    linked = link_causes(dict.fromkeys(_without_planned(state, results)))
+    if state.data_loss is not None:
         return tuple(data_loss.subordinate(linked))
-    silent = {row.key for row in snapshot.rows if not row.reading.answered}
+    silent = {row.key for row in state.rows if not row.reading.answered}
     down = (finding for finding in linked if finding.check == "members" and finding.row in silent)
     broken = {finding.row: finding.follows for finding in down if finding.follows not in ("", "members")}
     if not broken:
@@ -57,7 +57,7 @@ def combine(snapshot: ClusterState, results: Iterable[Finding]) -> tuple[Finding
 
     def avoid_broken(finding: Finding) -> Finding:
         if finding.check == "quorum" and finding.severity is Severity.CRITICAL:
-            candidates = availability.quorum_remedies(snapshot, broken)
+            candidates = availability.quorum_remedies(state, broken)
         elif finding.check == "members":
             candidates = tuple(remedy for remedy in finding.remedies if remedy.action != "start-all")
         else:
@@ -74,14 +74,14 @@ _PLANNED_FOR_CLUSTER = frozenset({"members", "quorum", "leader agreement", "numb
 """Checks that the cluster as a whole fails during such a plan."""
 
 
-def _without_planned(snapshot: ClusterState, results: Iterable[Finding]) -> Iterator[Finding]:
+def _without_planned(state: ClusterState, results: Iterable[Finding]) -> Iterator[Finding]:
     """Replace the problems that a running plan causes with one line about the plan."""
-    rows = {row.key for row in snapshot.rows if row.activity is not None}
+    rows = {row.key for row in state.rows if row.activity is not None}
     if rows:
-        yield _ok(PLANNED_WORK, sanitize(snapshot.activities, 200))
+        yield _ok(PLANNED_WORK, sanitize(state.activities, 200))
     for finding in results:
         of_member = finding.row in rows and finding.check in _PLANNED_FOR_MEMBER
-        of_cluster = snapshot.as_planned and (
+        of_cluster = state.as_planned and (
             finding.check in _PLANNED_FOR_CLUSTER
             or (finding.check == "errors" and finding.follows == "leader agreement")
             or (finding.check == "version skew" and finding.severity is Severity.WARNING)
@@ -95,10 +95,10 @@ def _skip_refused(finding: Finding, refused: frozenset[str]) -> Finding:
     return replace(finding, remedy=best.action, row=best.row or finding.row, candidates=finding.remedies)
 
 
-def _voter_count(snapshot: ClusterState) -> Iterator[Finding]:
-    if not snapshot.members_known:
+def _voter_count(state: ClusterState) -> Iterator[Finding]:
+    if not state.members_known:
         return
-    voters = sum(1 for member in snapshot.members if not member.is_learner)
+    voters = sum(1 for member in state.members if not member.is_learner)
     if voters and voters % 2 == 0:
         yield _warning(
             "number of voters",

@@ -18,10 +18,10 @@ _DATA_IS_GONE = ("damaged data", "lost data")
 """The checks whose findings mean that a member can never start with its current data."""
 
 
-def leader(snapshot: ClusterState) -> Iterator[Finding]:
+def leader(state: ClusterState) -> Iterator[Finding]:
     """Check that the voters agree on a leader."""
     check = "leader agreement"
-    voters = [(row, status) for row, status in snapshot.answering if row.is_voter]
+    voters = [(row, status) for row, status in state.answering if row.is_voter]
     if not voters:
         yield critical(check, "leader unknown: no voter is responding", follows="members")
         return
@@ -30,17 +30,17 @@ def leader(snapshot: ClusterState) -> Iterator[Finding]:
     leaderships = {(status.leader, status.raft_term) for _, status in voters}
     check_network = "check the network and the firewalls between the peer URLs"
     if len(leaderless) == len(voters):
-        text, status = "no leader: no voter reports one", quorum_status(snapshot)
+        text, status = "no leader: no voter reports one", quorum_status(state)
         if status.known and len(voters) >= status.quorum:
             text += f", though {len(voters)} respond: check that they reach each other at their peer URLs"
         yield critical(check, text, follows="quorum" if status.known and len(voters) < status.quorum else "")
     elif len(claimants) > 1:
         yield critical(check, f"{len(claimants)} members claim to be the leader: {names(claimants)}")
     elif leaderless:
-        text = f"{names(leaderless)} cut off from the leader: {sanitize(views(snapshot), 200)}"
+        text = f"{names(leaderless)} cut off from the leader: {sanitize(views(state), 200)}"
         yield critical(check, text, manual=check_network)
     elif len({leader_id for leader_id, _ in leaderships}) > 1:
-        claims = ", ".join(f"{names([row])} says {_label(snapshot, s.leader)}" for row, s in voters)
+        claims = ", ".join(f"{names([row])} says {_label(state, s.leader)}" for row, s in voters)
         yield critical(check, f"the voters disagree about the leader: {claims}", manual=check_network)
     elif len(leaderships) > 1:
         terms = ", ".join(str(term) for term in sorted({term for _, term in leaderships}))
@@ -48,37 +48,37 @@ def leader(snapshot: ClusterState) -> Iterator[Finding]:
     else:
         leader_id, term = next(iter(leaderships))
         count = plural(len(voters), "responding voter")
-        yield ok(check, f"{count}: the leader is {_label(snapshot, leader_id)} in term {term}")
+        yield ok(check, f"{count}: the leader is {_label(state, leader_id)} in term {term}")
 
 
-def _label(snapshot: ClusterState, member_id: int) -> str:
-    return sanitize(snapshot.label(member_id), 60)
+def _label(state: ClusterState, member_id: int) -> str:
+    return sanitize(state.label(member_id), 60)
 
 
-def quorum(snapshot: ClusterState) -> Iterator[Finding]:
+def quorum(state: ClusterState) -> Iterator[Finding]:
     """Check that enough voters are healthy."""
-    check, status = "quorum", quorum_status(snapshot)
+    check, status = "quorum", quorum_status(state)
     if status.confirmed:
         yield ok(check, status.sentence())
-    elif snapshot.behind_proxy:
+    elif state.behind_proxy:
         yield critical(check, "a linearizable read through the gRPC proxy failed")
     elif not status.known:
         text = "unknown: the member list could not be read"
-        yield warning(check, text, follows="" if snapshot.answers else "members")
+        yield warning(check, text, follows="" if state.answers else "members")
     elif status.is_uncertain:
         yield warning(
             check, status.sentence(), cause="Too few voters are reachable from here to determine the quorum."
         )
     elif not status.has_quorum:
-        yield _quorum_lost(snapshot, status.sentence())
+        yield _quorum_lost(state, status.sentence())
     elif not status.failure_tolerance and status.voters > 1:
         yield warning(check, status.sentence(), cause="If one more voter fails, etcd rejects all writes.")
     else:
         yield ok(check, status.sentence())
 
 
-def _quorum_lost(snapshot: ClusterState, message: str) -> Finding:
-    silent = [row for row in snapshot.voters if not row.reading.answered]
+def _quorum_lost(state: ClusterState, message: str) -> Finding:
+    silent = [row for row in state.voters if not row.reading.answered]
     if not silent:
         return critical("quorum", message)
     started = [row for row in silent if row.member is None or row.member.started]
@@ -89,22 +89,22 @@ def _quorum_lost(snapshot: ClusterState, message: str) -> Finding:
         f"start {names(started or silent)}. If too few can return, stop all members, back up the data "
         "directory of the member with the highest raft index, and start it once with --force-new-cluster"
     )
-    return critical("quorum", message, *quorum_remedies(snapshot, {}), cause=cause, manual=manual)
+    return critical("quorum", message, *quorum_remedies(state, {}), cause=cause, manual=manual)
 
 
-def quorum_remedies(snapshot: ClusterState, broken: Mapping[str, str]) -> tuple[Remedy, ...]:
+def quorum_remedies(state: ClusterState, broken: Mapping[str, str]) -> tuple[Remedy, ...]:
     """Return the candidates for a lost quorum: start members if that is enough, otherwise recover.
 
     Args:
         broken: by row key, the check that explains why that member cannot start.
     """
-    stopped = [row for row in snapshot.voters if _start(row)]
+    stopped = [row for row in state.voters if _start(row)]
     startable = [row for row in stopped if row.key not in broken]
-    running = sum(runs(row) and row.key not in broken for row in snapshot.voters)
-    if startable and running + len(startable) >= quorum_of(len(snapshot.voters)):
+    running = sum(runs(row) and row.key not in broken for row in state.voters)
+    if startable and running + len(startable) >= quorum_of(len(state.voters)):
         start_all = (Remedy("start-all"),) if len(startable) > 1 and startable == stopped else ()
         return (*start_all, *_start(startable[0]))
-    if not snapshot.nodes or any(check not in _DATA_IS_GONE for check in broken.values()):
+    if not state.nodes or any(check not in _DATA_IS_GONE for check in broken.values()):
         # Recovery can lose writes. A full disk or an expired certificate is fixed without it.
         return ()
     # The guard of this action assumes that every stopped node can be started.
@@ -116,22 +116,22 @@ def _start(row: EndpointRow) -> tuple[Remedy, ...]:
     return (Remedy("start-node", row.key),) if row.node is not None and row.node.run_state.has_ended else ()
 
 
-def members(snapshot: ClusterState) -> Iterator[Finding]:
+def members(state: ClusterState) -> Iterator[Finding]:
     """Report members that do not respond."""
     check = "members"
-    if snapshot.behind_proxy:
-        yield not_checked(check, snapshot.members_error)
+    if state.behind_proxy:
+        yield not_checked(check, state.members_error)
         return
     results = []
-    if snapshot.members_error:
-        text = f"the member list could not be read: {sanitize(snapshot.members_error, 200)}"
-        results.append(warning(check, text, follows="" if snapshot.answers else check))
+    if state.members_error:
+        text = f"the member list could not be read: {sanitize(state.members_error, 200)}"
+        results.append(warning(check, text, follows="" if state.answers else check))
     hidden = []
-    for row in snapshot.rows:
+    for row in state.rows:
         if row.member is not None and not row.member.started:
             results.append(_never_started(row, row.member))
         elif row.reading.route is Route.HIDDEN:
-            if peers_see(snapshot, row) is False:
+            if peers_see(state, row) is False:
                 text = f"{names([row])} is down: its peers are not connected to it"
                 results.append(warning(check, text, row=row.key, manual=_inspect(row)))
             else:
@@ -139,16 +139,16 @@ def members(snapshot: ClusterState) -> Iterator[Finding]:
         elif row.state is State.UNKNOWN and row.reading.read_at is None:
             # The endpoint is about to be polled, or its URL was only guessed from a host name.
             continue
-        elif snapshot.members_known and row.member is None and _start(row):
+        elif state.members_known and row.member is None and _start(row):
             # The check "nodes" reports it. After a recovery it is empty, and must not just be started.
             continue
         elif row.state in (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED) and row.endpoint:
-            results.append(_not_responding(snapshot, row))
+            results.append(_not_responding(state, row))
     if hidden:
         results.append(not_checked(check, f"{names(hidden)} cannot be reached at the advertised client URLs"))
     yield from results
-    if not results and snapshot.rows:
-        yield ok(check, f"{plural(len(snapshot.rows), 'endpoint')} answered")
+    if not results and state.rows:
+        yield ok(check, f"{plural(len(state.rows), 'endpoint')} answered")
 
 
 def _never_started(row: EndpointRow, member: Member) -> Finding:
@@ -167,10 +167,10 @@ def _never_started(row: EndpointRow, member: Member) -> Finding:
     )
 
 
-def _not_responding(snapshot: ClusterState, row: EndpointRow) -> Finding:
+def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
     check, name, node = "members", names([row]), row.node
     # If nothing responds, this is the cause of all other findings.
-    severity = Severity.WARNING if snapshot.answers or snapshot.members_known else Severity.CRITICAL
+    severity = Severity.WARNING if state.answers or state.members_known else Severity.CRITICAL
     reason = sanitize(row.reading.reason, 200)
     if node is not None and node.run_state is RunState.FROZEN:
         return problem(
@@ -178,11 +178,11 @@ def _not_responding(snapshot: ClusterState, row: EndpointRow) -> Finding:
             cause="Its process was suspended by a signal.",
             manual=f"kill -CONT {node.pid}" if node.pid else "send SIGCONT to its process",
         )  # fmt: skip
-    if waits_for_peers(snapshot, row):
+    if waits_for_peers(state, row):
         return problem(
             severity, check, f"{name} is running and waits for its peers", row=row.key, follows=check
         )
-    if row.state is State.DOWN and not _start(row) and peers_see(snapshot, row):
+    if row.state is State.DOWN and not _start(row) and peers_see(state, row):
         return problem(
             severity, check, f"{name} is unreachable from here: {reason}", row=row.key,
             cause="Its peers are connected to it, so it runs. Only its client URL fails.",
@@ -194,10 +194,10 @@ def _not_responding(snapshot: ClusterState, row: EndpointRow) -> Finding:
     }
     cause = causes.get(node.run_state if node else RunState.UNKNOWN) or as_sentence(row.reading.hint)
     candidates = _start(row)
-    own_rows = (other for other in snapshot.rows if other.member is not None or not snapshot.members_known)
+    own_rows = (other for other in state.rows if other.member is not None or not state.members_known)
     several = sum(bool(_start(other)) for other in own_rows) > 1
     # If the quorum is known to be lost, its finding offers to start all members.
-    if candidates and several and (not snapshot.members_known or quorum_status(snapshot).has_quorum):
+    if candidates and several and (not state.members_known or quorum_status(state).has_quorum):
         candidates = (Remedy("start-all"), *candidates)
     text = f"{name} is {row.state.value}: {reason}"
     manual = _inspect(row) if row.state is State.DOWN else ""
@@ -211,34 +211,34 @@ def _inspect(row: EndpointRow) -> str:
     return f"{text}. If it is gone for good: etcdctl member remove {row.member.hex_id}"
 
 
-def learners(snapshot: ClusterState) -> Iterator[Finding]:
+def learners(state: ClusterState) -> Iterator[Finding]:
     """Report learners that were not promoted."""
-    waiting = [(row, row.member) for row in snapshot.rows if row.member is not None and row.member.is_learner]
+    waiting = [(row, row.member) for row in state.rows if row.member is not None and row.member.is_learner]
     for row, member in waiting:
         text = f"{names([row])} is a learner that was not promoted"
         if row.reading.route is Route.HIDDEN:
             yield warning("learners", text, row=row.key, manual=f"etcdctl member promote {member.hex_id}")
         elif not row.reading.answered:
             yield warning("learners", f"{text}: it does not respond", row=row.key, follows="members")
-        elif predict_promote(snapshot, member.id).refused:
+        elif predict_promote(state, member.id).refused:
             yield warning("learners", f"{text}: it is still catching up", row=row.key)
         else:
             text += ": it is in sync: promote it, or remove it"
             yield warning("learners", text, Remedy("promote", row.key))
-    if not waiting and snapshot.members_known:
+    if not waiting and state.members_known:
         yield ok("learners", "no learners")
 
 
-def nodes(snapshot: ClusterState) -> Iterator[Finding]:
+def nodes(state: ClusterState) -> Iterator[Finding]:
     """Report nodes without a member, which an interrupted change can leave behind."""
-    if snapshot.provider_error:
-        yield not_checked("nodes", snapshot.provider_error)
+    if state.provider_error:
+        yield not_checked("nodes", state.provider_error)
         return
-    if not snapshot.members_known or not snapshot.nodes:
+    if not state.members_known or not state.nodes:
         return
     idle = [
         (row, row.node)
-        for row in snapshot.rows
+        for row in state.rows
         if row.node is not None and row.member is None and row.node.run_state is not RunState.UNKNOWN
     ]
     for row, node in idle:
@@ -248,28 +248,28 @@ def nodes(snapshot: ClusterState) -> Iterator[Finding]:
             Remedy("replace-member", row.key),
             manual="add a new member on this node, or remove the node",
         )
-    if unknown := [sanitize(node.name, 60) for node in snapshot.nodes if node.run_state is RunState.UNKNOWN]:
+    if unknown := [sanitize(node.name, 60) for node in state.nodes if node.run_state is RunState.UNKNOWN]:
         yield not_checked("nodes", f"the state of {', '.join(unknown)} is unknown")
     elif not idle:
-        yield ok("nodes", f"a member runs on each of {plural(len(snapshot.nodes), 'node')}")
+        yield ok("nodes", f"a member runs on each of {plural(len(state.nodes), 'node')}")
 
 
-def errors(snapshot: ClusterState) -> Iterator[Finding]:
+def errors(state: ClusterState) -> Iterator[Finding]:
     """Report the errors in the members' statuses. Alarms are listed there too, but have their own check."""
-    reported = [(row, status, text) for row, status in snapshot.answering for text in status.errors]
+    reported = [(row, status, text) for row, status in state.answering for text in status.errors]
     for row, status, text in reported:
-        if snapshot.alarms and "alarm:" in text:
+        if state.alarms and "alarm:" in text:
             continue
         leaderless = text.endswith("no leader") and row.is_voter and not status.leader
         follows = "leader agreement" if leaderless else ""
         yield warning("errors", f"{names([row])} reports: {sanitize(text, 200)}", follows=follows)
-    if not reported and snapshot.answers:
+    if not reported and state.answers:
         yield ok("errors", "no member reports an error")
 
 
-def advertised(snapshot: ClusterState) -> Iterator[Finding]:
+def advertised(state: ClusterState) -> Iterator[Finding]:
     """Report members on different machines that all advertise a loopback address."""
-    affected = [member for member in snapshot.members if advertises_loopback(member)]
+    affected = [member for member in state.members if advertises_loopback(member)]
     hosts = [peer_hosts(member) for member in affected]
     if len(affected) < 2 or not set.union(*hosts) - set.intersection(*hosts):
         return

@@ -14,29 +14,29 @@ from etcdtui.model.text import plural, sanitize
 CHECK = "certificates"
 
 
-def certificates(snapshot: ClusterState) -> Iterator[Finding]:
+def certificates(state: ClusterState) -> Iterator[Finding]:
     """Judge the validity periods at the time of the poll, so that an expiry needs no new handshake."""
-    facts = snapshot.facts
+    facts = state.facts
     if facts is None:
         return
-    problems = sorted(shared_problems(facts.certificates, snapshot.wall_time), key=lambda p: not p.is_fatal)
-    yield from (_finding(snapshot, shared) for shared in problems)
+    problems = sorted(shared_problems(facts.certificates, state.wall_time), key=lambda p: not p.is_fatal)
+    yield from (_finding(state, shared) for shared in problems)
     yield from (not_checked(CHECK, text) for check, text in facts.unchecked_lines() if check == CHECK)
     if facts.certificate_count and not problems:
         yield ok(CHECK, f"{plural(facts.certificate_count, 'certificate')} valid")
 
 
-def _finding(snapshot: ClusterState, shared: SharedProblem) -> Finding:
+def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
     first = shared.facts[0]
     certificate, members = first.certificate, {fact.member for fact in shared.facts}
     is_imminent = certificate is not None and not certificate.is_auto_tls
-    is_imminent &= certificate is not None and certificate.not_after - snapshot.wall_time < DAY
-    rows = [row.key for row in snapshot.rows if shared.is_fatal and members == {row.name}]
+    is_imminent &= certificate is not None and certificate.not_after - state.wall_time < DAY
+    rows = [row.key for row in state.rows if shared.is_fatal and members == {row.name}]
     return problem(
         Severity.CRITICAL if shared.is_fatal or is_imminent else Severity.WARNING,
         CHECK,
         shared.message,
-        *_remedies(shared, snapshot.wall_time),
+        *_remedies(shared, state.wall_time),
         row=rows[0] if rows else "",
         manual=_instruction(first),
         details=dict.fromkeys(_details(fact) for fact in shared.facts if fact.certificate is not None),

@@ -23,23 +23,21 @@ _KEEP_ONE_SIDE = (
 )
 
 
-def identity(snapshot: ClusterState) -> Iterator[Finding]:
+def identity(state: ClusterState) -> Iterator[Finding]:
     """Check that all endpoints are distinct, listed members of one cluster."""
-    answers = [(row, status) for row in snapshot.rows if (status := row.reading.answer) is not None]
-    foreign = [row for row, status in answers if not snapshot.is_ours(status)]
+    answers = [(row, status) for row in state.rows if (status := row.reading.answer) is not None]
+    foreign = [row for row, status in answers if not state.is_ours(status)]
     if foreign:
         yield critical(
             "cluster ID",
             f"these endpoints belong to another cluster: {names(foreign)}",
             manual="correct the list of endpoints. If they should be one cluster, " + _KEEP_ONE_SIDE,
         )
-    elif snapshot.cluster_id is not None:
-        yield ok("cluster ID", f"all responding endpoints belong to cluster {snapshot.cluster_id:x}")
+    elif state.cluster_id is not None:
+        yield ok("cluster ID", f"all responding endpoints belong to cluster {state.cluster_id:x}")
     for row, status in answers:
         if row.reading.route is Route.CLONE:
-            original = next(
-                (r.endpoint for r, s in snapshot.answering if s.member_id == status.member_id), ""
-            )
+            original = next((r.endpoint for r, s in state.answering if s.member_id == status.member_id), "")
             yield critical(
                 "membership",
                 f"{sanitize(original, 120)} and {sanitize(row.endpoint, 120)} are different etcd processes "
@@ -48,29 +46,27 @@ def identity(snapshot: ClusterState) -> Iterator[Finding]:
                 "copied. Each has its own data.",
                 manual=_KEEP_ONE_SIDE,
             )
-    yield from _unlisted(snapshot)
+    yield from _unlisted(state)
 
 
-def _unlisted(snapshot: ClusterState) -> Iterator[Finding]:
+def _unlisted(state: ClusterState) -> Iterator[Finding]:
     """Report endpoints that have this cluster's ID and their own leader, but are not in its member list."""
-    if not snapshot.members_known or snapshot.members_error:
+    if not state.members_known or state.members_error:
         return
-    listed = {member.id for member in snapshot.members}
-    leaders = {status.leader for _, status in snapshot.answering if status.member_id in listed}
+    listed = {member.id for member in state.members}
+    leaders = {status.leader for _, status in state.answering if status.member_id in listed}
     outside = [
         row
-        for row, status in snapshot.answering
+        for row, status in state.answering
         if status.member_id not in listed and status.leader and status.leader not in leaders | listed
     ]
     if outside and leaders - {0}:
-        inside = [row for row, status in snapshot.answering if status.member_id in listed]
+        inside = [row for row, status in state.answering if status.member_id in listed]
         text = f"split brain: {names(outside)} and {names(inside)} have different leaders and member lists"
         yield critical("membership", text, manual=_KEEP_ONE_SIDE)
 
 
-def compare_member_lists(
-    snapshot: ClusterState, lists: Mapping[str, Collection[Member]]
-) -> Iterator[Finding]:
+def compare_member_lists(state: ClusterState, lists: Mapping[str, Collection[Member]]) -> Iterator[Finding]:
     """Report members whose member lists differ.
 
     Args:
@@ -79,7 +75,7 @@ def compare_member_lists(
     groups: dict[frozenset[tuple[int, bool]], list[str]] = {}
     for name, members in lists.items():
         groups.setdefault(frozenset((member.id, member.is_learner) for member in members), []).append(name)
-    if len(groups) < 2 or any(_unlisted(snapshot)):
+    if len(groups) < 2 or any(_unlisted(state)):
         return
     views = [
         f"{', '.join(holders)}: "
@@ -87,44 +83,44 @@ def compare_member_lists(
         for holders in groups.values()
     ]
     text = f"the member lists differ ({sanitize('; '.join(views), 300)})"
-    if any(not status.leader for status in snapshot.answers):
+    if any(not status.leader for status in state.answers):
         # A member without a leader has only missed the change.
         yield warning("membership", text, follows="leader agreement")
     else:
         yield critical("membership", text, manual=_KEEP_ONE_SIDE)
 
 
-def revisions(snapshot: ClusterState) -> Iterator[Finding]:
+def revisions(state: ClusterState) -> Iterator[Finding]:
     """Report members with different revisions at the same raft index. The poller has ruled out a race."""
-    if not snapshot.revision_gaps:
-        if snapshot.behind_proxy or any(row.reading.route is Route.HIDDEN for row in snapshot.rows):
+    if not state.revision_gaps:
+        if state.behind_proxy or any(row.reading.route is Route.HIDDEN for row in state.rows):
             yield not_checked("data", "members that cannot be reached directly cannot be compared")
         return
-    for behind in dict.fromkeys(gap.behind for gap in snapshot.revision_gaps):
-        gaps = [gap for gap in snapshot.revision_gaps if gap.behind == behind]
-        others = sanitize(", ".join(sorted(snapshot.label(gap.ahead) for gap in gaps)), 200)
+    for behind in dict.fromkeys(gap.behind for gap in state.revision_gaps):
+        gaps = [gap for gap in state.revision_gaps if gap.behind == behind]
+        others = sanitize(", ".join(sorted(state.label(gap.ahead) for gap in gaps)), 200)
         text = (
-            f"{sanitize(snapshot.label(behind), 60)} has lost writes: its revision is {gaps[0].revision}, "
+            f"{sanitize(state.label(behind), 60)} has lost writes: its revision is {gaps[0].revision}, "
             f"but {gaps[0].expected} on {others} at the same raft index"
         )
         ahead = {gap.ahead for gap in gaps}
-        majority = sum(voter.member_id in ahead for voter in snapshot.voters) * 2 > len(snapshot.voters)
-        yield _diverged(text, snapshot.row_of_member(behind) if majority else None)
+        majority = sum(voter.member_id in ahead for voter in state.voters) * 2 > len(state.voters)
+        yield _diverged(text, state.row_of_member(behind) if majority else None)
 
 
-def compare_hashes(snapshot: ClusterState, revision: int, hashes: Mapping[str, int]) -> Finding:
+def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]) -> Finding:
     """Return the result of comparing the voters' data.
 
     Args:
         hashes: the hash of each voter's data up to that revision, by row name.
     """
-    if snapshot.revision_gaps:
+    if state.revision_gaps:
         # The hashes cover only the revisions that all members have.
-        return next(revisions(snapshot))
+        return next(revisions(state))
     (common, count), *others = Counter(hashes.values()).most_common()
     if not others:
         return ok("data", f"{plural(len(hashes), 'voter')} hold the same data up to revision {revision}")
-    odd = [row for row in snapshot.voters if hashes.get(row.name, common) != common]
+    odd = [row for row in state.voters if hashes.get(row.name, common) != common]
     if count * 2 <= len(hashes) or not odd:
         members = sanitize(", ".join(hashes), 200)
         return _diverged(f"the data of {members} differs at revision {revision}: no majority agrees", None)
@@ -154,11 +150,11 @@ def replace_manually(row: EndpointRow) -> str:
     )
 
 
-def lag(snapshot: ClusterState) -> Iterator[Finding]:
+def lag(state: ClusterState) -> Iterator[Finding]:
     """Report members that are behind in the raft log."""
     check, results = "index lag", []
-    newest = max((status.raft_index for status in snapshot.answers), default=0)
-    for row, status in snapshot.answering:
+    newest = max((status.raft_index for status in state.answers), default=0)
+    for row, status in state.answering:
         applied = status.raft_index if status.raft_applied_index is None else status.raft_applied_index
         if (unapplied := status.raft_index - applied) > APPLY_LAG_WARNING:
             report = critical if unapplied > APPLY_LAG_CRITICAL else warning
@@ -169,5 +165,5 @@ def lag(snapshot: ClusterState) -> Iterator[Finding]:
                 warning(check, f"{names([row])} is {behind} entries behind the most up-to-date member")
             )
     yield from results
-    if not results and snapshot.answers:
+    if not results and state.answers:
         yield ok(check, "all responding members are up to date")

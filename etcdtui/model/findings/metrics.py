@@ -39,11 +39,11 @@ QUOTA_HORIZON = 4 * 3600.0
 """Warn if the quota will be reached within this many seconds."""
 
 
-def performance(snapshot: ClusterState) -> Iterator[Finding]:
+def performance(state: ClusterState) -> Iterator[Finding]:
     """Check the metrics of all members. Yields nothing if metrics were not requested."""
-    measured = tuple(_measured(snapshot))
+    measured = tuple(_measured(state))
     results = [
-        finding for row, stats in measured for check in _CHECKS for finding in check(snapshot, row, stats)
+        finding for row, stats in measured for check in _CHECKS for finding in check(state, row, stats)
     ]
     results += _clocks(measured)
     # Several members may report the same problem with a peer.
@@ -52,9 +52,9 @@ def performance(snapshot: ClusterState) -> Iterator[Finding]:
         text = f"disk, network and requests of {plural(len(measured), 'member')} are within etcd's limits"
         yield ok("performance", text)
     unmeasured: dict[str, list[EndpointRow]] = {}
-    for row, _ in snapshot.answering:
-        measures = snapshot.measures.get(row.endpoint)
-        if error := snapshot.metrics_errors.get(row.endpoint):
+    for row, _ in state.answering:
+        measures = state.measures.get(row.endpoint)
+        if error := state.metrics_errors.get(row.endpoint):
             unmeasured.setdefault(error, []).append(row)
         elif measures is not None and not _is_own(row, measures):
             unmeasured.setdefault("the proxy returns the metrics of a different member each time", []).append(
@@ -68,31 +68,31 @@ def _is_own(row: EndpointRow, measures: Measures) -> bool:
     return measures.member in ("", row.key)
 
 
-def _measured(snapshot: ClusterState) -> Iterator[tuple[EndpointRow, Measures]]:
-    for row in snapshot.rows:
-        stats = snapshot.measures.get(row.endpoint)
+def _measured(state: ClusterState) -> Iterator[tuple[EndpointRow, Measures]]:
+    for row in state.rows:
+        stats = state.measures.get(row.endpoint)
         if (
             stats is not None
             and row.reading.answered
-            and snapshot.taken_at - stats.at < MAX_AGE
+            and state.taken_at - stats.at < MAX_AGE
             and _is_own(row, stats)
         ):
             yield row, stats
 
 
-def peers_see(snapshot: ClusterState, row: EndpointRow) -> bool | None:
+def peers_see(state: ClusterState, row: EndpointRow) -> bool | None:
     """Return whether other members are connected to a member that does not respond; None if unknown."""
     # Peers need a few seconds to notice that a connection is dead.
-    since = max(snapshot.taken_at - MAX_AGE, (row.reading.answered_at or -math.inf) + PEER_TIMEOUT)
+    since = max(state.taken_at - MAX_AGE, (row.reading.answered_at or -math.inf) + PEER_TIMEOUT)
     views = [
         (measures, {measures.member, *measures.active_peers})
-        for measures in snapshot.measures.values()
+        for measures in state.measures.values()
         if measures.active_peers is not None and measures.at > since
     ]
     if any(row.key in connected for _, connected in views):
         return True
     settled = any(
-        snapshot.wall_time - (measures.started or math.inf) > PEER_CONNECT_GRACE for measures, _ in views
+        state.wall_time - (measures.started or math.inf) > PEER_CONNECT_GRACE for measures, _ in views
     )
     return False if settled else None
 
@@ -108,10 +108,10 @@ def _disk(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Findin
             yield Finding("disk latency", severity, text)
 
 
-def _up_for(snapshot: ClusterState, row: EndpointRow) -> float:
+def _up_for(state: ClusterState, row: EndpointRow) -> float:
     """Return a member's uptime. Messages that were sent while it was down are lost."""
     since = row.reading.answering_since
-    return 0.0 if since is None or not row.reading.answered else snapshot.taken_at - since
+    return 0.0 if since is None or not row.reading.answered else state.taken_at - since
 
 
 def _clocks(measured: Sequence[tuple[EndpointRow, Measures]]) -> Iterator[Finding]:
@@ -136,13 +136,12 @@ def _memory(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Find
         yield Finding("memory", Severity.CRITICAL, f"{text}: it will be OOM-killed at the limit")
 
 
-def _links(snapshot: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     """Report members that both respond but are not connected to each other."""
     running = {
         other.key: (other, measures.active_peers)
-        for other, measures in _measured(snapshot)
-        if other.member is not None
-        and snapshot.wall_time - (measures.started or math.inf) > PEER_CONNECT_GRACE
+        for other, measures in _measured(state)
+        if other.member is not None and state.wall_time - (measures.started or math.inf) > PEER_CONNECT_GRACE
     }
     if stats.active_peers is None or row.key not in running:
         return
@@ -167,26 +166,26 @@ def _links(snapshot: ClusterState, row: EndpointRow, stats: Measures) -> Iterato
             yield Finding("network", Severity.CRITICAL, f"{text}: check the route to {urls}")
 
 
-def _network(snapshot: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+def _network(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     for peer, seconds in stats.round_trips.items():
         if seconds > MAX_ROUND_TRIP:
-            text = f"{_name(row)}: a round trip to {_peer(snapshot, peer)} takes {seconds * 1000:.0f} ms"
+            text = f"{_name(row)}: a round trip to {_peer(state, peer)} takes {seconds * 1000:.0f} ms"
             yield Finding("network", Severity.WARNING, text)
     for peer, rate in stats.lost_messages.items():
-        other = _peer_row(snapshot, peer)
+        other = _peer_row(state, peer)
         connected = stats.active_peers is None or peer in stats.active_peers
         if (
             rate > MAX_LOST_MESSAGES
             and connected
             and other is not None
-            and _up_for(snapshot, other) > stats.seconds
+            and _up_for(state, other) > stats.seconds
         ):
             text = f"{_name(row)} cannot reach {_name(other)}: {rate:.0f} messages per second are lost"
             yield Finding("network", Severity.CRITICAL, text)
 
 
-def _elections(snapshot: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
-    if row.member_id == snapshot.leader_id and stats.leader_changes >= MAX_ELECTIONS:
+def _elections(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+    if row.member_id == state.leader_id and stats.leader_changes >= MAX_ELECTIONS:
         text = f"the leader changed {stats.leader_changes:.0f} times in the last 15 minutes"
         yield Finding("elections", Severity.WARNING, text)
 
@@ -214,8 +213,8 @@ def _growth(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Find
             yield Finding("database size", Severity.WARNING, text, "compact")
 
 
-def _restarts(snapshot: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
-    node, since = row.node, snapshot.wall_time - (stats.started or 0)
+def _restarts(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
+    node, since = row.node, state.wall_time - (stats.started or 0)
     if node is None or not node.restarts or since > TREND_WINDOW:
         return
     if "OOMKilled" in node.last_end:
@@ -237,12 +236,12 @@ def _name(row: EndpointRow) -> str:
     return sanitize(row.name, 60)
 
 
-def _peer_row(snapshot: ClusterState, peer: str) -> EndpointRow | None:
-    return next((row for row in snapshot.rows if row.member and row.member.hex_id == peer), None)
+def _peer_row(state: ClusterState, peer: str) -> EndpointRow | None:
+    return next((row for row in state.rows if row.member and row.member.hex_id == peer), None)
 
 
-def _peer(snapshot: ClusterState, peer: str) -> str:
-    row = _peer_row(snapshot, peer)
+def _peer(state: ClusterState, peer: str) -> str:
+    row = _peer_row(state, peer)
     return _name(row) if row is not None else sanitize(peer, 20)
 
 

@@ -24,13 +24,13 @@ USELESS_RETENTION_HOURS = 720
 _RETENTION, _MODE = "auto-compaction-retention", "auto-compaction-mode"
 
 
-def settings(snapshot: ClusterState) -> Iterator[Finding]:
+def settings(state: ClusterState) -> Iterator[Finding]:
     """Report settings that differ between members, or with which a member does not start."""
-    facts = snapshot.facts or ClusterFacts()
+    facts = state.facts or ClusterFacts()
     problems = [
-        *_addresses(snapshot, facts),
-        *_fatal_settings(snapshot, facts),
-        *_quotas(snapshot),
+        *_addresses(state, facts),
+        *_fatal_settings(state, facts),
+        *_quotas(state),
         *_timeouts(facts.settings),
     ]
     yield from problems
@@ -39,10 +39,10 @@ def settings(snapshot: ClusterState) -> Iterator[Finding]:
         yield ok(CHECK, f"the settings of {plural(len(facts.settings), 'member')} are valid and agree")
 
 
-def permissions(snapshot: ClusterState) -> Iterator[Finding]:
+def permissions(state: ClusterState) -> Iterator[Finding]:
     """Report configuration files and keys that other accounts on a host can write."""
     members: dict[tuple[str, str], list[str]] = {}
-    for name, own in (snapshot.facts or ClusterFacts()).settings.items():
+    for name, own in (state.facts or ClusterFacts()).settings.items():
         for file in own.writable.items():
             members.setdefault(file, []).append(name)
     for (path, mode), names in members.items():
@@ -54,9 +54,9 @@ def permissions(snapshot: ClusterState) -> Iterator[Finding]:
         )
 
 
-def _fatal_settings(snapshot: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
+def _fatal_settings(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
     latent: dict[str, list[str]] = {}
-    for row in snapshot.rows:
+    for row in state.rows:
         for text in facts.settings[row.name].problems if row.name in facts.settings else ():
             if _has_moved(row) and "member list" in text:
                 # The check "peer URLs" reports this.
@@ -77,9 +77,9 @@ def _fatal_settings(snapshot: ClusterState, facts: ClusterFacts) -> Iterator[Fin
         yield warning(CHECK, message, manual="correct that before the next restart or reboot")
 
 
-def _addresses(snapshot: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
+def _addresses(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
     """Report hosts that no longer have the address that their etcd listens on."""
-    rows = [row for row in snapshot.rows if row.name in facts.settings and facts.settings[row.name].moved]
+    rows = [row for row in state.rows if row.name in facts.settings and facts.settings[row.name].moved]
     moves = {row.node.name: facts.settings[row.name].moved for row in rows if row.node is not None}
     if not moves:
         return
@@ -102,9 +102,9 @@ def _has_moved(row: EndpointRow) -> bool:
     return bool(row.node and row.member and not set(row.node.peer_urls) & set(row.member.peer_urls))
 
 
-def _quotas(snapshot: ClusterState) -> Iterator[Finding]:
+def _quotas(state: ClusterState) -> Iterator[Finding]:
     by_quota: dict[int, list[str]] = {}
-    for row, space in spaces(snapshot):
+    for row, space in spaces(state):
         if space.quota and row.member is not None:
             by_quota.setdefault(space.quota, []).append(row.name)
     if len(by_quota) > 1:
@@ -144,10 +144,10 @@ def _by_value(members: Mapping[str, list[str]], unit: str = "") -> str:
     return sanitize(", ".join(f"{value}{unit} ({', '.join(names)})" for value, names in members.items()), 300)
 
 
-def uncompacted_history(snapshot: ClusterState) -> tuple[int, int] | None:
+def uncompacted_history(state: ClusterState) -> tuple[int, int] | None:
     """Return the last compacted revision and the number of old revisions, if those are a risk."""
-    for row, space in spaces(snapshot):
-        measures, status = snapshot.measures.get(row.endpoint), row.reading.answer
+    for row, space in spaces(state):
+        measures, status = state.measures.get(row.endpoint), row.reading.answer
         if measures is None or status is None or measures.compact_revision is None or measures.keys is None:
             continue
         compacted = max(0, round(measures.compact_revision))
@@ -159,9 +159,9 @@ def uncompacted_history(snapshot: ClusterState) -> tuple[int, int] | None:
     return None
 
 
-def compaction(snapshot: ClusterState) -> Iterator[Finding]:
+def compaction(state: ClusterState) -> Iterator[Finding]:
     """Report a store whose history grows because neither etcd nor Kubernetes compacts it."""
-    facts = snapshot.facts
+    facts = state.facts
     if facts is None or facts.kubernetes_compacts:
         return
     manual = f"set {_RETENTION}=1h and {_MODE}=periodic on all members, and restart them one at a time"
@@ -171,7 +171,7 @@ def compaction(snapshot: ClusterState) -> Iterator[Finding]:
     flaws = [_retention_flaw(own) for own in enabled]
     if not all(flaws):
         return
-    history = uncompacted_history(snapshot)
+    history = uncompacted_history(state)
     if history is None:
         if any(own.get(_MODE) == "revision" for own in enabled):
             yield warning(COMPACTION, f"auto-compaction never runs: {flaws[0]}", enable, manual=manual)

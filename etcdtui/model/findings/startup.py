@@ -117,14 +117,14 @@ def reported_reason(row: EndpointRow) -> str:
     return f"{row.node.detail if row.node is not None else ''}; {row.reading.reason}"
 
 
-def failures(snapshot: ClusterState) -> Iterator[Finding]:
+def failures(state: ClusterState) -> Iterator[Finding]:
     """Explain the members that do not answer, from the error that their provider found in the log."""
-    for row in snapshot.rows:
+    for row in state.rows:
         if not row.reading.answered and row.node is not None:
-            yield from explain(snapshot, row, reported_reason(row))
+            yield from explain(state, row, reported_reason(row))
 
 
-def explain(snapshot: ClusterState, row: EndpointRow, message: str) -> Iterator[Finding]:
+def explain(state: ClusterState, row: EndpointRow, message: str) -> Iterator[Finding]:
     """Yield the finding for an error of a member's etcd, if it is known or a panic."""
     failure = recognize(message)
     if failure is None:
@@ -132,9 +132,9 @@ def explain(snapshot: ClusterState, row: EndpointRow, message: str) -> Iterator[
             text = f"{names([row])} crashed: {_quote(message, crash.start())}"
             yield warning("startup", text, Remedy("start-node", row.key), manual="read its log")
         return
-    if failure.is_in_facts and _facts_are_complete(snapshot, row):
+    if failure.is_in_facts and _facts_are_complete(state, row):
         return
-    is_retired = snapshot.members_known and row.member is None and row.node and row.node.run_state.has_ended
+    is_retired = state.members_known and row.member is None and row.node and row.node.run_state.has_ended
     if is_retired and failure.check in ("damaged data", "lost data"):
         # The message is about data that no member uses any more, for example after a recovery.
         return
@@ -143,7 +143,7 @@ def explain(snapshot: ClusterState, row: EndpointRow, message: str) -> Iterator[
     yield critical(
         failure.check,
         text,
-        *_remedies(snapshot, row, failure),
+        *_remedies(state, row, failure),
         row=row.key,
         manual=failure.manual or replace_manually(row),
     )
@@ -182,20 +182,20 @@ def _quote(message: str, position: int) -> str:
     return sanitize(re.split(r"; | · ", message[start:])[0], 240)
 
 
-def _facts_are_complete(snapshot: ClusterState, row: EndpointRow) -> bool:
-    facts = snapshot.facts
+def _facts_are_complete(state: ClusterState, row: EndpointRow) -> bool:
+    facts = state.facts
     if facts is None or row.name not in facts.settings:
         return False
     return facts.settings[row.name].is_verified and not facts.unchecked_lines({row.name})
 
 
-def _remedies(snapshot: ClusterState, row: EndpointRow, failure: Failure) -> Iterator[Remedy]:
+def _remedies(state: ClusterState, row: EndpointRow, failure: Failure) -> Iterator[Remedy]:
     node, member = row.node, row.member
     if failure.check == "peer URLs" and node and member and not set(node.peer_urls) & set(member.peer_urls):
         yield Remedy("update-peer-urls", row.key, (("peer_urls", ",".join(node.peer_urls)),))
     if failure.manual == _REPLACE:
         yield Remedy("replace-member", row.key)
-        if failure.check == "damaged data" and not quorum_status(snapshot).has_quorum:
+        if failure.check == "damaged data" and not quorum_status(state).has_quorum:
             yield Remedy("salvage", row.key)
-        if len(snapshot.nodes) == 1 and not quorum_status(snapshot).has_quorum:
+        if len(state.nodes) == 1 and not quorum_status(state).has_quorum:
             yield Remedy("restore")

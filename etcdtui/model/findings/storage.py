@@ -20,10 +20,10 @@ SNAPSHOT_LATE, SNAPSHOT_MISSED = 13 / 12, 2
 """Multiples of the snapshot interval. For daily snapshots: a warning after 26 hours, critical after 48."""
 
 
-def disks(snapshot: ClusterState) -> Iterator[Finding]:
+def disks(state: ClusterState) -> Iterator[Finding]:
     """Report data disks that are almost full."""
     # A node without a member needs no disk space.
-    nodes = [row.node for row in snapshot.rows if row.node is not None and row.member is not None]
+    nodes = [row.node for row in state.rows if row.node is not None and row.member is not None]
     low = [(node, severity, text) for node in nodes for severity, text in low_disks(node.disks)]
     for node, severity, text in low:
         yield Finding("disk space", severity, f"{sanitize(node.name)}: {text}; etcd exits when it is full")
@@ -31,18 +31,18 @@ def disks(snapshot: ClusterState) -> Iterator[Finding]:
         yield ok("disk space", "the data disks have enough free space")
 
 
-def alarms(snapshot: ClusterState) -> Iterator[Finding]:
+def alarms(state: ClusterState) -> Iterator[Finding]:
     """Report active alarms, one finding for each kind."""
-    if snapshot.alarms is None:
-        if snapshot.answers:
-            yield not_checked("alarms", snapshot.alarms_error or "not read yet")
+    if state.alarms is None:
+        if state.answers:
+            yield not_checked("alarms", state.alarms_error or "not read yet")
         return
-    if not snapshot.alarms:
+    if not state.alarms:
         yield ok("alarms", "no alarm is active")
-    for kind in dict.fromkeys(alarm.kind for alarm in snapshot.alarms):
-        member_ids = [alarm.member_id for alarm in snapshot.alarms if alarm.kind == kind]
-        text = f"{sanitize(kind, 20)} on {sanitize(', '.join(map(snapshot.label, member_ids)), 200)}"
-        if kind == "NOSPACE" and _were_removed(snapshot, member_ids):
+    for kind in dict.fromkeys(alarm.kind for alarm in state.alarms):
+        member_ids = [alarm.member_id for alarm in state.alarms if alarm.kind == kind]
+        text = f"{sanitize(kind, 20)} on {sanitize(', '.join(map(state.label, member_ids)), 200)}"
+        if kind == "NOSPACE" and _were_removed(state, member_ids):
             cause = "The member was removed, but its alarm remains. etcd rejects writes."
             candidates = Remedy("disarm-alarm", options=(("alarm", kind),)), Remedy("free-space")
             yield critical("alarms", text, *candidates, cause=cause, manual="etcdctl alarm disarm")
@@ -51,54 +51,54 @@ def alarms(snapshot: ClusterState) -> Iterator[Finding]:
                 "alarms",
                 text,
                 # Defragmenting the only member blocks the cluster, which rejects writes anyway.
-                Remedy("free-space", override=len(snapshot.members) == 1),
+                Remedy("free-space", override=len(state.members) == 1),
                 cause="The database reached its quota. etcd rejects writes until the alarm is disarmed.",
                 manual="etcdctl compact with the current revision, etcdctl defrag on each member, then "
                 "etcdctl alarm disarm. If live keys fill the quota, delete some, or raise the quota with "
                 "`etcdtui settings set quota-backend-bytes=SIZE`",
             )
         elif kind == "CORRUPT":
-            yield _corrupt(snapshot, text, member_ids)
+            yield _corrupt(state, text, member_ids)
         else:
             yield critical("alarms", text, Remedy("disarm-alarm"), manual="etcdctl alarm disarm")
 
 
-def _were_removed(snapshot: ClusterState, member_ids: list[int]) -> bool:
+def _were_removed(state: ClusterState, member_ids: list[int]) -> bool:
     """Return whether none of these members is listed. etcd reports 0 if it cannot name the member."""
-    return snapshot.members_known and {0, *(member.id for member in snapshot.members)}.isdisjoint(member_ids)
+    return state.members_known and {0, *(member.id for member in state.members)}.isdisjoint(member_ids)
 
 
-def _corrupt(snapshot: ClusterState, text: str, member_ids: list[int]) -> Finding:
+def _corrupt(state: ClusterState, text: str, member_ids: list[int]) -> Finding:
     cause = "A member's data differs from the other members. etcd rejects reads and writes."
     disarm = "etcdctl alarm disarm"
-    rows = [row for row in snapshot.rows if row.member is not None and row.member.id in member_ids]
-    if snapshot.revision_gaps:
+    rows = [row for row in state.rows if row.member is not None and row.member.id in member_ids]
+    if state.revision_gaps:
         return critical("alarms", text, follows="data")
     if len(rows) == 1:
         manual = f"{replace_manually(rows[0])}. Then: {disarm}"
         return critical("alarms", text, replace_diverged(rows[0]), cause=cause, manual=manual)
-    if not _were_removed(snapshot, member_ids):
+    if not _were_removed(state, member_ids):
         manual = f"find the member with `etcdtui diagnose --data` and replace it. Then: {disarm}"
         return critical("alarms", text, cause=cause, manual=manual)
     cause = "The member was removed, but its alarm remains. etcd rejects reads and writes."
     return critical("alarms", text, Remedy("disarm-alarm"), cause=cause, manual=disarm)
 
 
-def database(snapshot: ClusterState) -> Iterator[Finding]:
+def database(state: ClusterState) -> Iterator[Finding]:
     """Report databases that are near their quota or fragmented."""
     check, results, without_quota = "database size", [], []
     # Defragmenting the only member blocks the cluster, and its safety check always says so.
-    alone = len(snapshot.members) == 1
-    for row, status in snapshot.answering:
+    alone = len(state.members) == 1
+    for row, status in state.answering:
         size, used = status.db_size, status.db_size_in_use
-        quota = status.db_size_quota or measured_quota(snapshot, row)
-        if not quota and row.endpoint in snapshot.metrics_errors:
+        quota = status.db_size_quota or measured_quota(state, row)
+        if not quota and row.endpoint in state.metrics_errors:
             without_quota.append(row)
         if quota and (percent := size * 100 / quota) > QUOTA_WARNING:
             report = critical if percent > QUOTA_CRITICAL else warning
             sizes = f"{si_bytes(size)} of {si_bytes(quota)}"
             text = f"{names([row])} has used {percent:.0f} % of its quota: {sizes}"
-            if any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()):
+            if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
                 results.append(report(check, text, follows="alarms"))
                 continue
             if used is not None and used * 100 < quota * IN_USE_PERCENT:
@@ -115,22 +115,22 @@ def database(snapshot: ClusterState) -> Iterator[Finding]:
     yield from results
     if without_quota:
         yield not_checked(check, f"the quota of {names(without_quota)} is unknown without metrics")
-    elif not results and snapshot.answers:
-        yield ok(check, f"{sanitize(summary(snapshot), 200)}; nothing worth defragmenting")
+    elif not results and state.answers:
+        yield ok(check, f"{sanitize(summary(state), 200)}; nothing worth defragmenting")
 
 
-def snapshots(snapshot: ClusterState) -> Iterator[Finding]:
+def snapshots(state: ClusterState) -> Iterator[Finding]:
     """Check that scheduled snapshots are saved on time."""
-    name, state = "snapshots", snapshot.backups
-    if state is None:
+    name, backups = "snapshots", state.backups
+    if backups is None:
         return
-    why = f": {sanitize(state.trouble, 200)}" if state.trouble else ""
-    if state.saved_at is None:
+    why = f": {sanitize(backups.trouble, 200)}" if backups.trouble else ""
+    if backups.saved_at is None:
         yield warning(name, f"no snapshot has been saved yet{why}")
         return
-    age = max(0.0, snapshot.wall_time - state.saved_at)
-    if age > state.every * SNAPSHOT_LATE:
-        make = critical if age > state.every * SNAPSHOT_MISSED else warning
+    age = max(0.0, state.wall_time - backups.saved_at)
+    if age > backups.every * SNAPSHOT_LATE:
+        make = critical if age > backups.every * SNAPSHOT_MISSED else warning
         yield make(name, f"no good snapshot for {duration(age)}{why}")
     else:
         yield ok(name, f"the last one was saved {duration(age)} ago")

@@ -12,17 +12,17 @@ from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import Version, first_fixed, known_issues, parse_version
 
 
-def versions(snapshot: ClusterState) -> Iterator[Finding]:
+def versions(state: ClusterState) -> Iterator[Finding]:
     check = "version skew"
     rows_by_version: dict[Version, list[EndpointRow]] = {}
-    for row, status in snapshot.answering:
+    for row, status in state.answering:
         if (version := parse_version(status.version)) is not None:
             rows_by_version.setdefault(version, []).append(row)
     if not rows_by_version:
         return
     listed = ", ".join(f"{version} ({names(rows)})" for version, rows in sorted(rows_by_version.items()))
     oldest, newest = min(rows_by_version), max(rows_by_version)
-    downgrade = downgrade_target(snapshot)
+    downgrade = downgrade_target(state)
     if oldest[0] != newest[0] or newest[1] - oldest[1] > 1:
         text = f"members are more than one minor version apart: {listed}"
         yield critical(check, text, manual="upgrade the oldest members, one minor version at a time")

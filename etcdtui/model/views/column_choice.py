@@ -57,13 +57,13 @@ def chosen(columns: Sequence[Column], choice: ColumnChoice) -> tuple[Column, ...
     return tuple(replace(column, rank=place / 100) for place, column in enumerate(selected)) or marked
 
 
-def sort_rows(snapshot: ClusterState, sheet: Sheet, columns: Iterable[Column], sort: str) -> Sheet:
+def sort_rows(state: ClusterState, sheet: Sheet, columns: Iterable[Column], sort: str) -> Sheet:
     """Return the rows sorted by a column. Rows without a value come last."""
     column = next((column for column in columns if column.key == sort.removeprefix("-")), None)
     if column is None:
         return sheet
     value = _error_rank if column.key == "errors" else column.value
-    values = {row.key: value(snapshot, row) for row in snapshot.rows}
+    values = {row.key: value(state, row) for row in state.rows}
     with_value = [row for row in sheet.rows if values[row[0]] is not None]
     with_value.sort(key=lambda row: _comparable(values[row[0]]), reverse=sort.startswith("-"))
     return sheet._replace(rows=(*with_value, *(row for row in sheet.rows if values[row[0]] is None)))

@@ -88,41 +88,41 @@ class Summary:
         }
 
 
-def summarize(name: str, snapshot: ClusterState, problem: str = "") -> Summary:
+def summarize(name: str, state: ClusterState, problem: str = "") -> Summary:
     """Summarize a cluster's state in one line.
 
     Args:
         problem: the error that prevents polling; shown as long as no member responds.
     """
-    answers = snapshot.answers
-    if not answers and (problem or not any(row.reading.read_at for row in snapshot.rows)):
-        why = sanitize(_reason(snapshot) or problem or snapshot.provider_error, 300)
+    answers = state.answers
+    if not answers and (problem or not any(row.reading.read_at for row in state.rows)):
+        why = sanitize(_reason(state) or problem or state.provider_error, 300)
         return Summary(name, Condition.UNREACHABLE if why else Condition.CONNECTING, finding=why)
-    quorum = quorum_status(snapshot)
-    problems = ranked(findings(snapshot))
-    skipped = ", ".join(dict.fromkeys(finding.check for finding in unchecked(findings(snapshot))))
+    quorum = quorum_status(state)
+    problems = ranked(findings(state))
+    skipped = ", ".join(dict.fromkeys(finding.check for finding in unchecked(findings(state))))
     finding = problems[0].message if problems else f"not checked: {skipped}" if skipped else ""
-    lost_behind_proxy = snapshot.behind_proxy and answers and not quorum.confirmed
-    if snapshot.as_planned and not any(f.severity is Severity.CRITICAL for f in problems):
-        condition, finding = Condition.CHANGING, snapshot.activities or finding
+    lost_behind_proxy = state.behind_proxy and answers and not quorum.confirmed
+    if state.as_planned and not any(f.severity is Severity.CRITICAL for f in problems):
+        condition, finding = Condition.CHANGING, state.activities or finding
     elif lost_behind_proxy or (quorum.known and not quorum.has_quorum and not quorum.is_uncertain):
         condition = Condition.NO_QUORUM
     elif not answers:
         condition = Condition.UNREACHABLE
-        finding = _reason(snapshot) or finding
+        finding = _reason(state) or finding
     elif problems:
         critical = problems[0].severity is Severity.CRITICAL
         condition = Condition.CRITICAL if critical else Condition.WARNING
     else:
         condition = Condition.HEALTHY
     largest = max(answers, key=lambda s: s.db_size, default=None)
-    leader = snapshot.leader_id
+    leader = state.leader_id
     return Summary(
         name,
         condition,
         quorum.voters if quorum.known else 0,
         quorum.healthy,
-        "" if leader is None else sanitize(snapshot.label(leader), 40),
+        "" if leader is None else sanitize(state.label(leader), 40),
         "+".join(sorted({sanitize(s.version, 20) for s in answers})),
         None if largest is None else largest.db_size,
         None if largest is None else largest.db_size_quota,
@@ -130,9 +130,9 @@ def summarize(name: str, snapshot: ClusterState, problem: str = "") -> Summary:
     )
 
 
-def _reason(snapshot: ClusterState) -> str:
+def _reason(state: ClusterState) -> str:
     """Return the error of the first polled endpoint."""
-    asked = (row.reading for row in snapshot.rows if row.endpoint and row.reading.read_at)
+    asked = (row.reading for row in state.rows if row.endpoint and row.reading.read_at)
     return next((reading.reason for reading in asked), "")
 
 

@@ -48,8 +48,8 @@ def _of(
     def value(_: ClusterState, row: EndpointRow) -> Json:
         return get(status) if (status := row.reading.answer) is not None else None
 
-    def text(snapshot: ClusterState, row: EndpointRow) -> str:
-        got = value(snapshot, row)
+    def text(state: ClusterState, row: EndpointRow) -> str:
+        got = value(state, row)
         if got is None:
             return "-"
         return show(got) if show else sanitize(str(got))
@@ -77,18 +77,18 @@ def quota_used(status: EndpointStatus) -> int | None:
     return status.db_size * 100 // status.db_size_quota if status.db_size_quota else None
 
 
-def age(snapshot: ClusterState, row: EndpointRow) -> float | None:
+def age(state: ClusterState, row: EndpointRow) -> float | None:
     """Return the seconds since the endpoint last responded; None if it never did."""
     answered = row.reading.answered_at
-    return None if answered is None else max(0.0, snapshot.taken_at - answered)
+    return None if answered is None else max(0.0, state.taken_at - answered)
 
 
-def _age_text(snapshot: ClusterState, row: EndpointRow) -> str:
-    seconds = age(snapshot, row)
+def _age_text(state: ClusterState, row: EndpointRow) -> str:
+    seconds = age(state, row)
     # Show the age only after two refresh intervals, so that a healthy row does not keep changing.
     if seconds is None:
         return "-"
-    return "" if seconds <= 2 * snapshot.refresh else duration(seconds)
+    return "" if seconds <= 2 * state.refresh else duration(seconds)
 
 
 def _address(endpoint: str) -> str:
@@ -215,39 +215,39 @@ def _node_column(title: str) -> Column:
     def value(_: ClusterState, row: EndpointRow) -> Json:
         return dict(row.node.cells).get(title) if row.node is not None else None
 
-    def text(snapshot: ClusterState, row: EndpointRow) -> str:
-        return sanitize(str(value(snapshot, row) or "-"), MAX_NODE_CELL_LENGTH)
+    def text(state: ClusterState, row: EndpointRow) -> str:
+        return sanitize(str(value(state, row) or "-"), MAX_NODE_CELL_LENGTH)
 
     return Column(f"{NODE_COLUMN_PREFIX}{title}", sanitize(title), 9, text, value, rank=2.5)
 
 
-def status_columns(snapshot: ClusterState) -> tuple[Column, ...]:
+def status_columns(state: ClusterState) -> tuple[Column, ...]:
     """Return etcdctl's 10 columns, or 16 if any member runs 3.6 or newer, plus etcdtui's own.
 
     If any service manager reports a status, the node column and the provider's node attributes are added.
     """
-    newer = any(minor_version(s.version) >= (3, 6) for s in snapshot.answers)
+    newer = any(minor_version(s.version) >= (3, 6) for s in state.answers)
     columns = tuple(c for c in STATUS_COLUMNS if newer or not c.newer)
-    if not any(node.brief for node in snapshot.nodes):
+    if not any(node.brief for node in state.nodes):
         return columns
-    titles = dict.fromkeys(title for node in snapshot.nodes for title, _ in node.cells)
+    titles = dict.fromkeys(title for node in state.nodes for title, _ in node.cells)
     return (*columns[:2], NODE_COLUMN, *columns[2:], *map(_node_column, titles))
 
 
-def printed_columns(snapshot: ClusterState) -> list[Column]:
+def printed_columns(state: ClusterState) -> list[Column]:
     """Return the columns for printing. Newer columns come last, because scripts rely on positions."""
-    return sorted(status_columns(snapshot), key=lambda column: column.key == "percentage_of_quota")
+    return sorted(status_columns(state), key=lambda column: column.key == "percentage_of_quota")
 
 
-def status_objects(snapshot: ClusterState) -> list[dict[str, Json]]:
+def status_objects(state: ClusterState) -> list[dict[str, Json]]:
     """Return the endpoint table as JSON, one object per row. Sizes are in bytes, times in seconds.
 
     In addition to the columns, each object has ``reason`` (for a missing response), ``node``, ``run_state``,
     ``pid`` and, if the provider reports node details, ``node_facts``.
     """
     out = []
-    for row in snapshot.rows:
-        item: dict[str, Json] = {c.key: c.value(snapshot, row) for c in STATUS_COLUMNS}
+    for row in state.rows:
+        item: dict[str, Json] = {c.key: c.value(state, row) for c in STATUS_COLUMNS}
         status = row.reading.answer
         item["leader"] = f"{status.leader:x}" if status is not None else None
         item["revision"] = status.revision if status is not None else None
@@ -265,8 +265,8 @@ MEMBER_TITLES: tuple[str, ...] = ("ID", "status", "name", "peer addrs", "client 
 """The column titles of the member list: the same as etcdctl's, plus the node."""
 
 
-def member_cells(snapshot: ClusterState, member: Member) -> tuple[str, ...]:
-    row = snapshot.row_of_member(member.id)
+def member_cells(state: ClusterState, member: Member) -> tuple[str, ...]:
+    row = state.row_of_member(member.id)
     node = row.node if row else None
     return (
         member.hex_id,
@@ -279,11 +279,11 @@ def member_cells(snapshot: ClusterState, member: Member) -> tuple[str, ...]:
     )
 
 
-def member_objects(snapshot: ClusterState) -> list[dict[str, Json]]:
+def member_objects(state: ClusterState) -> list[dict[str, Json]]:
     """Return the member list as JSON, one object per member, with snake_case keys."""
     out = []
-    for member in snapshot.members:
-        row = snapshot.row_of_member(member.id)
+    for member in state.members:
+        row = state.row_of_member(member.id)
         node = row.node if row else None
         item: dict[str, Json] = {
             "id": member.hex_id,

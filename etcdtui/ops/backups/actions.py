@@ -14,16 +14,16 @@ from etcdtui.ops.engine.plan import Plan, Step
 
 def plan_save(request: Request) -> Plan:
     """Plan to save a snapshot, which changes nothing in the cluster. Raises UsageError."""
-    snapshot, options, recipient = request.snapshot, request.options, request.kept.recipient
-    location = str(options.get("directory") or directory_for(snapshot.name))
+    state, options, recipient = request.state, request.options, request.kept.recipient
+    location = str(options.get("directory") or directory_for(state.name))
     location = str(parse(location)) if is_address(location) else location
-    row = save_snapshot.source(snapshot)
+    row = save_snapshot.source(state)
     keep, days = int(options.get("keep") or 0), int(options.get("days") or 0)
     if recipient or is_address(location):
         step = Step(
             verb=SAVE_TO_STORE,
             args={"member": row.member_id, "place": location, "recipient": recipient, "keep": keep,
-                  "days": days, "cluster": snapshot.name},
+                  "days": days, "cluster": state.name},
             title=f"save a snapshot of {sanitize(row.name)}",
             call=f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {location}",
         )  # fmt: skip
@@ -33,18 +33,18 @@ def plan_save(request: Request) -> Plan:
             else "not encrypted: anyone who can read the storage can read all keys and values"
         )
     else:
-        path = save_snapshot.path_for(snapshot, row, location)
-        step, location = save_snapshot.save_step(snapshot, row, path, keep, days), str(path.parent)
+        path = save_snapshot.path_for(state, row, location)
+        step, location = save_snapshot.save_step(state, row, path, keep, days), str(path.parent)
         access = "the file contains all keys and values; only its owner can read it"
     v2_warning = save_snapshot.v2_warning(request.reader(row.endpoint), row) if request.reader else ""
     consequences = (
         *filter(None, [v2_warning]),
         f"reads about {si_bytes(status_of(row).db_size)} from {sanitize(row.name)}, "
-        f"{describe_lag(revisions_behind(snapshot, row))}; nothing in the cluster changes",
+        f"{describe_lag(revisions_behind(state, row))}; nothing in the cluster changes",
         access,
         _describe_retention(location, keep, days),
     )
-    title = f"save a snapshot of {sanitize(snapshot.name)}"
+    title = f"save a snapshot of {sanitize(state.name)}"
     return make_plan(request, SNAPSHOT_SAVE.id, title, (step,), consequences, (row,))
 
 
@@ -69,7 +69,7 @@ SNAPSHOT_SAVE = Action(
             label="Directory",
             kind=Kind.PATH,
             help="on this machine, or an address such as s3://bucket/prod/",
-            default=lambda request: request.kept.to or str(directory_for(request.snapshot.name)),
+            default=lambda request: request.kept.to or str(directory_for(request.state.name)),
         ),
         Field(
             name="keep",

@@ -30,8 +30,8 @@ def _save(args: Args, context: Context) -> str:
     Args: ``member`` (ID), ``cluster`` (name), ``keep``, ``days``; either ``path`` of a file, or ``place`` (an
     address or directory) and ``recipient``.
     """
-    snapshot = context.snapshot()
-    row = snapshot.row_of_member(args["member"])
+    state = context.state()
+    row = state.row_of_member(args["member"])
     if row is None or not row.endpoint:
         raise Unreachable(f"member {args['member']:x} has no endpoint to save from")
     api, path = context.reader(row.endpoint), Path(args["path"]) if "path" in args else None
@@ -43,7 +43,7 @@ def _save(args: Args, context: Context) -> str:
         progress = progress_reporter(f"about {si_bytes(save_snapshot.status_of(row).db_size)}")
         saved = save_snapshot.save(
             api,
-            snapshot,
+            state,
             row,
             store,
             progress,

@@ -35,14 +35,14 @@ class _Identity:
 
 
 def lineage(
-    status: SnapshotStatus, origin: Origin | None, snapshot: ClusterState, held: Mapping[str, StoredData]
+    status: SnapshotStatus, origin: Origin | None, state: ClusterState, held: Mapping[str, StoredData]
 ) -> Lineage:
     """Return the relation between a snapshot's cluster and the target cluster.
 
     Args:
         held: the data of the nodes that are stopped, by name.
     """
-    saved, here = _of_snapshot(status, origin), _of_cluster(snapshot, held)
+    saved, here = _of_snapshot(status, origin), _of_cluster(state, held)
     if saved.clusters & here.clusters or saved.members & here.members:
         return Lineage.SAME
     if saved.peer_urls & here.peer_urls:
@@ -57,16 +57,16 @@ def _of_snapshot(status: SnapshotStatus, origin: Origin | None) -> _Identity:
     return _Identity(frozenset(clusters), frozenset(dict(peers)), _urls(*(urls for _, urls in peers)))
 
 
-def _of_cluster(snapshot: ClusterState, held: Mapping[str, StoredData]) -> _Identity:
+def _of_cluster(state: ClusterState, held: Mapping[str, StoredData]) -> _Identity:
     with_data = [data for data in held.values() if not data.empty]
-    clusters = {data.cluster_id for data in with_data} | {snapshot.cluster_id or 0}
+    clusters = {data.cluster_id for data in with_data} | {state.cluster_id or 0}
     peers = [peer for data in with_data for peer in data.peers]
     return _Identity(
         frozenset(f"{cluster:x}" for cluster in clusters if cluster),
-        frozenset({member.id for member in snapshot.members} | {member for member, _ in peers}),
+        frozenset({member.id for member in state.members} | {member for member, _ in peers}),
         _urls(
-            *(member.peer_urls for member in snapshot.members),
-            *(node.peer_urls for node in snapshot.nodes),
+            *(member.peer_urls for member in state.members),
+            *(node.peer_urls for node in state.nodes),
             *(urls for _, urls in peers),
         ),
     )
@@ -84,7 +84,7 @@ def foreign_checks(status: SnapshotStatus, origin: Origin | None, related: Linea
 
 
 @guard("snapshot-of-cluster")
-def _snapshot_of_cluster(args: Args, _snapshot: ClusterState) -> Answer:
+def _snapshot_of_cluster(args: Args, _state: ClusterState) -> Answer:
     """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
     return Answer(False, args["reason"], True)
 
@@ -97,14 +97,14 @@ def _foreign(status: SnapshotStatus, origin: Origin | None) -> str:
 
 
 def lost_writes(
-    snapshot: ClusterState,
+    state: ClusterState,
     path: Path,
     status: SnapshotStatus,
     origin: Origin | None,
     held: Mapping[str, StoredData],
 ) -> tuple[str, ...]:
     """Return the review lines about the writes that will be lost and the data of each stopped node."""
-    related = lineage(status, origin, snapshot, held)
+    related = lineage(status, origin, state, held)
     if related is Lineage.OTHER:
         text = f"warning: {_foreign(status, origin)}: all data of this cluster will be replaced"
     elif status.revision is None:
@@ -115,15 +115,15 @@ def lost_writes(
             "rebuilt since, or all its members were replaced"
         )
     else:
-        text = _behind(status.revision, snapshot, held)
+        text = _behind(status.revision, state, held)
     if related is Lineage.UNKNOWN:
         text += "; cannot determine whether the snapshot is from this cluster"
     listed = (f"{sanitize(node)}: {data.sentence()}" for node, data in held.items())
     return (text, *listed, f"{path}: {status.sentence()}")
 
 
-def _behind(revision: int, snapshot: ClusterState, held: Mapping[str, StoredData]) -> str:
-    revisions = [status.revision for status in snapshot.answers]
+def _behind(revision: int, state: ClusterState, held: Mapping[str, StoredData]) -> str:
+    revisions = [status.revision for status in state.answers]
     now = max([*revisions, *(data.revision for data in held.values() if not data.empty)], default=None)
     if now is None:
         return f"writes after revision {revision} will be lost; the current revision is unknown"

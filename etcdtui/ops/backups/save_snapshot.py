@@ -28,32 +28,32 @@ _CLOCK_TIMEOUT = 2.0
 _V2_TIMEOUT = 5.0
 
 
-def source(snapshot: ClusterState) -> EndpointRow:
+def source(state: ClusterState) -> EndpointRow:
     """Return the voter to save from: a healthy follower, else the leader, else the one with the newest data.
 
     Raises ProviderError if no voter answers.
     """
-    answering = [row for row in snapshot.voters if row.reading.answered]
+    answering = [row for row in state.voters if row.reading.answered]
     if not answering:
-        raise ProviderError(f"{sanitize(snapshot.name)}: no voter answers, so no snapshot can be saved")
+        raise ProviderError(f"{sanitize(state.name)}: no voter answers, so no snapshot can be saved")
 
     def rank(row: EndpointRow) -> tuple[bool, int, bool, str]:
-        healthy = is_healthy_voter(snapshot, row)
+        healthy = is_healthy_voter(state, row)
         return not healthy, 0 if healthy else -status_of(row).revision, row.state is State.LEADER, row.name
 
     return min(answering, key=rank)
 
 
-def revisions_behind(snapshot: ClusterState, row: EndpointRow, saved: int | None = None) -> int | None:
+def revisions_behind(state: ClusterState, row: EndpointRow, saved: int | None = None) -> int | None:
     """Return how many revisions a member is behind the cluster; None if that is unknown without quorum.
 
     Args:
         saved: the revision of a snapshot that was saved from the member after its last poll.
     """
-    if not quorum_status(snapshot).has_quorum or not is_healthy_voter(snapshot, row):
+    if not quorum_status(state).has_quorum or not is_healthy_voter(state, row):
         return None
     revision = max(status_of(row).revision, saved or 0)
-    return max(0, max(status.revision for status in snapshot.answers) - revision)
+    return max(0, max(status.revision for status in state.answers) - revision)
 
 
 def describe_lag(behind: int | None) -> str:
@@ -70,15 +70,13 @@ def status_of(row: EndpointRow) -> EndpointStatus:
     return row.reading.status
 
 
-def path_for(snapshot: ClusterState, row: EndpointRow, directory: str | Path | None) -> Path:
+def path_for(state: ClusterState, row: EndpointRow, directory: str | Path | None) -> Path:
     """Return the path for a new snapshot. Its name has the cluster ID, the time and the polled revision."""
     status = status_of(row)
-    return file_for(snapshot, status.cluster_id, f"r{status.revision}", directory)
+    return file_for(state, status.cluster_id, f"r{status.revision}", directory)
 
 
-def file_for(
-    snapshot: ClusterState, cluster_id: int | None, label: str, directory: str | Path | None
-) -> Path:
+def file_for(state: ClusterState, cluster_id: int | None, label: str, directory: str | Path | None) -> Path:
     """Return a path such as ``c1-20260102T030405Z-<label>-5f3a09.db``.
 
     The last part is random, because several files can be saved within one second.
@@ -86,8 +84,8 @@ def file_for(
     Args:
         directory: None or empty for the cluster's default directory.
     """
-    stamp = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(snapshot.wall_time))
-    folder = Path(directory).expanduser() if directory else snapshots.directory_for(snapshot.name)
+    stamp = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(state.wall_time))
+    folder = Path(directory).expanduser() if directory else snapshots.directory_for(state.name)
     cluster = f"{cluster_id:x}" if cluster_id is not None else "unknown"
     return folder / f"{cluster}-{stamp}-{label}-{secrets.token_hex(3)}.db"
 
@@ -119,7 +117,7 @@ class SaveResult(NamedTuple):
 
 def save(
     api: EtcdReader,
-    snapshot: ClusterState,
+    state: ClusterState,
     row: EndpointRow,
     store: SnapshotStore,
     progress: Callable[[int], None],
@@ -141,10 +139,10 @@ def save(
         EtcdError: the connection broke.
     """
     member = status_of(row)
-    name = name or path_for(snapshot, row, None).name + (encryption.SUFFIX if recipient else "")
+    name = name or path_for(state, row, None).name + (encryption.SUFFIX if recipient else "")
 
     def describe(status: SnapshotStatus) -> Origin:
-        keys = _count_keys(api, status.revision) if quorum_status(snapshot).has_quorum else None
+        keys = _count_keys(api, status.revision) if quorum_status(state).has_quorum else None
         return status.origin(cluster, f"{member.cluster_id:x}", row.name, member.version, keys)
 
     chunks = api.snapshot(_TRANSFER_TIMEOUT)
@@ -194,13 +192,13 @@ def _earliest_clock(api: EtcdReader) -> float:
     return now
 
 
-def save_step(snapshot: ClusterState, row: EndpointRow, path: Path, keep: int, days: int) -> Step:
+def save_step(state: ClusterState, row: EndpointRow, path: Path, keep: int, days: int) -> Step:
     return Step(
         verb="snapshot.save",
         args={
             "member": row.member_id,
             "path": str(path),
-            "cluster": snapshot.name,
+            "cluster": state.name,
             "keep": keep,
             "days": days,
         },

@@ -92,7 +92,7 @@ def read_public(path: Path) -> PublicFile:
 
 def member_rows(request: Request) -> dict[str, EndpointRow]:
     """Return the rows of all members by node. Raises GuardRefused if a member has no known node."""
-    state, rows = request.snapshot, {}
+    state, rows = request.state, {}
     for row in state.rows:
         if row.member is not None and row.node is None:
             raise GuardRefused(f"{sanitize(row.name)}: no node is known to run it", "add it to the profile")

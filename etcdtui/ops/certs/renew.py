@@ -54,7 +54,7 @@ def plan_renewal(request: Request) -> Plan:
     renewed = [inventory.leaves[file] for file in sources]
     is_complete = all(leaf in renewed or _is_valid(leaf) for leaf in inventory.leaves.values())
     all_run = all(row.node and row.node.run_state.may_serve for row in inventory.rows.values())
-    if not quorum_status(request.snapshot).has_quorum and is_complete and all_run:
+    if not quorum_status(request.state).has_quorum and is_complete and all_run:
         steps.append(wait_step("wait until the cluster responds", Check("quorum"), RECOVERY_WAIT))
     steps[0] = replace(steps[0], guards=(*steps[0].guards, *guards))
     others = inventory.other_certificates(inventory.certificates(*inventory.member_cas), renewed)
@@ -80,7 +80,7 @@ def read_inventory(request: Request) -> Inventory:
     inventory = Inventory(request)
     if all(leaf.is_client for leaf in inventory.leaves.values()):
         hint = "for --auto-tls, delete fixtures/ in the data directory and restart the member"
-        raise UsageError(f"{sanitize(request.snapshot.name)}: the members have no certificate files", hint)
+        raise UsageError(f"{sanitize(request.state.name)}: the members have no certificate files", hint)
     return inventory
 
 
@@ -244,7 +244,7 @@ def changes_adding_names(request: Request, names: Mapping[str, Sequence[str]]) -
 
     The old names stay. Raises InputRefused if a certificate lacks a name and its CA key is not found.
     """
-    rows = [row for row in map(request.snapshot.row_of_node, names) if row is not None]
+    rows = [row for row in map(request.state.row_of_node, names) if row is not None]
     if not any(urls for row in rows for urls in tls_urls(row).values()):
         return []
     inventory, missing = Inventory(request), dict[File, list[str]]()

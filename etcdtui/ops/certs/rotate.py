@@ -67,7 +67,7 @@ class _Planner:
     def _cannot_be_renewed(self, leaf: Leaf) -> bool:
         """Return whether a needed certificate has expired, and its issuer has too or has lost its key."""
         ca, now = self.inventory.issuer_of(leaf), utc_now()
-        is_needed = not leaf.is_client or not self.request.snapshot.answers
+        is_needed = not leaf.is_client or not self.request.state.answers
         if not is_needed or all(link.not_valid_after_utc > now for link in leaf.chain):
             return False
         return ca is None or ca.not_valid_after_utc <= now or self.inventory.key_of(ca) is None
@@ -175,7 +175,7 @@ class _Planner:
 
     def _rolling(self, notes: list[str], *, drop: bool) -> tuple[Step, ...]:
         """Return the steps that change the CA files and restart one member at a time. Adds to `notes`."""
-        state, nodes = self.request.snapshot, list(self.inventory.rows)
+        state, nodes = self.request.state, list(self.inventory.rows)
         if not quorum_status(state).has_quorum:
             hint = "if certificates have expired, run `etcdtui certs renew` first"
             raise GuardRefused(

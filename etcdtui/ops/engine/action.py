@@ -33,7 +33,7 @@ class Scope(StrEnum):
 class Request:
     """The input from which an action builds a plan."""
 
-    snapshot: ClusterState
+    state: ClusterState
     provider: Provider
     row: EndpointRow | None = None
     """The target row of a `Scope.NODE` action."""
@@ -44,6 +44,11 @@ class Request:
     """Returns an endpoint's client, for review details that are expensive to read. None skips them."""
     scan: Scan | None = None
     """Reads key ranges without overloading etcd. Set whenever `reader` is."""
+
+    @property
+    def snapshot(self) -> ClusterState:
+        """The name of `state` in released versions."""
+        return self.state
 
 
 class Kind(StrEnum):
@@ -122,11 +127,11 @@ def target(request: Request, action: str) -> tuple[EndpointRow, Node]:
     return row, row.node
 
 
-def require_member_list(snapshot: ClusterState) -> None:
+def require_member_list(state: ClusterState) -> None:
     """Raise MembersUnknown unless the member list has been read."""
-    if not snapshot.members_known:
-        problem = f"{sanitize(snapshot.name)}: the member list is not known"
-        raise MembersUnknown(problem, sanitize(snapshot.members_error))
+    if not state.members_known:
+        problem = f"{sanitize(state.name)}: the member list is not known"
+        raise MembersUnknown(problem, sanitize(state.members_error))
 
 
 def without_secret_values(action: Action, options: Mapping[str, Any]) -> dict[str, Any]:
@@ -155,20 +160,20 @@ def make_plan(
         id=request.plan_id,
         action=action,
         title=title,
-        cluster_name=request.snapshot.name,
-        cluster_id=request.snapshot.cluster_id,
+        cluster_name=request.state.name,
+        cluster_id=request.state.cluster_id,
         steps=steps,
         consequences=consequences,
         member_ids=tuple(row.member.id for row in rows if row.member is not None),
         dangerous=dangerous,
-        members=member_ids(request.snapshot),
-        place=request.snapshot.place,
+        members=member_ids(request.state),
+        place=request.state.place,
     )
 
 
-def member_ids(snapshot: ClusterState) -> tuple[int, ...] | None:
+def member_ids(state: ClusterState) -> tuple[int, ...] | None:
     """Return the sorted IDs of all members, or None if the member list is unknown."""
-    return tuple(sorted(m.id for m in snapshot.members)) if snapshot.members_known else None
+    return tuple(sorted(m.id for m in state.members)) if state.members_known else None
 
 
 _YES, _NO = ("yes", "true", "on", "1", "y"), ("no", "false", "off", "0", "n")

@@ -57,11 +57,11 @@ def who() -> dict[str, str | None]:
     }
 
 
-def members_of(snapshot: ClusterState | None) -> list[dict[str, Any]] | None:
+def members_of(state: ClusterState | None) -> list[dict[str, Any]] | None:
     """Return the hex ID, name, role and state of all members; None if they are unknown."""
-    if snapshot is None or not snapshot.members_known:
+    if state is None or not state.members_known:
         return None
-    rows = {row.member.id: row for row in snapshot.rows if row.member is not None}
+    rows = {row.member.id: row for row in state.rows if row.member is not None}
     return [
         {
             "id": member.hex_id,
@@ -69,7 +69,7 @@ def members_of(snapshot: ClusterState | None) -> list[dict[str, Any]] | None:
             "learner": member.is_learner,
             "state": str(rows[member.id].state) if member.id in rows else None,
         }
-        for member in snapshot.members
+        for member in state.members
     ]
 
 

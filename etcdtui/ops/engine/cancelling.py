@@ -36,9 +36,9 @@ FIRST = End(0)
 """The stopping point of a plan that has not started any step."""
 
 
-def stopped_nodes(snapshot: ClusterState) -> frozenset[str]:
+def stopped_nodes(state: ClusterState) -> frozenset[str]:
     """Return the nodes that are not running. A plan need not restart nodes that were already stopped."""
-    return frozenset(n.name for n in snapshot.nodes if n.run_state.has_ended)
+    return frozenset(n.name for n in state.nodes if n.run_state.has_ended)
 
 
 def down_after(plan: Plan, count: int, idle: Collection[str]) -> tuple[str, ...]:

@@ -44,12 +44,12 @@ def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData]
         return {name: data for name, data in results if data is not None}
 
 
-def foreign_data(provider: Provider, plan: Plan, step: Step, snapshot: ClusterState) -> str:
+def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState) -> str:
     """Return the reason why a step must not touch its node's data, or an empty string if it may.
 
     While a cluster is down, only the data can reveal that the node now belongs to another cluster or member.
     """
-    member = step.args.get("member") if step.verb in _MEMBER_DATA_VERBS and not snapshot.answers else None
+    member = step.args.get("member") if step.verb in _MEMBER_DATA_VERBS and not state.answers else None
     clusters = plan.clusters if step.verb in _CLUSTER_DATA_VERBS else ()
     if not isinstance(provider, DataInspectable) or (member is None and not clusters):
         return ""
@@ -105,7 +105,7 @@ class StartCheck:
 
 
 @guard("data-is-older")
-def _data_is_older(args: Args, _snapshot: ClusterState) -> Answer:
+def _data_is_older(args: Args, _state: ClusterState) -> Answer:
     """Always refuse. Args: ``node``; ``reason`` and ``loses_data``, determined at planning time."""
     return _refusal(args)
 
@@ -116,28 +116,28 @@ def _refusal(args: Args) -> Answer:
 
 
 @guard("data-is-newer")
-def _data_is_newer(args: Args, snapshot: ClusterState) -> Answer:
+def _data_is_newer(args: Args, state: ClusterState) -> Answer:
     """Check that the leader has caught up with a member. Args: ``node``, its ``raft_index``, ``reason``."""
-    status = _leader_status(snapshot)
+    status = _leader_status(state)
     if status is not None and status.raft_index >= args["raft_index"]:
         return Answer(True, f"the leader has all the data that {sanitize(args['node'])} had")
     return _refusal(args)
 
 
-def _leader_status(snapshot: ClusterState) -> EndpointStatus | None:
-    row = snapshot.leader_row
+def _leader_status(state: ClusterState) -> EndpointStatus | None:
+    row = state.leader_row
     return row.reading.status if row is not None and row.reading.answered else None
 
 
-def check_removal(snapshot: ClusterState, row: EndpointRow) -> tuple[Check, ...]:
+def check_removal(state: ClusterState, row: EndpointRow) -> tuple[Check, ...]:
     """Return a guard against removing a member that was last seen with newer data than the leader has.
 
     That member may hold the only remaining copy, if the others lost their data and elected a new leader.
     """
-    now = _leader_status(snapshot)
-    if now is None or snapshot.cluster_id is None or row.member_id is None:
+    now = _leader_status(state)
+    if now is None or state.cluster_id is None or row.member_id is None:
         return ()
-    last = last_seen(snapshot.cluster_id, snapshot).get(row.member_id)
+    last = last_seen(state.cluster_id, state).get(row.member_id)
     # A responding member gets some tolerance, because its index and the leader's are not read simultaneously.
     if last is None or last.raft_index <= now.raft_index + (TRANSFER_LAG if row.reading.answered else 0):
         return ()
@@ -150,12 +150,12 @@ def check_removal(snapshot: ClusterState, row: EndpointRow) -> tuple[Check, ...]
     return (Check("data-is-newer", {**args, "loses_data": is_lost}),)
 
 
-def check_start(provider: Provider, snapshot: ClusterState, name: str) -> StartCheck:
+def check_start(provider: Provider, state: ClusterState, name: str) -> StartCheck:
     """Check whether a node can safely start as its previous member. Raises ProviderError.
 
     The check is skipped for a running node and for providers that cannot inspect data.
     """
-    node = snapshot.node(name)
+    node = state.node(name)
     if not isinstance(provider, DataInspectable) or node is None:
         return StartCheck(name)
     unknown = node.run_state is RunState.UNKNOWN
@@ -169,29 +169,29 @@ def check_start(provider: Provider, snapshot: ClusterState, name: str) -> StartC
             return StartCheck(name)
         raise
     if held.empty:
-        check = _check_empty(provider, snapshot, node, held)
+        check = _check_empty(provider, state, node, held)
         return replace(check, hint=f"{UNDO}; else {check.hint}") if held.archived else check
-    last = last_seen(held.cluster_id, snapshot).get(held.member_id)
-    if last is None or held.raft_index >= last.raft_index or _is_outdated(snapshot, last):
+    last = last_seen(held.cluster_id, state).get(held.member_id)
+    if last is None or held.raft_index >= last.raft_index or _is_outdated(state, last):
         return StartCheck(name, held)
     text = f"{sanitize(name)} holds older data than before: {held.sentence()}"
     was = f"at {last.when} it was at revision {last.revision}, raft index {last.raft_index}"
     return StartCheck(name, held, f"{text}; {was}", overridable=True)
 
 
-def check_votes(provider: Provider, snapshot: ClusterState, check: StartCheck) -> StartCheck:
+def check_votes(provider: Provider, state: ClusterState, check: StartCheck) -> StartCheck:
     """Add a problem to the check if this start lets nodes with missing writes elect a leader.
 
     That happens if the disks of a majority were rolled back. The check is skipped while there is a leader.
     """
     is_final = check.problem and (check.loses_data or not check.overridable)
-    if is_final or check.held is None or snapshot.leader_id is not None:
+    if is_final or check.held is None or state.leader_id is not None:
         return check
-    quorum = quorum_to_elect(snapshot)
-    running = {check.node, *(node.name for node in snapshot.nodes if not node.run_state.has_ended)}
+    quorum = quorum_to_elect(state)
+    running = {check.node, *(node.name for node in state.nodes if not node.run_state.has_ended)}
     if len(running) < quorum:
         return check
-    gap = find_gap(data_without_leader(provider, snapshot, {check.node: check.held}), quorum)
+    gap = find_gap(data_without_leader(provider, state, {check.node: check.held}), quorum)
     if gap is None or len(running & gap.lacks.keys()) < quorum:
         return check
     recover = f"recover the quorum from {sanitize(gap.keeper)}"
@@ -200,16 +200,16 @@ def check_votes(provider: Provider, snapshot: ClusterState, check: StartCheck) -
     return replace(check, problem=text, hint=hint, overridable=True, loses_data=True)
 
 
-def quorum_to_elect(snapshot: ClusterState) -> int:
+def quorum_to_elect(state: ClusterState) -> int:
     """Return the number of votes needed to elect a leader. Without a member list, all nodes are counted."""
-    return quorum_of(len(snapshot.voters if snapshot.members_known else snapshot.nodes))
+    return quorum_of(len(state.voters if state.members_known else state.nodes))
 
 
 def data_without_leader(
-    provider: Provider, snapshot: ClusterState, known: Mapping[str, StoredData]
+    provider: Provider, state: ClusterState, known: Mapping[str, StoredData]
 ) -> dict[str, StoredData]:
     """Return the data of every voter's node, taken from `known`, else its disk, else its etcd status."""
-    rows = [row for row in snapshot.rows if row.node and (row.is_voter or not snapshot.members_known)]
+    rows = [row for row in state.rows if row.node and (row.is_voter or not state.members_known)]
     reported = {
         row.node.name: StoredData(
             "", status.cluster_id, status.member_id, status.raft_term, status.raft_index,
@@ -223,21 +223,19 @@ def data_without_leader(
     return {name: held[name] for name in names if name in held}
 
 
-def _is_outdated(snapshot: ClusterState, last: LastSeen) -> bool:
+def _is_outdated(state: ClusterState, last: LastSeen) -> bool:
     """Return whether `last` comes from a previous cluster with the same IDs, e.g. before a recreation.
 
     This is detectable because the leader's raft index never decreases within one cluster.
     """
-    status = _leader_status(snapshot)
+    status = _leader_status(state)
     return status is not None and status.raft_index < last.raft_index
 
 
-def _check_empty(
-    provider: DataInspectable, snapshot: ClusterState, node: Node, held: StoredData
-) -> StartCheck:
+def _check_empty(provider: DataInspectable, state: ClusterState, node: Node, held: StoredData) -> StartCheck:
     """Check whether a node without data may start. It may only if it has certainly never run."""
     name = sanitize(node.name)
-    row = snapshot.row_of_node(node.name)
+    row = state.row_of_node(node.name)
     member = row.member if row is not None else None
     if member is not None and member.client_urls:
         text = f"{name} has lost its data: {held.sentence()}, and member {member.hex_id} has run before"
@@ -245,13 +243,13 @@ def _check_empty(
     # A member list that does not come from a quorum may predate this member's first start, so it is not
     # trusted. There are two exceptions. With two voters, each has all committed writes and an empty one
     # cannot outvote the other. In a new cluster that is started node by node, no key has been written yet.
-    if snapshot.members_known and snapshot.answers:
-        count = len(snapshot.voters)
-        enough = count == 2 or sum(map(is_responding, snapshot.voters)) >= quorum_of(count)
-        safe = enough or all(status.revision <= 1 for status in snapshot.answers)
+    if state.members_known and state.answers:
+        count = len(state.voters)
+        enough = count == 2 or sum(map(is_responding, state.voters)) >= quorum_of(count)
+        safe = enough or all(status.revision <= 1 for status in state.answers)
         text = f"{name} holds no data, and too few members are running to check whether it lost any"
         return StartCheck(node.name, held, "" if safe else text, START_OTHERS)
-    others, unread = _data_of_others(provider, snapshot, node)
+    others, unread = _data_of_others(provider, state, node)
     best = newest(data for data in others.values() if data.has_writes)
     if best is not None and best.members != 2:
         holder = next(sanitize(other) for other, data in others.items() if data is best)
@@ -264,12 +262,12 @@ def _check_empty(
 
 
 def _data_of_others(
-    provider: DataInspectable, snapshot: ClusterState, node: Node
+    provider: DataInspectable, state: ClusterState, node: Node
 ) -> tuple[dict[str, StoredData], list[str]]:
     """Return the data of the other nodes by name, and the names of the nodes whose data is unknown."""
     data: dict[str, StoredData] = {}
     unread: list[str] = []
-    for other in snapshot.nodes:
+    for other in state.nodes:
         if other.name == node.name:
             continue
         try:

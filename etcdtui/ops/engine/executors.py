@@ -45,11 +45,11 @@ class Context(Protocol):
     def profile(self) -> str:
         """Name of the profile, for the audit log."""
 
-    def snapshot(self) -> ClusterState:
-        """Return the latest snapshot, however old it is."""
+    def state(self) -> ClusterState:
+        """Return the latest state, however old it is."""
 
     def fresh(self, timeout: float) -> ClusterState:
-        """Return a snapshot in which status, members and nodes were all polled after this call.
+        """Return a state in which status, members and nodes were all polled after this call.
 
         Blocks for at most `timeout` seconds. Endpoints that do not respond in time are reported as down.
         """
@@ -88,8 +88,8 @@ class Changed(str):
         return result
 
 
-FRESH_SNAPSHOT_TIMEOUT = 6.0
-"""Timeout in seconds for getting a fresh snapshot."""
+FRESH_TIMEOUT = 6.0
+"""Timeout in seconds for getting a fresh state."""
 CALL_TIMEOUT = 8.0
 """Timeout in seconds for an etcd request. etcd itself gives up after 5 s plus two election timeouts."""
 
@@ -128,20 +128,20 @@ def executor(verb: str) -> Callable[[Executor], Executor]:
 def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUTORS) -> str:
     if step.verb not in table:
         raise UsageError(f"this version of etcdtui has no step {step.verb!r}")
-    if other := other_member(step, context.snapshot()):
+    if other := other_member(step, context.state()):
         text = f"{sanitize(step.args['node'])} belongs to member {sanitize(other.label)} ({other.hex_id}) now"
         raise PlanStale(f"{text}, not to {step.args['member']:x}", "make a new plan")
     return table[step.verb](step.args, context)
 
 
-def other_member(step: Step, snapshot: ClusterState) -> Member | None:
+def other_member(step: Step, state: ClusterState) -> Member | None:
     """Return the member now running on a step's node if it differs from the planned member.
 
     Members are compared by ID, because names can be reused and IDs cannot.
     """
     if not step.verb.startswith(("node.", "release.")) or (member := step.args.get("member")) is None:
         return None
-    row = snapshot.row_of_node(step.args["node"])
+    row = state.row_of_node(step.args["node"])
     return row.member if row is not None and row.member is not None and row.member.id != member else None
 
 
@@ -227,7 +227,7 @@ def killable(provider: Provider) -> Killable:
 @executor("node.start")
 def _start(args: Args, context: Context) -> str:
     """Start a node. Args: ``node``, ``raft_index`` (of outdated data that the operator has accepted)."""
-    check = check_start(context.provider, context.snapshot(), args["node"])
+    check = check_start(context.provider, context.state(), args["node"])
     accepted = check.overridable and check.accepted().get("raft_index") == args.get("raft_index", -1)
     if check.problem and not accepted:
         raise GuardRefused(check.problem, check.hint)
@@ -260,8 +260,8 @@ def stop(provider: StartStop, node: str, timeout: float) -> str:
 def _restart(args: Args, context: Context) -> str:
     """Restart a node unless it has already restarted. Args: ``node``, ``run`` (`Node.run` when planned)."""
     provider = orchestrated(context.provider)
-    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
-    node = snapshot.node(args["node"])
+    state = context.fresh(FRESH_TIMEOUT)
+    node = state.node(args["node"])
     if node is not None and args["run"] and node.run not in ("", args["run"]):
         return f"{args['node']} was restarted already"
     return provider.restart_node(args["node"])

@@ -62,7 +62,7 @@ def guard(name: str) -> Callable[[Guard], Guard]:
     return enter
 
 
-def evaluate(check: Check, snapshot: ClusterState) -> Verdict:
+def evaluate(check: Check, state: ClusterState) -> Verdict:
     """Evaluate a guard on the cluster state. An unknown guard always refuses."""
     function = GUARDS.get(check.name)
     if function is None:
@@ -71,7 +71,7 @@ def evaluate(check: Check, snapshot: ClusterState) -> Verdict:
             False,
             f"unknown safety check {sanitize(check.name)!r}: the plan is from another etcdtui version",
         )
-    answer = function(check.args, snapshot)
+    answer = function(check.args, state)
     return Verdict(check, answer.ok, answer.reason, answer.overridable, loses_data=answer.loses_data)
 
 
@@ -127,10 +127,10 @@ def initial_checks(plan: Plan) -> tuple[Check, ...]:
     return (*cluster_checks(plan), *step_checks(plan, 0))
 
 
-def review(plan: Plan, snapshot: ClusterState) -> tuple[Verdict, ...]:
+def review(plan: Plan, state: ClusterState) -> tuple[Verdict, ...]:
     """Return the verdicts to show with a plan, refusals first. Verdicts without a reason are omitted."""
-    checks = (*data_loss_checks(plan, snapshot), *initial_checks(plan))
-    verdicts = (evaluate(check, snapshot) for check in checks)
+    checks = (*data_loss_checks(plan, state), *initial_checks(plan))
+    verdicts = (evaluate(check, state) for check in checks)
     return tuple(sorted((v for v in verdicts if v.reason), key=lambda v: (v.ok, not v.warning)))
 
 
@@ -181,17 +181,17 @@ def _only_copy(_args: Args, state: ClusterState) -> Answer:
 # -- the cluster ---------------------------------------------------------------------------
 
 
-def is_elsewhere(place: str, snapshot: ClusterState) -> bool:
+def is_elsewhere(place: str, state: ClusterState) -> bool:
     """Return whether a plan was created for a different `ClusterState.place`, if both are known."""
-    return bool(place and snapshot.place) and place != snapshot.place
+    return bool(place and state.place) and place != state.place
 
 
 @guard("same-cluster")
-def _same_cluster(args: Args, snapshot: ClusterState) -> Answer:
+def _same_cluster(args: Args, state: ClusterState) -> Answer:
     """Check the cluster's identity. Args: ``place``, ``founds``, ``cluster_id`` as in `Plan`."""
-    planned, seen = args["cluster_id"], snapshot.cluster_id
-    if is_elsewhere(args.get("place", ""), snapshot):
-        return Answer(False, f"the plan is for another cluster named {sanitize(snapshot.name)}")
+    planned, seen = args["cluster_id"], state.cluster_id
+    if is_elsewhere(args.get("place", ""), state):
+        return Answer(False, f"the plan is for another cluster named {sanitize(state.name)}")
     if seen is not None and seen == args.get("founds"):
         return Answer(True, f"cluster {seen:x} is the one that the plan creates")
     if planned is None or seen is None:
@@ -204,11 +204,11 @@ def _same_cluster(args: Args, snapshot: ClusterState) -> Answer:
 
 
 @guard("member-present")
-def _member_present(args: Args, snapshot: ClusterState) -> Answer:
+def _member_present(args: Args, state: ClusterState) -> Answer:
     """Check that the members still exist. Args: ``members``, their IDs."""
-    if not args["members"] or not snapshot.members_known:
+    if not args["members"] or not state.members_known:
         return Answer(True, "" if not args["members"] else "the member list is not known")
-    listed = {m.id for m in snapshot.members}
+    listed = {m.id for m in state.members}
     gone = [f"{mid:x}" for mid in args["members"] if mid not in listed]
     if gone:
         return Answer(False, f"member {', '.join(gone)} is no longer in the member list")
@@ -216,12 +216,12 @@ def _member_present(args: Args, snapshot: ClusterState) -> Answer:
 
 
 @guard("same-members")
-def _same_members(args: Args, snapshot: ClusterState) -> Answer:
+def _same_members(args: Args, state: ClusterState) -> Answer:
     """Check that the membership has not changed since planning. Args: ``members``, all member IDs."""
-    if not snapshot.members_known or snapshot.members_error:
+    if not state.members_known or state.members_error:
         return Answer(True, "")
-    before, now = set(args["members"]), {m.id for m in snapshot.members}
-    changed = [f"{sanitize(snapshot.label(mid))} is new" for mid in sorted(now - before)]
+    before, now = set(args["members"]), {m.id for m in state.members}
+    changed = [f"{sanitize(state.label(mid))} is new" for mid in sorted(now - before)]
     changed += [f"{mid:x} is gone" for mid in sorted(before - now)]
     text = f"the membership has changed since the plan was made: {', '.join(changed)}"
     return Answer(not changed, text if changed else "")
@@ -230,14 +230,14 @@ def _same_members(args: Args, snapshot: ClusterState) -> Answer:
 # -- nodes ---------------------------------------------------------------------------------
 
 
-def _node(args: Args, snapshot: ClusterState) -> Node | Answer:
+def _node(args: Args, state: ClusterState) -> Node | Answer:
     """Return the node that a check refers to, or a refusal if it does not exist."""
     name = args["node"]
-    node = snapshot.node(name)
+    node = state.node(name)
     if node is not None:
         return node
-    if snapshot.provider_error:
-        return Answer(False, f"the nodes could not be listed: {sanitize(snapshot.provider_error)}")
+    if state.provider_error:
+        return Answer(False, f"the nodes could not be listed: {sanitize(state.provider_error)}")
     return Answer(False, f"node {sanitize(name)} no longer exists")
 
 
@@ -252,9 +252,9 @@ def describe_node(node: Node) -> str:
 
 
 @guard("node-running")
-def _node_running(args: Args, snapshot: ClusterState) -> Answer:
+def _node_running(args: Args, state: ClusterState) -> Answer:
     """Refuse if the node's process has exited. Args: ``node``."""
-    node = _node(args, snapshot)
+    node = _node(args, state)
     if isinstance(node, Answer):
         return node
     if node.run_state.has_ended:
@@ -263,9 +263,9 @@ def _node_running(args: Args, snapshot: ClusterState) -> Answer:
 
 
 @guard("node-stopped")
-def _node_stopped(args: Args, snapshot: ClusterState) -> Answer:
+def _node_stopped(args: Args, state: ClusterState) -> Answer:
     """Refuse if the node has a process, even a frozen one. Args: ``node``."""
-    node = _node(args, snapshot)
+    node = _node(args, state)
     if isinstance(node, Answer):
         return node
     if node.run_state.has_process:
@@ -276,7 +276,7 @@ def _node_stopped(args: Args, snapshot: ClusterState) -> Answer:
 # -- quorum --------------------------------------------------------------------------------
 
 
-def lost_rows(args: Args, snapshot: ClusterState) -> tuple[EndpointRow, ...]:
+def lost_rows(args: Args, state: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the rows that go down with a check's ``members`` (IDs) and ``nodes`` (names).
 
     Both are matched, because a different member may have started on the node since planning.
@@ -284,17 +284,17 @@ def lost_rows(args: Args, snapshot: ClusterState) -> tuple[EndpointRow, ...]:
     members, nodes = set(args.get("members", ())), set(args.get("nodes", ()))
     return tuple(
         row
-        for row in snapshot.rows
+        for row in state.rows
         if row.member_id in members or (row.node is not None and row.node.name in nodes)
     )
 
 
-def _has_ended(snapshot: ClusterState, row: EndpointRow) -> bool:
+def _has_ended(state: ClusterState, row: EndpointRow) -> bool:
     """Return whether the provider currently reports that the process has exited or is frozen."""
-    return not snapshot.provider_error and row.node is not None and row.node.run_state.cannot_answer
+    return not state.provider_error and row.node is not None and row.node.run_state.cannot_answer
 
 
-def is_down(snapshot: ClusterState, row: EndpointRow) -> bool:
+def is_down(state: ClusterState, row: EndpointRow) -> bool:
     """Return whether a voter certainly cannot vote now, so that stopping it loses no vote.
 
     Looking unhealthy is not enough. Members can still form a quorum during an election, or when only this
@@ -307,115 +307,115 @@ def is_down(snapshot: ClusterState, row: EndpointRow) -> bool:
     """
     if is_responding(row) or row.state is State.NOT_PERMITTED:
         return False
-    if _has_ended(snapshot, row):
+    if _has_ended(state, row):
         return True
     if row.state is not State.DOWN:
         return False
-    may_vote = sum(v.reading.answered or not _has_ended(snapshot, v) for v in snapshot.voters)
-    return may_vote < quorum_status(snapshot).quorum
+    may_vote = sum(v.reading.answered or not _has_ended(state, v) for v in state.voters)
+    return may_vote < quorum_status(state).quorum
 
 
-def is_temporary(snapshot: ClusterState) -> bool:
+def is_temporary(state: ClusterState) -> bool:
     """Return whether the cause of a refusal may clear within seconds, so that a recheck is worthwhile.
 
     This is true if a poll is pending, a node is running but not responding, the member list timed out, or an
     election is in progress. Members are polled one after another, so during an election they can report
     different leaders.
     """
-    unread = snapshot.members_error or not snapshot.members_known
-    if snapshot.is_pending or (snapshot.answers and unread and not snapshot.members_denied):
+    unread = state.members_error or not state.members_known
+    if state.is_pending or (state.answers and unread and not state.members_denied):
         return True
     silent = any(
         row.node is not None and row.node.run_state is RunState.RUNNING and not row.reading.answered
-        for row in snapshot.rows
+        for row in state.rows
         if row.state is not State.NOT_PERMITTED
     )
-    if silent or snapshot.leader_id is not None:
-        return silent or any(_follows_another(snapshot, row) for row in snapshot.rows)
+    if silent or state.leader_id is not None:
+        return silent or any(_follows_another(state, row) for row in state.rows)
     # With too few voters no leader can be elected, so waiting would not help.
-    may_vote = sum(v.reading.answered or _may_run(snapshot, v) for v in snapshot.voters)
-    return bool(snapshot.answers) and may_vote >= quorum_status(snapshot).quorum
+    may_vote = sum(v.reading.answered or _may_run(state, v) for v in state.voters)
+    return bool(state.answers) and may_vote >= quorum_status(state).quorum
 
 
-def _follows_another(snapshot: ClusterState, row: EndpointRow) -> bool:
+def _follows_another(state: ClusterState, row: EndpointRow) -> bool:
     """Return whether a member reports no leader, or a different leader or term than the cluster state."""
     status = row.reading.status
     if row.member is None or status is None or not is_responding(row):
         return False
     claimed = (status.raft_term, status.leader)
-    return snapshot.is_ours(status) and claimed != snapshot.leadership
+    return state.is_ours(status) and claimed != state.leadership
 
 
-def _may_run(snapshot: ClusterState, row: EndpointRow) -> bool:
+def _may_run(state: ClusterState, row: EndpointRow) -> bool:
     """Return whether an unresponsive voter may be running: it has started and is not known to be stopped."""
     started = row.member is None or row.member.started
-    return started and not _has_ended(snapshot, row)
+    return started and not _has_ended(state, row)
 
 
-def quorum_unknown(snapshot: ClusterState) -> Answer | None:
+def quorum_unknown(state: ClusterState) -> Answer | None:
     """Return a refusal if the cluster state is too old or incomplete to judge quorum."""
-    limit = max(MAX_STATUS_AGE, 2 * snapshot.refresh)
-    for row in snapshot.rows:
+    limit = max(MAX_STATUS_AGE, 2 * state.refresh)
+    for row in state.rows:
         read_at = row.reading.read_at
-        if row.reading.answered and read_at is not None and snapshot.taken_at - read_at > limit:
-            age = f"{snapshot.taken_at - read_at:.0f} s old"
-            reason = "updates are paused" if snapshot.paused else "no endpoint was polled since"
+        if row.reading.answered and read_at is not None and state.taken_at - read_at > limit:
+            age = f"{state.taken_at - read_at:.0f} s old"
+            reason = "updates are paused" if state.paused else "no endpoint was polled since"
             return Answer(False, f"quorum unknown: the last status is {age}, {reason}")
-    if not snapshot.members_known:
-        reason = sanitize(snapshot.members_error) or "no endpoint returned it"
+    if not state.members_known:
+        reason = sanitize(state.members_error) or "no endpoint returned it"
         return Answer(False, f"quorum unknown: the member list could not be read: {reason}", True)
-    if snapshot.members_error and snapshot.answers:
-        reason = sanitize(snapshot.members_error)
+    if state.members_error and state.answers:
+        reason = sanitize(state.members_error)
         return Answer(False, f"quorum unknown: the member list is outdated: {reason}", True)
     return None
 
 
-def _may_be_voter(snapshot: ClusterState, lost: tuple[EndpointRow, ...]) -> Answer | None:
+def _may_be_voter(state: ClusterState, lost: tuple[EndpointRow, ...]) -> Answer | None:
     """Refuse to stop a running node with an unknown member if any voter's node is unknown."""
     strangers = [r for r in lost if r.member is None and r.node is not None and r.node.run_state.has_process]
-    if not strangers or all(v.node is not None for v in snapshot.voters):
+    if not strangers or all(v.node is not None for v in state.voters):
         return None
     text = f"{sanitize(strangers[0].name)} runs, but its member is unknown"
     return Answer(False, f"{text}: it may be a voter", True)
 
 
 @guard("quorum-after-loss")
-def _quorum_after_loss(args: Args, snapshot: ClusterState) -> Answer:
+def _quorum_after_loss(args: Args, state: ClusterState) -> Answer:
     """Check that enough voters stay healthy when some go down.
 
     Args: ``members`` (IDs) and ``nodes`` (names) that go down together; ``doing``, the verb for the message,
     for example ``stopping``.
     """
-    if problem := quorum_unknown(snapshot):
+    if problem := quorum_unknown(state):
         return problem
-    lost = lost_rows(args, snapshot)
-    if problem := _may_be_voter(snapshot, lost):
+    lost = lost_rows(args, state)
+    if problem := _may_be_voter(state, lost):
         return problem
-    voting = [row for row in snapshot.voters if row.key in {r.key for r in lost}]
-    after = after_losing(snapshot, lost)
+    voting = [row for row in state.voters if row.key in {r.key for r in lost}]
+    after = after_losing(state, lost)
     if not voting:
-        return Answer(True, f"no voter is affected: {quorum_status(snapshot).sentence()}")
+        return Answer(True, f"no voter is affected: {quorum_status(state).sentence()}")
     names = _join_with_and([sanitize(row.name) for row in voting])
     if after.has_quorum:
         text = f"without {names}, {after.healthy} of {after.voters} voters are healthy"
         return Answer(True, f"{text}, failure tolerance {after.failure_tolerance}")
-    if all(is_down(snapshot, row) for row in voting):
+    if all(is_down(state, row) for row in voting):
         return Answer(True, f"{names} {'is' if len(voting) == 1 else 'are'} already down: no vote is lost")
     return Answer(
-        False, _describe_quorum_loss(args.get("doing", "losing"), names, voting, after, snapshot), True
+        False, _describe_quorum_loss(args.get("doing", "losing"), names, voting, after, state), True
     )
 
 
 def _describe_quorum_loss(
-    doing: str, names: str, voting: list[EndpointRow], after: QuorumStatus, snapshot: ClusterState
+    doing: str, names: str, voting: list[EndpointRow], after: QuorumStatus, state: ClusterState
 ) -> str:
     """Explain, with the voter counts, why losing these voters is refused."""
     text = f"{doing} {names} would leave {after.healthy} of {after.voters} voters healthy"
     text += f", quorum is {after.quorum}"
-    before = quorum_status(snapshot)
+    before = quorum_status(state)
     if not before.has_quorum:
         text += f" (already lost: {before.healthy} of {before.voters} are healthy now)"
-    doubtful = [r for r in voting if not r.reading.answered and not is_down(snapshot, r)]
+    doubtful = [r for r in voting if not r.reading.answered and not is_down(state, r)]
     if doubtful:
         who = _join_with_and([sanitize(r.name) for r in doubtful])
         text += f"; {who} {'is' if len(doubtful) == 1 else 'are'} {doubtful[0].state} but may still vote"

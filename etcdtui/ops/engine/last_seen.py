@@ -66,28 +66,28 @@ class LastSeen:
         return replace(seen, accepted=self.accepted)
 
 
-def last_seen(cluster_id: int, snapshot: ClusterState | None = None) -> dict[int, LastSeen]:
+def last_seen(cluster_id: int, state: ClusterState | None = None) -> dict[int, LastSeen]:
     """Return the latest known status of each member of a cluster, by ID.
 
     Args:
-        snapshot: its statuses override earlier ones from disk.
+        state: its statuses override earlier ones from disk.
     """
     statuses: dict[int, LastSeen] = {}
     with contextlib.suppress(OSError, ValueError, KeyError, TypeError, AttributeError):
         raw = read_json(_file(cluster_id).read_bytes())
         statuses = {int(key, 16): LastSeen.from_json(value) for key, value in raw.items()}
-    for member, seen, read_at in _seen(snapshot, cluster_id) if snapshot is not None else ():
+    for member, seen, read_at in _seen(state, cluster_id) if state is not None else ():
         statuses[member] = statuses[member].or_later(seen, read_at) if member in statuses else seen
     return statuses
 
 
-def remember(snapshot: ClusterState) -> None:
+def remember(state: ClusterState) -> None:
     """Store the latest known status of all members. Disk errors are ignored."""
-    if snapshot.cluster_id is None:
+    if state.cluster_id is None:
         return
-    statuses = last_seen(snapshot.cluster_id, snapshot)
-    if statuses != last_seen(snapshot.cluster_id):
-        _write(snapshot.cluster_id, statuses)
+    statuses = last_seen(state.cluster_id, state)
+    if statuses != last_seen(state.cluster_id):
+        _write(state.cluster_id, statuses)
 
 
 def _write(cluster_id: int, known: Mapping[int, LastSeen]) -> None:
@@ -109,14 +109,14 @@ def _file(cluster_id: int) -> Path:
     return paths.state_dir() / "members" / f"{cluster_id:x}.json"
 
 
-def _seen(snapshot: ClusterState, cluster_id: int) -> Iterator[tuple[int, LastSeen, float]]:
+def _seen(state: ClusterState, cluster_id: int) -> Iterator[tuple[int, LastSeen, float]]:
     """Yield each member's ID and status, and the monotonic time at which it was polled."""
-    for row in snapshot.rows:
+    for row in state.rows:
         status = row.reading.status
         if status is not None and status.cluster_id == cluster_id:
-            read_at = row.reading.answered_at or snapshot.taken_at
+            read_at = row.reading.answered_at or state.taken_at
             figures = status.revision, status.raft_index, status.raft_term
-            when = _utc(snapshot.wall_time - snapshot.taken_at + read_at)
+            when = _utc(state.wall_time - state.taken_at + read_at)
             yield status.member_id, LastSeen(row.name, *figures, when), read_at
 
 

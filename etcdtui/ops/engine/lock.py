@@ -168,10 +168,10 @@ def _node_lock_refusal(provider: Provider) -> NodeLockHeldError | None:
     return None
 
 
-def candidates(snapshot: ClusterState) -> Iterator[int]:
+def candidates(state: ClusterState) -> Iterator[int]:
     """Yield the IDs of the responding voters, starting with the leader."""
-    rows = [row for row in snapshot.rows if row.reading.answered and row.endpoint and row.is_voter]
-    leader = snapshot.leader_id
+    rows = [row for row in state.rows if row.reading.answered and row.endpoint and row.is_voter]
+    leader = state.leader_id
     for row in sorted(rows, key=lambda row: row.member_id != leader):
         if row.member_id is not None:
             yield row.member_id
@@ -184,7 +184,7 @@ def ask(context: Context, call: Callable[[EtcdWriter], T]) -> T:
     caused the rejection.
     """
     error = EtcdError("no endpoint answers")
-    for member in candidates(context.snapshot()):
+    for member in candidates(context.state()):
         try:
             return call(context.writer(member))
         except EtcdError as failure:
@@ -250,7 +250,7 @@ def check_lock(lock: ChangeLock, context: Context) -> Verdict:
     check = Check("change-lock", {"key": lock.key})
     if not lock.enabled:
         return Verdict(check, True, f"{UNPROTECTED}: the change lock is disabled", warning=True)
-    if problem := _unwritable(context.snapshot()):
+    if problem := _unwritable(context.state()):
         if taken := _node_lock_refusal(context.provider):
             return Verdict(check, False, str(taken), taken.overridable)
         if isinstance(context.provider, Lockable):
@@ -269,18 +269,18 @@ def check_lock(lock: ChangeLock, context: Context) -> Verdict:
     return Verdict(check, False, holder.sentence(remaining(context, kv)))
 
 
-def _unwritable(snapshot: ClusterState) -> str:
+def _unwritable(state: ClusterState) -> str:
     """Return the reason that the cluster cannot accept the lock write, or "" if it can."""
-    figures = quorum_status(snapshot)
-    if not snapshot.answers:
+    figures = quorum_status(state)
+    if not state.answers:
         return "no endpoint answers"
-    if snapshot.cluster_id is None:
+    if state.cluster_id is None:
         return "without a leader no member issues a token, and the lock cannot be written"
     # If enough voters respond but none is healthy, an election is in progress and will finish soon.
-    too_few = sum(row.reading.answered for row in snapshot.voters) < figures.quorum
+    too_few = sum(row.reading.answered for row in state.voters) < figures.quorum
     if figures.known and too_few and not figures.confirmed:
         return f"without a quorum the lock cannot be written ({figures.sentence()})"
-    if any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ()):
+    if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
         return "the database has run out of space, and the lock cannot be written"
     return ""
 
@@ -301,8 +301,8 @@ def _retry_during_election(context: Context, call: Callable[[], T]) -> T:
         try:
             return call()
         except EtcdError as error:
-            snapshot, late = context.snapshot(), time.monotonic() >= deadline
-            if _unwritable(snapshot) or not may_succeed_later(error) or (late and snapshot.leader_id is None):
+            state, late = context.state(), time.monotonic() >= deadline
+            if _unwritable(state) or not may_succeed_later(error) or (late and state.leader_id is None):
                 raise
             if late:
                 text = f"status of the change lock unknown: {sanitize(error.message)}"
@@ -360,12 +360,12 @@ class HeldLock:
             if not self._quiet:
                 self._note(f"{UNPROTECTED}: the change lock is disabled")
             return
-        snapshot = self._context.snapshot()
-        problem = _unwritable(snapshot)
+        state = self._context.state()
+        problem = _unwritable(state)
         self._began_without = bool(problem)
         if problem or self._nodes.wanted:
             self._nodes.take(force=overridden)
-        if problem and snapshot.leader_id is None:
+        if problem and state.leader_id is None:
             self._note_without_etcd(problem)
             return
         try:
@@ -377,7 +377,7 @@ class HeldLock:
                 raise
             self._note(f"{UNPROTECTED}: {error.message}")
         except EtcdError as error:
-            self._note_without_etcd(_unwritable(self._context.snapshot()) or _cannot_write(self._lock, error))
+            self._note_without_etcd(_unwritable(self._context.state()) or _cannot_write(self._lock, error))
 
     def _note_without_etcd(self, problem: str) -> None:
         if self._nodes.held:
@@ -387,18 +387,18 @@ class HeldLock:
             why = f"; the nodes cannot be locked: {sanitize(nodes)}" if nodes else ""
             self._note(f"{UNPROTECTED}: {problem}{why}")
 
-    def check(self, snapshot: ClusterState) -> str:
+    def check(self, state: ClusterState) -> str:
         """Return the reason to stop the plan before its next step, or "" to continue.
 
         Without quorum, only the nodes can be locked. If that is impossible too, the plan continues, because
         it may repair the cluster. A lost lock is taken again if it is free.
 
         Args:
-            snapshot: a freshly polled cluster state.
+            state: a freshly polled cluster state.
         """
         if not self._lock.enabled or boottime() - self._asked < 1.0:
             return ""
-        if _unwritable(snapshot):
+        if _unwritable(state):
             return self._check_nodes()
         try:
             _retry_during_election(self._context, self._confirm)
@@ -428,7 +428,7 @@ class HeldLock:
         if self._renewal is not None:
             self._renewal.join(REQUEST_TIMEOUT + 1)
         lease, self._lease = self._lease, 0
-        if lease and not _unwritable(self._context.snapshot()):
+        if lease and not _unwritable(self._context.state()):
             self._revoke(lease)
 
     # -- the lock itself -------------------------------------------------------------------
@@ -468,7 +468,7 @@ class HeldLock:
         A lock older than this plan is a leftover if the plan creates the cluster, or restarts it while
         holding the node locks. The plan that stopped the nodes could not delete the key.
         """
-        own_cluster = self._founds is not None and self._context.snapshot().cluster_id == self._founds
+        own_cluster = self._founds is not None and self._context.state().cluster_id == self._founds
         brought_back = self._began_without and self._nodes.held
         return holder.is_stale or ((own_cluster or brought_back) and 0 < holder.since < self._holder.since)
 

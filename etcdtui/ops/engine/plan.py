@@ -237,19 +237,19 @@ def read_file(path: Path) -> Plan:
         raise UsageError(f"{path}: {damaged(error)}", "create the plan again") from None
 
 
-def check_plan(plan: Plan, snapshot: ClusterState) -> None:
+def check_plan(plan: Plan, state: ClusterState) -> None:
     """Raise PlanStale if the plan was created for another cluster or another membership."""
-    if plan.cluster_name != snapshot.name:
+    if plan.cluster_name != state.name:
         name = sanitize(plan.cluster_name)
-        raise PlanStale(f"the plan is for cluster {name}, not {sanitize(snapshot.name)}")
-    planned, seen = plan.cluster_id, snapshot.cluster_id
+        raise PlanStale(f"the plan is for cluster {name}, not {sanitize(state.name)}")
+    planned, seen = plan.cluster_id, state.cluster_id
     if planned is not None and seen is not None and planned != seen:
         raise PlanStale(f"cluster ID mismatch: the plan is for {planned:x}, the endpoints belong to {seen:x}")
-    if plan.place and snapshot.place and plan.place != snapshot.place:
-        raise PlanStale(f"the plan is for another cluster named {sanitize(snapshot.name)}")
-    if plan.members is None or not snapshot.members_known:
+    if plan.place and state.place and plan.place != state.place:
+        raise PlanStale(f"the plan is for another cluster named {sanitize(state.name)}")
+    if plan.members is None or not state.members_known:
         return
-    before, now = set(plan.members), {m.id for m in snapshot.members}
+    before, now = set(plan.members), {m.id for m in state.members}
     added = ", ".join(f"{mid:x} is new" for mid in sorted(now - before))
     removed = ", ".join(f"{mid:x} is gone" for mid in sorted(before - now))
     if before != now:

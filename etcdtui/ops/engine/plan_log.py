@@ -101,7 +101,7 @@ class PlanLog:
         if phase is Phase.BEGIN:
             if self._file is None:
                 before = done_before(self._store, self._plan)
-                kind, answers = self._context.provider.kind, self._context.snapshot().answers
+                kind, answers = self._context.provider.kind, self._context.state().answers
                 now = max(((status.raft_term, status.revision) for status in answers), default=None)
                 self._file = self._store.begin(self._plan, self._context.profile, kind, before, now)
             self._file.mark(index, StepStatus.RUNNING)

@@ -94,7 +94,7 @@ def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
     return InterruptedPlan(entry, "").done if entry is not None else ()
 
 
-def interrupted_plans(store: PlanStore, snapshot: ClusterState) -> tuple[InterruptedPlan, ...]:
+def interrupted_plans(store: PlanStore, state: ClusterState) -> tuple[InterruptedPlan, ...]:
     """Return a cluster's interrupted plans, oldest first. `store.problems` lists damaged files.
 
     A plan is marked as finished instead if a later restore or recovery has superseded it, or if all its steps
@@ -102,17 +102,17 @@ def interrupted_plans(store: PlanStore, snapshot: ClusterState) -> tuple[Interru
     """
     plans = []
     for entry in store.entries():
-        is_ours = _same_cluster(entry.plan, snapshot)
-        if entry.running or not (is_ours or entry.plan.cluster_name == snapshot.name):
+        is_ours = _same_cluster(entry.plan, state)
+        if entry.running or not (is_ours or entry.plan.cluster_name == state.name):
             continue
-        if all(state.mark is StepStatus.DONE for state in entry.states) or _is_superseded(entry, store):
+        if all(step.mark is StepStatus.DONE for step in entry.states) or _is_superseded(entry, store):
             try:
                 store.retire(entry.id)
             except StoreError as error:
                 store.problems.append(str(error))
         elif is_ours:
             plans.append(
-                InterruptedPlan(_with_current_node_names(entry, snapshot), _describe_interruption(entry))
+                InterruptedPlan(_with_current_node_names(entry, state), _describe_interruption(entry))
             )
     return tuple(plans)
 
@@ -148,9 +148,9 @@ def _has_rebuilt(entry: StoredPlan) -> bool:
     return any(step.verify is not None and step.verify.name == "cluster-founded" for step in done)
 
 
-def _with_current_node_names(entry: StoredPlan, snapshot: ClusterState) -> StoredPlan:
+def _with_current_node_names(entry: StoredPlan, state: ClusterState) -> StoredPlan:
     """Rename discovered hosts in a plan. Earlier versions named them by address, not after their members."""
-    names = {address: node.name for node in snapshot.nodes if (address := dict(node.details).get("address"))}
+    names = {address: node.name for node in state.nodes if (address := dict(node.details).get("address"))}
 
     def rename(value: Any) -> Any:
         if isinstance(value, dict):
@@ -168,12 +168,12 @@ def _with_current_node_names(entry: StoredPlan, snapshot: ClusterState) -> Store
     return replace(entry, plan=renamed(entry.plan), before=before)
 
 
-def _same_cluster(plan: Plan, snapshot: ClusterState) -> bool:
-    if guards.is_elsewhere(plan.place, snapshot):
+def _same_cluster(plan: Plan, state: ClusterState) -> bool:
+    if guards.is_elsewhere(plan.place, state):
         return False
-    if plan.cluster_id is None or snapshot.cluster_id is None:
-        return plan.cluster_name == snapshot.name
-    return snapshot.cluster_id in (plan.cluster_id, plan.founds)
+    if plan.cluster_id is None or state.cluster_id is None:
+        return plan.cluster_name == state.name
+    return state.cluster_id in (plan.cluster_id, plan.founds)
 
 
 def _describe_interruption(entry: StoredPlan) -> str:
@@ -186,7 +186,7 @@ def _describe_interruption(entry: StoredPlan) -> str:
     return f"its console exited {when} {position}"
 
 
-def with_member_id(interrupted: InterruptedPlan, snapshot: ClusterState) -> InterruptedPlan:
+def with_member_id(interrupted: InterruptedPlan, state: ClusterState) -> InterruptedPlan:
     """Return the plan with the ID of the member that it was adding when it was interrupted.
 
     A plan stores the ID before it starts the member's node. So if the plan has only the peer URLs and the
@@ -196,26 +196,26 @@ def with_member_id(interrupted: InterruptedPlan, snapshot: ClusterState) -> Inte
     for step, mark in interrupted.open:
         if step.verb != "member.add" or mark is StepStatus.PENDING or step.args.get("member") is not None:
             continue
-        member = member_by_urls(snapshot.members, step.args["peer_urls"])
+        member = member_by_urls(state.members, step.args["peer_urls"])
         if member is not None and not member.started:
             steps = bind_member(entry.plan.steps, step.args["peer_urls"], member.id)
             entry = replace(entry, plan=replace(entry.plan, steps=steps))
     return replace(interrupted, entry=entry)
 
 
-def _is_gone(step: Step, snapshot: ClusterState) -> bool:
+def _is_gone(step: Step, state: ClusterState) -> bool:
     """Return whether a step would remove a member that is no longer in the member list."""
-    listed = {member.id for member in snapshot.members}
-    known = snapshot.members_known and not snapshot.members_error
+    listed = {member.id for member in state.members}
+    known = state.members_known and not state.members_error
     return step.verb == "member.remove" and known and step.args.get("member") not in (None, *listed)
 
 
-def _check_additions(interrupted: InterruptedPlan, snapshot: ClusterState) -> None:
+def _check_additions(interrupted: InterruptedPlan, state: ClusterState) -> None:
     """Raise UsageError if another client has removed an added member or taken over its node."""
-    if not snapshot.members_known or snapshot.members_error:
+    if not state.members_known or state.members_error:
         return
     hint = f"etcdtui forget {interrupted.id}, and start over"
-    listed = {member.id for member in snapshot.members}
+    listed = {member.id for member in state.members}
     joined = [s for s in (*interrupted.done, *(s for s, _ in interrupted.open)) if s.verb == "member.add"]
     waiting = [step.args for step, _ in interrupted.open]
     for step in joined:
@@ -223,52 +223,52 @@ def _check_additions(interrupted: InterruptedPlan, snapshot: ClusterState) -> No
         name = sanitize(node or ", ".join(step.args["peer_urls"]))
         if member is not None and member not in listed and any(a.get("member") == member for a in waiting):
             raise UsageError(f"member {member:x}, which was added as {name}, has been removed since", hint)
-        row = snapshot.row_of_node(node) if node else None
+        row = state.row_of_node(node) if node else None
         if member is None and row is not None and row.member is not None:
             raise UsageError(f"{name} has since been added as member {row.member.hex_id}", hint)
 
 
-def serves_again(interrupted: InterruptedPlan, snapshot: ClusterState) -> bool:
+def serves_again(interrupted: InterruptedPlan, state: ClusterState) -> bool:
     """Return whether the cluster that a plan was replacing has quorum again, so clients may be writing."""
     plan = interrupted.entry.plan
-    if not snapshot.members_known or snapshot.cluster_id == plan.founds:
+    if not state.members_known or state.cluster_id == plan.founds:
         return False
     alone = ("data.copy", "node.force-new")
     is_recovery = any(step.verb in alone for step in (*interrupted.done, *plan.steps))
     # A recovery adds members only after it has archived the data of the old cluster.
     has_grown = any(step.verb == "member.add" for step in interrupted.executed)
-    recovered = is_recovery and (len(snapshot.members) == 1 or has_grown)
-    old = snapshot.cluster_id in plan.clusters and not recovered
-    return old and snapshot.leader_id is not None and quorum_status(snapshot).has_quorum
+    recovered = is_recovery and (len(state.members) == 1 or has_grown)
+    old = state.cluster_id in plan.clusters and not recovered
+    return old and state.leader_id is not None and quorum_status(state).has_quorum
 
 
-def _skip_to_new_cluster(interrupted: InterruptedPlan, snapshot: ClusterState) -> InterruptedPlan:
+def _skip_to_new_cluster(interrupted: InterruptedPlan, state: ClusterState) -> InterruptedPlan:
     """If the new cluster is already serving, mark all steps that create it as done."""
     steps, states = interrupted.entry.plan.steps, interrupted.entry.states
     for number, step in enumerate(steps):
         if step.verify is not None and step.verify.name == "cluster-founded":
-            if not run_check(step.verify, snapshot).done:
+            if not run_check(step.verify, state).done:
                 break
-            done = (replace(state, mark=StepStatus.DONE) for state in states[:number])
+            done = (replace(step_state, mark=StepStatus.DONE) for step_state in states[:number])
             return replace(interrupted, entry=replace(interrupted.entry, states=(*done, *states[number:])))
     return interrupted
 
 
-def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: str) -> Plan:
+def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -> Plan:
     """Return a plan of the remaining steps.
 
     Raises UsageError if no steps remain or another client has interfered.
     """
-    interrupted = _skip_to_new_cluster(with_member_id(interrupted, snapshot), snapshot)
-    _check_additions(interrupted, snapshot)
+    interrupted = _skip_to_new_cluster(with_member_id(interrupted, state), state)
+    _check_additions(interrupted, state)
     plan, steps = interrupted.entry.plan, []
     happened: list[Step] = []
     for step, mark in interrupted.open:
-        if executors.other_member(step, snapshot):
+        if executors.other_member(step, state):
             continue
         if mark is StepStatus.PENDING:
             steps += [*_archive_again(interrupted, step), step]
-        elif step.verify is not None and not step.again and run_check(step.verify, snapshot).done:
+        elif step.verify is not None and not step.again and run_check(step.verify, state).done:
             happened.append(step)
             steps.append(_verify_only(step))
         else:
@@ -276,8 +276,8 @@ def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: s
     if not steps:
         raise UsageError(f"no steps remain of {sanitize(plan.title)!r}", f"etcdtui forget {interrupted.id}")
     steps = [
-        *_start_again(interrupted, snapshot),
-        *_stop_again(interrupted, snapshot),
+        *_start_again(interrupted, state),
+        *_stop_again(interrupted, state),
         *_save_v2_again(interrupted),
         *steps,
     ]
@@ -289,7 +289,7 @@ def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: s
         steps=tuple(steps),
         consequences=(*_progress_summary(interrupted), *plan.consequences),
         member_ids=tuple(mid for mid in plan.member_ids if mid not in gone),
-        members=member_ids(snapshot),
+        members=member_ids(state),
         origin=interrupted.id,
         undoes=False,
         # Steps that were completed earlier are not part of this plan.
@@ -297,21 +297,21 @@ def finish_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: s
     )
 
 
-def _start_again(interrupted: InterruptedPlan, snapshot: ClusterState) -> list[Step]:
+def _start_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:
     """Return steps to restart the nodes that the plan had started and that have stopped since."""
     last: dict[str, Step] = {}
     for step in interrupted.done:
         if step.verb.startswith("node."):
             last[step.args["node"]] = step
-    ended = {n.name for n in snapshot.nodes if n.run_state.has_ended}
+    ended = {n.name for n in state.nodes if n.run_state.has_ended}
     return [_repeat(step) for name, step in last.items() if step.verb == "node.start" and name in ended]
 
 
-def _stop_again(interrupted: InterruptedPlan, snapshot: ClusterState) -> list[Step]:
+def _stop_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:
     """Return steps to stop nodes that are running again but must be stopped for the remaining steps."""
     last = {step.args["node"]: step for step in interrupted.done if step.verb in ("node.stop", "node.start")}
     needed = {step.args["node"] for step, _ in interrupted.open if step.verb in _NEED_STOPPED_NODE}
-    running = {n.name for n in snapshot.nodes if n.run_state.has_process}
+    running = {n.name for n in state.nodes if n.run_state.has_process}
     return [_repeat(s) for name, s in last.items() if s.verb == "node.stop" and name in needed & running]
 
 
@@ -335,12 +335,12 @@ def _archive_again(interrupted: InterruptedPlan, step: Step) -> list[Step]:
     return [replace(done, args={**done.args, **ref}) for done in again]
 
 
-def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: str) -> Plan:
+def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -> Plan:
     """Return a plan that undoes the steps that were or may have been executed, in reverse order.
 
     Raises UsageError if none of them can be undone.
     """
-    interrupted = with_member_id(interrupted, snapshot)
+    interrupted = with_member_id(interrupted, state)
     executed = _without_repeats(interrupted.executed)
     if final := next((step for step in executed if step.final), None):
         raise UsageError(
@@ -352,9 +352,9 @@ def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: str
     ]
     undone = [step.own_undo for step in reversed(executed) if step.own_undo is not None]
     # If the old cluster is serving again, a member that runs on a copy has newer data than the archive.
-    in_use = serves_again(interrupted, snapshot) and any(step.verb == "data.copy" for step in executed)
+    in_use = serves_again(interrupted, state) and any(step.verb == "data.copy" for step in executed)
     for step in undone:
-        if executors.other_member(step, snapshot) or _is_gone(step, snapshot):
+        if executors.other_member(step, state) or _is_gone(step, state):
             continue
         if in_use and step.verb.startswith("data."):
             continue
@@ -385,9 +385,9 @@ def undo_plan(interrupted: InterruptedPlan, snapshot: ClusterState, plan_id: str
         title=f"undo: {plan.title.removeprefix('finish: ').removeprefix('undo: ')}",
         steps=steps,
         consequences=(*_progress_summary(interrupted), *consequences),
-        cluster_id=plan.cluster_id if plan.cluster_id is not None else snapshot.cluster_id,
+        cluster_id=plan.cluster_id if plan.cluster_id is not None else state.cluster_id,
         member_ids=(),
-        members=member_ids(snapshot),
+        members=member_ids(state),
         origin=interrupted.id,
         undoes=True,
         undone_before=0,

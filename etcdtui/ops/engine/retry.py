@@ -24,14 +24,14 @@ def retry_if_temporary(
         first: the state for the first attempt; None to poll for it.
     """
     deadline = None
-    snapshot = first or poll()
+    state = first or poll()
     while True:
         try:
-            return attempt(snapshot)
+            return attempt(state)
         except (GuardRefused, MembersUnknown):
             # Count from the first refusal, because planning itself can be slow.
             deadline = deadline or time.monotonic() + GUARD_WAIT
-            if not is_temporary(snapshot) or time.monotonic() >= deadline:
+            if not is_temporary(state) or time.monotonic() >= deadline:
                 raise
         time.sleep(CHECK_INTERVAL)
-        snapshot = poll()
+        state = poll()

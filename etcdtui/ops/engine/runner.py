@@ -38,7 +38,7 @@ from etcdtui.ops.engine.cancelling import (
 from etcdtui.ops.engine.data_checks import foreign_data
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
-    FRESH_SNAPSHOT_TIMEOUT,
+    FRESH_TIMEOUT,
     Changed,
     Context,
     Executor,
@@ -178,15 +178,15 @@ class _Run:
     index: int = 0
 
     def __post_init__(self) -> None:
-        self.snapshot = self.context.snapshot()
-        self.idle = stopped_nodes(self.snapshot)
+        self.state = self.context.state()
+        self.idle = stopped_nodes(self.state)
 
     def all(self, lock: ChangeLock | None) -> Result:
         """Execute the steps in order until all are done or one stops the plan."""
         message = "there was nothing to do"
         try:
             self._check_override()
-            self.log.write(Phase.PLAN, before=self.snapshot)
+            self.log.write(Phase.PLAN, before=self.state)
             typed = self.override is not None
             with held(lock, self.plan, self.context, self._note_lock, overridden=typed) as self.lock:
                 for index in range(len(self.plan.steps)):
@@ -226,12 +226,12 @@ class _Run:
         self._check_cancel(step)
         self._guard(step)
         self._check_cancel(step)
-        before = self.snapshot
+        before = self.state
         self.log.write(Phase.BEGIN, self.index, before=before)
         outcome, text = self._run_step(step)
         try:
             self.log.write(
-                Phase.END, self.index, outcome=outcome, result=text, before=before, after=self.snapshot
+                Phase.END, self.index, outcome=outcome, result=text, before=before, after=self.state
             )
         except AuditError as error:
             # The step has already run, so the result must not claim that nothing was done.
@@ -259,7 +259,7 @@ class _Run:
         self._report(StepPhase.GUARD, "reading the cluster")
         while refused := self._refused(step):
             is_decided = self.override is not None or all(verdict.loses_data for verdict in refused)
-            can_retry = not is_decided and guards.is_temporary(self.snapshot)
+            can_retry = not is_decided and guards.is_temporary(self.state)
             if not can_retry or time.monotonic() >= deadline:
                 self._refuse_or_override(step, refused)
                 return
@@ -269,26 +269,26 @@ class _Run:
             self._report(StepPhase.GUARD, f"checking again: {refused[0].reason}")
 
     def _refused(self, step: Step) -> list[guards.Verdict]:
-        """Return the guards that fail on a fresh snapshot. Raises if the plan cannot continue at all."""
+        """Return the guards that fail on a fresh state. Raises if the plan cannot continue at all."""
         try:
-            self.snapshot = self._fresh()
+            self.state = self._fresh()
         except EtcdtuiError as error:
             self._refuse(step, f"the cluster could not be read: {error}")
         for check in guards.cluster_checks(self.plan, self.index):
-            verdict = guards.evaluate(check, self.snapshot)
+            verdict = guards.evaluate(check, self.state)
             if not verdict.ok and not self.index:
                 self.log.write(Phase.REFUSED, self.index, result=verdict.reason)
                 raise PlanStale(verdict.reason, "make a new plan")
             if not verdict.ok:
                 self._refuse(step, verdict.reason)
-        if self.lock is not None and (lost := self.lock.check(self.snapshot)):
+        if self.lock is not None and (lost := self.lock.check(self.state)):
             self._refuse(step, lost)
-        if foreign := foreign_data(self.context.provider, self.plan, step, self.snapshot):
+        if foreign := foreign_data(self.context.provider, self.plan, step, self.state):
             self._refuse(step, foreign)
         checks = guards.step_checks(self.plan, self.index)
         if not self.index:
-            checks = (*guards.data_loss_checks(self.plan, self.snapshot), *checks)
-        return [v for c in checks if not (v := guards.evaluate(c, self.snapshot)).ok]
+            checks = (*guards.data_loss_checks(self.plan, self.state), *checks)
+        return [v for c in checks if not (v := guards.evaluate(c, self.state)).ok]
 
     def _refuse_or_override(self, step: Step, refused: list[guards.Verdict]) -> None:
         """Stop the plan, unless the operator has overridden these guards or accepted the loss of data."""
@@ -302,10 +302,10 @@ class _Run:
         accepted = any(v.loses_data for v in refused)
         decision = "data loss was accepted" if accepted else f"{self.override!r} was typed"
         text = f"{decision} to override: {reasons}"
-        self.log.write(Phase.OVERRIDE, self.index, result=text, before=self.snapshot)
+        self.log.write(Phase.OVERRIDE, self.index, result=text, before=self.state)
 
     def _refuse(self, step: Step, reason: str, overridable: bool = False, loses_data: bool = False) -> None:
-        self.log.write(Phase.REFUSED, self.index, result=reason, before=self.snapshot)
+        self.log.write(Phase.REFUSED, self.index, result=reason, before=self.state)
         if not self.index:
             raise _PlanStopped(Outcome.REFUSED, reason, overridable, loses_data)
         text = f"stopped before step {self.index + 1} of {len(self.plan.steps)} ({step.title}): {reason}"
@@ -363,8 +363,8 @@ class _Run:
         kind, since = (False, False), time.monotonic()
         while True:
             try:
-                self.snapshot = self._fresh()
-                result = run_check(check, self.snapshot)
+                self.state = self._fresh()
+                result = run_check(check, self.state)
             except EtcdtuiError as error:
                 result = CheckResult(False, f"the cluster could not be read: {sanitize(str(error))}")
             now = time.monotonic()
@@ -385,9 +385,9 @@ class _Run:
     # -- helpers ---------------------------------------------------------------------------
 
     def _fresh(self) -> ClusterState:
-        """Return a fresh snapshot. Members that were not polled since this call began are marked unknown."""
+        """Return a fresh state. Members that were not polled since this call began are marked unknown."""
         requested_at = time.monotonic()
-        snapshot = self.context.fresh(FRESH_SNAPSHOT_TIMEOUT)
+        state = self.context.fresh(FRESH_TIMEOUT)
         rows = tuple(
             replace(
                 row,
@@ -397,24 +397,24 @@ class _Run:
             )
             if row.reading.answered and row.reading.read_at is not None and row.reading.read_at < requested_at
             else row
-            for row in snapshot.rows
+            for row in state.rows
         )
-        return replace(snapshot, rows=rows)
+        return replace(state, rows=rows)
 
     def _state_of(self, step: Step) -> str:
         """Return a suffix for a failure message that gives the current state of the step's node."""
         try:
-            self.snapshot = self._fresh()
+            self.state = self._fresh()
         except EtcdtuiError:
             return "; its current state could not be read"
-        node = self.snapshot.node(step.args.get("node") or "")
+        node = self.state.node(step.args.get("node") or "")
         if node is None:
             return ""
         return f"; {sanitize(node.name)} is {node.run_state} now{guards.node_detail(node)}"
 
     def _stopped_now(self, message: str) -> str:
         """Return a message suffix that lists the nodes stopped since the plan began and not yet mentioned."""
-        names = [sanitize(name) for name in sorted(stopped_nodes(self.snapshot) - self.idle)]
+        names = [sanitize(name) for name in sorted(stopped_nodes(self.state) - self.idle)]
         names = [name for name in names if f"{name} is {RunState.STOPPED} now" not in message]
         return f"; {', '.join(names)} {'is' if len(names) == 1 else 'are'} stopped now" if names else ""
 

@@ -40,23 +40,23 @@ def verification(name: str) -> Callable[[Verification], Verification]:
     return enter
 
 
-def run_check(check: Check, snapshot: ClusterState) -> CheckResult:
+def run_check(check: Check, state: ClusterState) -> CheckResult:
     """Evaluate a verification. An unknown verification name fails permanently."""
     function = VERIFICATIONS.get(check.name)
     if function is None:
         return CheckResult(
             False, f"this version of etcdtui has no verification {sanitize(check.name)!r}", lost=True
         )
-    return function(check.args, snapshot)
+    return function(check.args, state)
 
 
-def _find(args: Args, snapshot: ClusterState) -> tuple[EndpointRow | None, Node | None]:
+def _find(args: Args, state: ClusterState) -> tuple[EndpointRow | None, Node | None]:
     """Return the row and the node for the arguments ``member`` (an optional ID) and ``node`` (a name)."""
     member = args.get("member")
-    row = snapshot.row_of_member(member) if member is not None else None
+    row = state.row_of_member(member) if member is not None else None
     if row is None:
-        row = snapshot.row_of_node(args["node"])
-    node = snapshot.node(args["node"])
+        row = state.row_of_node(args["node"])
+    node = state.node(args["node"])
     return row, node or (row.node if row is not None else None)
 
 
@@ -70,22 +70,22 @@ def _not_running(node: Node | None, name: str) -> CheckResult | None:
     return None if node.run_state.may_serve else CheckResult(False, describe_node(node))
 
 
-def running_voters(snapshot: ClusterState) -> tuple[int, int]:
+def running_voters(state: ClusterState) -> tuple[int, int]:
     """Return the number of voters that respond or have a running process, and the quorum size.
 
     Without a member list, for example while all nodes are down, every node is treated as a voter.
     """
-    if not snapshot.members_known:
-        return sum(n.run_state.may_serve for n in snapshot.nodes), quorum_of(len(snapshot.nodes))
+    if not state.members_known:
+        return sum(n.run_state.may_serve for n in state.nodes), quorum_of(len(state.nodes))
     up = sum(
         row.reading.answered or (row.node is not None and row.node.run_state.may_serve)
-        for row in snapshot.voters
+        for row in state.voters
     )
-    return up, quorum_of(len(snapshot.voters))
+    return up, quorum_of(len(state.voters))
 
 
 @verification("member-healthy")
-def _member_healthy(args: Args, snapshot: ClusterState) -> CheckResult:
+def _member_healthy(args: Args, state: ClusterState) -> CheckResult:
     """Check that the node is running and that its member responds and agrees on the leader.
 
     While too few members are running for a quorum, no member can be healthy, so a process that stays up
@@ -93,19 +93,19 @@ def _member_healthy(args: Args, snapshot: ClusterState) -> CheckResult:
 
     Args: ``node``, ``member`` (ID or None).
     """
-    row, node = _find(args, snapshot)
+    row, node = _find(args, state)
     if problem := _not_running(node, args["node"]):
         return problem
     name = sanitize(row.name if row is not None else args["node"])
     status = row.reading.status if row is not None and row.reading.answered else None
     if row is not None and status is not None:
-        if is_healthy_voter(snapshot, row):
+        if is_healthy_voter(state, row):
             return CheckResult(
-                True, f"{name} answers and agrees on the leader: {quorum_status(snapshot).sentence()}"
+                True, f"{name} answers and agrees on the leader: {quorum_status(state).sentence()}"
             )
-        if status.is_learner and status.leader and status.leader == snapshot.leader_id:
+        if status.is_learner and status.leader and status.leader == state.leader_id:
             return CheckResult(True, f"{name} answers as a learner and knows the leader")
-    up, quorum = running_voters(snapshot)
+    up, quorum = running_voters(state)
     if up < quorum:
         return CheckResult(
             True,
@@ -126,12 +126,12 @@ def undone_stop(nodes: Iterable[Node | None]) -> CheckResult | None:
 
 
 @verification("member-down")
-def _member_down(args: Args, snapshot: ClusterState) -> CheckResult:
+def _member_down(args: Args, state: ClusterState) -> CheckResult:
     """Check that the node's process has exited, or that its service manager has replaced it.
 
     Args: ``node``, ``member`` (ID or None); ``pid`` or ``run`` (`Node.run`) of the old process, if known.
     """
-    row, node = _find(args, snapshot)
+    row, node = _find(args, state)
     # A killed process is expected to be restarted.
     if "run" not in args and (undone := undone_stop([node])):
         return undone
@@ -149,47 +149,47 @@ def _member_down(args: Args, snapshot: ClusterState) -> CheckResult:
         return CheckResult(False, f"{sanitize(node.name)} is still {node.run_state}{node_detail(node)}")
     if row is not None and (row.reading.answered or row.state is State.NOT_PERMITTED):
         return CheckResult(False, f"{sanitize(row.name)} still answers")
-    return CheckResult(True, f"{sanitize(args['node'])} is down: {quorum_status(snapshot).sentence()}")
+    return CheckResult(True, f"{sanitize(args['node'])} is down: {quorum_status(state).sentence()}")
 
 
 @verification("node-run-state")
-def _node_run_state(args: Args, snapshot: ClusterState) -> CheckResult:
+def _node_run_state(args: Args, state: ClusterState) -> CheckResult:
     """Check that the node is in one of these ``states`` (`RunState`). Args: ``node``, ``states``."""
-    _, node = _find(args, snapshot)
+    _, node = _find(args, state)
     if node is None:
         return CheckResult(False, f"node {sanitize(args['node'])} is not listed")
     return CheckResult(str(node.run_state) in args["states"], describe_node(node))
 
 
 @verification("nodes-down")
-def _nodes_down(_args: Args, snapshot: ClusterState) -> CheckResult:
+def _nodes_down(_args: Args, state: ClusterState) -> CheckResult:
     """Check that no node runs etcd and no endpoint answers."""
-    if undone := undone_stop(snapshot.nodes):
+    if undone := undone_stop(state.nodes):
         return undone
-    left = [describe_node(node) for node in snapshot.nodes if not node.run_state.has_ended]
-    left += [f"{sanitize(row.name)} still answers" for row in snapshot.rows if row.reading.answered]
-    return CheckResult(not left, ", ".join(left) or f"{len(snapshot.nodes)} nodes are down")
+    left = [describe_node(node) for node in state.nodes if not node.run_state.has_ended]
+    left += [f"{sanitize(row.name)} still answers" for row in state.rows if row.reading.answered]
+    return CheckResult(not left, ", ".join(left) or f"{len(state.nodes)} nodes are down")
 
 
 @verification("quorum")
-def _quorum(_args: Args, snapshot: ClusterState) -> CheckResult:
-    figures = quorum_status(snapshot)
+def _quorum(_args: Args, state: ClusterState) -> CheckResult:
+    figures = quorum_status(state)
     return CheckResult(figures.confirmed or (figures.known and figures.has_quorum), figures.sentence())
 
 
 @verification("cluster-healthy")
-def _cluster_healthy(_args: Args, snapshot: ClusterState) -> CheckResult:
+def _cluster_healthy(_args: Args, state: ClusterState) -> CheckResult:
     """Check that all members answer and agree on one leader."""
-    if not snapshot.members_known:
+    if not state.members_known:
         return CheckResult(
-            False, f"the member list is not known yet: {sanitize(snapshot.members_error) or 'no answer'}"
+            False, f"the member list is not known yet: {sanitize(state.members_error) or 'no answer'}"
         )
-    figures = quorum_status(snapshot)
+    figures = quorum_status(state)
     missing = [
         f"{sanitize(row.name)} is {row.state}"
-        for row in snapshot.rows
+        for row in state.rows
         if row.member is not None
-        and not is_healthy_voter(snapshot, row)
+        and not is_healthy_voter(state, row)
         and not (row.member.is_learner and row.reading.answered)
     ]
     if not missing and figures.has_quorum:

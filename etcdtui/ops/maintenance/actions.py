@@ -29,18 +29,18 @@ def plan_compact(request: Request) -> Plan:
 
     The options give a revision, a time span to keep, or a number of revisions to keep.
     """
-    snapshot, options = request.snapshot, request.options
-    now = maintenance_steps.current_revision(snapshot)
+    state, options = request.state, request.options
+    now = maintenance_steps.current_revision(state)
     revision, kept = _target(request, now)
     if revision < 1:
         raise AlreadyDone(
-            f"{sanitize(snapshot.name)} has {plural(now, 'revision')}, so there is nothing to compact",
+            f"{sanitize(state.name)} has {plural(now, 'revision')}, so there is nothing to compact",
             "keep fewer revisions",
         )
     history = _discarded_history(request, revision)
     if history.compacted_revision > 1 and revision <= history.compacted_revision:
         raise AlreadyDone(
-            f"{sanitize(snapshot.name)} is already compacted to revision {history.compacted_revision}"
+            f"{sanitize(state.name)} is already compacted to revision {history.compacted_revision}"
         )
     size = f" (about {si_bytes(history.size)})" if history.size else ""
     consequences = (
@@ -50,7 +50,7 @@ def plan_compact(request: Request) -> Plan:
         f"the database files do not shrink: defragment the members to reclaim the space{size}",
     )
     compact = maintenance_steps.compact_step(revision, physical=bool(options.get("physical")))
-    title = f"compact {sanitize(snapshot.name)} to revision {revision}"
+    title = f"compact {sanitize(state.name)} to revision {revision}"
     return make_plan(request, COMPACT.id, title, _after_snapshot(request, compact), consequences, ())
 
 
@@ -67,7 +67,7 @@ _SNAPSHOT_FIELD = Field(
 
 def _discarded_history(request: Request, revision: int) -> DiscardedHistory:
     """Measure the history that compaction would discard, preferably on a follower."""
-    rows = [row for row in defrag_order(request.snapshot) if row.reading.status is not None]
+    rows = [row for row in defrag_order(request.state) if row.reading.status is not None]
     # A member that has not reached the revision does not have the full history before it.
     row = max(rows, key=lambda row: status_of(row).revision >= revision, default=None)
     if request.reader is None or row is None:
@@ -104,7 +104,7 @@ def _target(request: Request, now: int) -> tuple[int, str]:
         return int(revision), f"{now - int(revision)} later ones are kept"
     if (span := options.get("last")) is not None:
         kept = f"writes of the last {duration(span)} are kept"
-        return _revision_before(request.snapshot, float(span)), kept
+        return _revision_before(request.state, float(span)), kept
     keep = options.get("keep")
     keep = KEEP if keep is None else int(keep)
     if keep < 0:
@@ -112,11 +112,11 @@ def _target(request: Request, now: int) -> tuple[int, str]:
     return now - keep, f"the last {keep} revisions are kept"
 
 
-def _revision_before(snapshot: ClusterState, span: float) -> int:
+def _revision_before(state: ClusterState, span: float) -> int:
     """Return the revision that was current `span` seconds ago. Raises UsageError if it is unknown."""
-    revision = revision_at(snapshot.history, snapshot.taken_at - span)
+    revision = revision_at(state.history, state.taken_at - span)
     if revision is None:
-        observed = snapshot.taken_at - snapshot.history[0][0] if snapshot.history else 0.0
+        observed = state.taken_at - state.history[0][0] if state.history else 0.0
         text = f"the revision of {duration(span)} ago is unknown"
         raise UsageError(
             f"{text}: etcd does not store times, and this console has been running for {duration(observed)}",
@@ -162,29 +162,29 @@ COMPACT = Action(
 
 def plan_defrag(request: Request) -> Plan:
     """Plan to defragment the followers, then transfer leadership and defragment the former leader."""
-    snapshot, options = request.snapshot, request.options
-    require_member_list(snapshot)
+    state, options = request.state, request.options
+    require_member_list(state)
     rule = DefragRule(_percent(options.get("min_free_percent")), _bytes(options.get("min_free_bytes")))
     rows = [
         row
-        for row in defrag_order(snapshot)
+        for row in defrag_order(state)
         if row.reading.status is not None and space_of(row.reading.status).worth(rule)
     ]
     if not rows:
         raise AlreadyDone(
-            f"{sanitize(snapshot.name)}: no member needs defragmenting "
-            f"({rule.sentence()}): {sanitize(summary(snapshot))}",
+            f"{sanitize(state.name)}: no member needs defragmenting "
+            f"({rule.sentence()}): {sanitize(summary(state))}",
             "lower --min-free-percent and --min-free-bytes",
         )
-    consequences = (*maintenance_steps.defrag_consequences(snapshot, rows), f"condition: {rule.sentence()}")
+    consequences = (*maintenance_steps.defrag_consequences(state, rows), f"condition: {rule.sentence()}")
     return _defrag_plan(request, DEFRAG.id, rows, consequences)
 
 
 def _defrag_plan(
     request: Request, action: str, rows: list[EndpointRow], consequences: tuple[str, ...]
 ) -> Plan:
-    names, alone = ", ".join(sanitize(row.name) for row in rows), len(request.snapshot.voters) == 1
-    steps = maintenance_steps.defrag_steps(request.snapshot, rows, request.options.get("pause"))
+    names, alone = ", ".join(sanitize(row.name) for row in rows), len(request.state.voters) == 1
+    steps = maintenance_steps.defrag_steps(request.state, rows, request.options.get("pause"))
     title = f"defragment {names}"
     return make_plan(request, action, title, steps, consequences, tuple(rows), dangerous=alone)
 
@@ -234,7 +234,7 @@ DEFRAG = Action(
 
 def plan_defrag_member(request: Request) -> Plan:
     """Plan to defragment one member. If it is the leader, leadership is transferred first."""
-    row, snapshot = request.row, request.snapshot
+    row, state = request.row, request.state
     if row is None or row.member_id is None:
         raise UsageError("defragmenting needs a member", "select or name one")
     name = sanitize(row.name)
@@ -242,9 +242,7 @@ def plan_defrag_member(request: Request) -> Plan:
         raise UsageError(f"{name} does not answer: {sanitize(row.reading.reason)}", "start it first")
     if not row.is_voter:
         raise UsageError(f"{name} is a learner, which etcd cannot defragment", "promote it first")
-    return _defrag_plan(
-        request, DEFRAG_MEMBER.id, [row], maintenance_steps.defrag_consequences(snapshot, [row])
-    )
+    return _defrag_plan(request, DEFRAG_MEMBER.id, [row], maintenance_steps.defrag_consequences(state, [row]))
 
 
 DEFRAG_MEMBER = Action(
@@ -265,12 +263,12 @@ ALL = "all"
 
 def _raised(request: Request) -> tuple[str, ...]:
     """Return the types of the active alarms."""
-    return tuple(sorted({alarm.kind for alarm in request.snapshot.alarms or ()}))
+    return tuple(sorted({alarm.kind for alarm in request.state.alarms or ()}))
 
 
 def plan_disarm_alarm(request: Request) -> Plan:
     """Plan one step per alarm type. Before CORRUPT is disarmed, the members' data is compared."""
-    snapshot, kinds_raised = request.snapshot, _raised(request)
+    state, kinds_raised = request.state, _raised(request)
     requested = str(request.options.get("alarm") or ALL)
     kinds = (
         kinds_raised
@@ -278,8 +276,8 @@ def plan_disarm_alarm(request: Request) -> Plan:
         else tuple(kind for kind in kinds_raised if kind == requested.upper())
     )
     if not kinds:
-        name = sanitize(snapshot.name)
-        if snapshot.alarms is None:
+        name = sanitize(state.name)
+        if state.alarms is None:
             raise UsageError(f"{name}: the alarms are not known")
         raise AlreadyDone(
             f"{name}: no alarm {'' if requested == ALL else f'{sanitize(requested)} '}is raised"
@@ -337,22 +335,22 @@ ALARM_WATCH_PERIOD = 1.0
 
 def plan_free_space(request: Request) -> Plan:
     """Plan to compact, defragment all members, disarm the alarm and verify writes."""
-    snapshot, options = request.snapshot, request.options
-    name = sanitize(snapshot.name)
-    has_alarm = any(alarm.kind == "NOSPACE" for alarm in snapshot.alarms or ())
+    state, options = request.state, request.options
+    name = sanitize(state.name)
+    has_alarm = any(alarm.kind == "NOSPACE" for alarm in state.alarms or ())
     if not has_alarm and not options.get("before_alarm"):
         hint = "use --before-alarm to compact and defragment anyway"
-        if snapshot.alarms is None:
+        if state.alarms is None:
             raise UsageError(f"{name}: the alarms are not known", hint)
         raise AlreadyDone(f"{name}: no NOSPACE alarm is raised", hint)
-    rows = defrag_order(snapshot)
-    now, keep = maintenance_steps.current_revision(snapshot), int(options.get("keep") or 0)
+    rows = defrag_order(state)
+    now, keep = maintenance_steps.current_revision(state), int(options.get("keep") or 0)
     if now - keep < 1 or not rows:
         raise UsageError(f"{name}: at revision {now} there is no history to delete before the last {keep}")
     quota = options.get("quota")
     compact = maintenance_steps.compact_step(now - keep, physical=True)
     history = _discarded_history(request, now - keep)
-    if len(snapshot.voters) == 1:
+    if len(state.voters) == 1:
         # A later step has this guard too. Check it first, so that the plan is refused before any change.
         alone = Check("defrag-target", {"member": rows[0].member_id})
         compact = replace(compact, guards=(*compact.guards, alone))
@@ -362,7 +360,7 @@ def plan_free_space(request: Request) -> Plan:
         disarm = replace(disarm, title=f"{disarm.title} if it has been raised", guards=())
     steps = (
         *_after_snapshot(request, compact),
-        *maintenance_steps.defrag_steps(snapshot, rows, options.get("pause")),
+        *maintenance_steps.defrag_steps(state, rows, options.get("pause")),
         disarm,
         maintenance_steps.verify_writes_step(request.plan_id),
         maintenance_steps.alarm_stays_off_step("NOSPACE", ALARM_WATCH_PERIOD),
@@ -371,9 +369,8 @@ def plan_free_space(request: Request) -> Plan:
         f"the history before revision {now - keep} is deleted; every key keeps its value",
         *_effect_on_undelete(request, history),
         _COMPACTED_READS,
-        *maintenance_steps.defrag_consequences(snapshot, rows, history.size),
-        f"{sanitize(summary(snapshot, quota))}; "
-        "if the keys themselves fill the quota, the last step reports it",
+        *maintenance_steps.defrag_consequences(state, rows, history.size),
+        f"{sanitize(summary(state, quota))}; if the keys themselves fill the quota, the last step reports it",
         *_recurrence_warning(request, rows[0]),
     )
     title, dangerous = f"free space on {name}", len(rows) == 1

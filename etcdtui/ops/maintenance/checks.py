@@ -23,9 +23,9 @@ FUTURE_REVISION_ERROR = "mvcc: required revision is a future revision"
 
 
 @guard("revision-exists")
-def _revision_exists(args: Args, snapshot: ClusterState) -> Answer:
+def _revision_exists(args: Args, state: ClusterState) -> Answer:
     """Check that the cluster has reached a revision. Args: ``revision``."""
-    now = max((status.revision for status in snapshot.answers), default=None)
+    now = max((status.revision for status in state.answers), default=None)
     if now is None:
         return Answer(False, "no member answers, so the revision is unknown")
     if args["revision"] > now:
@@ -44,19 +44,19 @@ def describe_reclaimed(name: str, before: int, after: int) -> str:
 
 
 @guard("defrag-target")
-def _defrag_target(args: Args, snapshot: ClusterState) -> Answer:
+def _defrag_target(args: Args, state: ClusterState) -> Answer:
     """Check that a member can be defragmented while the others keep serving. Args: ``member`` (ID)."""
-    row = snapshot.row_of_member(args["member"])
-    name = sanitize(snapshot.label(args["member"]))
+    row = state.row_of_member(args["member"])
+    name = sanitize(state.label(args["member"]))
     if row is None or not row.reading.answered or row.reading.status is None:
         return Answer(False, f"{name} does not answer: it cannot be defragmented")
     if not row.is_voter:
         return Answer(False, f"{name} is a learner, which etcd cannot defragment")
-    if len(snapshot.voters) == 1:
+    if len(state.voters) == 1:
         text = f"{name} is the only voter: no reads or writes while its database is rewritten"
         return Answer(False, f"{text}, {about(space_of(row.reading.status))}", True)
-    if snapshot.leader_id == args["member"]:
-        target = transferee(snapshot)
+    if state.leader_id == args["member"]:
+        target = transferee(state)
         if target is None:
             return Answer(False, f"{name} is the leader and no other voter can take over", True)
         return Answer(
@@ -72,12 +72,12 @@ def about(space: Space) -> str:
 
 
 @verification("defragmented")
-def _defragmented(args: Args, snapshot: ClusterState) -> CheckResult:
+def _defragmented(args: Args, state: ClusterState) -> CheckResult:
     """Check that the member's database has shrunk or has little free space, and that the cluster is healthy.
 
     Args: the arguments of ``settled``, plus ``size``, the database size in bytes at planning time.
     """
-    row = snapshot.row_of_member(args["member"])
+    row = state.row_of_member(args["member"])
     status = row.reading.status if row is not None and row.reading.answered else None
     if row is not None and status is not None:
         space = space_of(status)
@@ -89,13 +89,13 @@ def _defragmented(args: Args, snapshot: ClusterState) -> CheckResult:
         )
         if not little and space.size >= args["size"]:
             return CheckResult(False, f"{sanitize(row.name)} still has {si_bytes(space.free)} free")
-    return VERIFICATIONS["settled"](args, snapshot)
+    return VERIFICATIONS["settled"](args, state)
 
 
 @verification("space-given-back")
-def _space_reclaimed(args: Args, snapshot: ClusterState) -> CheckResult:
+def _space_reclaimed(args: Args, state: ClusterState) -> CheckResult:
     """Report the reclaimed space. Args: ``before``, the previous database sizes by hex member ID."""
-    now = {f"{row.member_id or 0:x}": (sanitize(row.name), space.size) for row, space in spaces(snapshot)}
+    now = {f"{row.member_id or 0:x}": (sanitize(row.name), space.size) for row, space in spaces(state)}
     sizes = [(*now[member], size) for member, size in args["before"].items() if member in now]
     total = sum(max(0, before - after) for _, after, before in sizes)
     per_member = "; ".join(describe_reclaimed(name, before, after) for name, after, before in sizes)
@@ -108,14 +108,14 @@ def _space_reclaimed(args: Args, snapshot: ClusterState) -> CheckResult:
 
 
 @guard("alarm-cause")
-def _alarm_cause(args: Args, snapshot: ClusterState) -> Answer:
+def _alarm_cause(args: Args, state: ClusterState) -> Answer:
     """Check that an alarm's cause is resolved.
 
     Only NOSPACE can be checked. Args: ``kind``, optional ``quota``.
     """
     if args["kind"] != "NOSPACE":
         return Answer(True, "")
-    usage = spaces(snapshot, args.get("quota"))
+    usage = spaces(state, args.get("quota"))
     full = [
         (row, space)
         for row, space in usage
@@ -131,14 +131,14 @@ def _alarm_cause(args: Args, snapshot: ClusterState) -> Answer:
 
 
 @verification("alarm-gone")
-def _alarm_gone(args: Args, snapshot: ClusterState) -> CheckResult:
+def _alarm_gone(args: Args, state: ClusterState) -> CheckResult:
     """Check that no member reports an alarm of this type.
 
     Args: ``kind``, ``hold`` (seconds to keep checking).
     """
-    if snapshot.alarms is None:
+    if state.alarms is None:
         return CheckResult(False, "alarms unknown: no member answers")
-    left = [sanitize(snapshot.label(a.member_id)) for a in snapshot.alarms if a.kind == args["kind"]]
+    left = [sanitize(state.label(a.member_id)) for a in state.alarms if a.kind == args["kind"]]
     if left:
         return CheckResult(False, f"alarm {args['kind']} is still raised on {', '.join(left)}")
     return CheckResult(True, f"no alarm {args['kind']} is raised", stable_for=float(args["hold"]))

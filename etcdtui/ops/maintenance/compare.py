@@ -12,7 +12,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, Context, executor
+from etcdtui.ops.engine.executors import FRESH_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.maintenance.executors import COMPACTED
 
@@ -63,10 +63,10 @@ def _compare(args: Args, context: Context) -> str:
         raise Refused(
             f"the members' data differs at revision {revision}: {listed}", "replace the member that differs"
         )
-    snapshot = context.snapshot()
-    for gap in snapshot.revision_gaps:
+    state = context.state()
+    for gap in state.revision_gaps:
         if args.get("without") not in (gap.behind, gap.ahead):
-            behind, ahead = sanitize(snapshot.label(gap.behind)), sanitize(snapshot.label(gap.ahead))
+            behind, ahead = sanitize(state.label(gap.behind)), sanitize(state.label(gap.ahead))
             text = f"the data differs: {behind} is at revision {gap.revision}, {ahead} at {gap.expected}"
             raise Refused(text, "replace the member that differs")
     return f"{plural(len(hashes), 'member')} hold the same data up to revision {revision}"
@@ -84,7 +84,7 @@ def hash_data(
         without: the ID of a member to skip.
     """
     for _ in range(_ROUNDS):
-        readers = _readers(context.fresh(FRESH_SNAPSHOT_TIMEOUT), context, partial=partial)
+        readers = _readers(context.fresh(FRESH_TIMEOUT), context, partial=partial)
         readers = [(row, api) for row, api in readers if row.member_id != without] or readers
         revision = min(row.reading.status.revision for row, _ in readers if row.reading.status)
         answers = {row.name: api.hash_kv(HASH_TIMEOUT, revision=revision) for row, api in readers}
@@ -96,14 +96,14 @@ def hash_data(
 
 
 def _readers(
-    snapshot: ClusterState, context: Context, *, partial: bool = False
+    state: ClusterState, context: Context, *, partial: bool = False
 ) -> list[tuple[EndpointRow, EtcdReader]]:
     """Return the responding voters with their connections.
 
     Raises Unreachable if any voter does not respond or, with `partial`, if none responds.
     """
-    silent = [sanitize(row.name) for row in snapshot.voters if not row.reading.answered]
-    answering = [row for row in snapshot.voters if row.reading.answered]
+    silent = [sanitize(row.name) for row in state.voters if not row.reading.answered]
+    answering = [row for row in state.voters if row.reading.answered]
     if not answering or (silent and not partial):
         raise Unreachable(f"cannot compare members that do not answer: {', '.join(silent) or 'all'}")
     return [(row, context.reader(row.endpoint)) for row in answering]
@@ -126,9 +126,9 @@ def _count(args: Args, context: Context) -> str:
     Args: ``cluster_id``; ``keys``, the expected number or None; ``revisions``, of which the first that exists
     is used for counting; ``file``, the snapshot (missing in older plans).
     """
-    snapshot, counts = context.fresh(FRESH_SNAPSHOT_TIMEOUT), {}
+    state, counts = context.fresh(FRESH_TIMEOUT), {}
     belong = f"all members belong to cluster {args['cluster_id']:x}"
-    for row, api in _readers(snapshot, context):
+    for row, api in _readers(state, context):
         if row.reading.status is None or row.reading.status.cluster_id != args["cluster_id"]:
             raise Refused(f"{sanitize(row.name)} does not belong to cluster {args['cluster_id']:x}")
         try:

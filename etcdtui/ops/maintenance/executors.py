@@ -15,7 +15,7 @@ from etcdtui.model.versions import parse_version, safe_defrag
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     EXECUTORS,
-    FRESH_SNAPSHOT_TIMEOUT,
+    FRESH_TIMEOUT,
     Context,
     executor,
     report_progress,
@@ -41,7 +41,7 @@ COMPACTED = "mvcc: required revision has been compacted"
 
 def voter(context: Context) -> EtcdWriter:
     """Return a client for a responding voter, preferably the leader. Raises Unreachable."""
-    member = next(candidates(context.snapshot()), None)
+    member = next(candidates(context.state()), None)
     if member is None:
         raise Unreachable("no voter answers", "wait for an election, or start the members that are down")
     return context.writer(member)
@@ -85,9 +85,9 @@ def _compact_others(revision: int, context: Context) -> str:
         A message suffix that lists the members we could not wait for, with the reasons. Empty if there are
             none.
     """
-    others, late = list(candidates(context.snapshot()))[1:], ""
+    others, late = list(candidates(context.state()))[1:], ""
     for number, member in enumerate(others):
-        name = sanitize(context.snapshot().label(member))
+        name = sanitize(context.state().label(member))
         report_progress(f"{name} is compacting")
         try:
             context.writer(member).compact(revision - len(others) + number, COMPACT_TIMEOUT, physical=True)
@@ -103,9 +103,9 @@ def _compact_others(revision: int, context: Context) -> str:
 @executor("member.defrag")
 def _defrag(args: Args, context: Context) -> str:
     """Defragment a member, transferring leadership first if it is the leader. Args: ``member`` (ID)."""
-    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
-    name = sanitize(snapshot.label(args["member"]))
-    target = transferee(snapshot) if snapshot.leader_id == args["member"] else None
+    state = context.fresh(FRESH_TIMEOUT)
+    name = sanitize(state.label(args["member"]))
+    target = transferee(state) if state.leader_id == args["member"] else None
     if target is not None:
         report_progress(f"{name} is now the leader: moving leadership to {sanitize(target.name)}")
         EXECUTORS["leader.move"]({"from": args["member"], "target": target.member_id}, context)
@@ -120,14 +120,14 @@ def _defrag(args: Args, context: Context) -> str:
     return f"{describe_reclaimed(name, before.size, api.status(CALL_TIMEOUT).db_size)} in {took:.1f} s"
 
 
-def still_compacts(snapshot: ClusterState, member: int) -> tuple[int, int] | None:
+def still_compacts(state: ClusterState, member: int) -> tuple[int, int] | None:
     """If a member is still compacting, return its bytes in use and the lowest value of any member.
 
     All members have the same keys, so a much larger value means that compaction is still running. The Compact
     request returns when one member has finished, and with a large database the others may take minutes
     longer.
     """
-    used = {row.member_id: space.in_use for row, space in spaces(snapshot) if space.in_use is not None}
+    used = {row.member_id: space.in_use for row, space in spaces(state) if space.in_use is not None}
     mine, least = used.get(member), min(used.values(), default=0)
     return (
         (mine, least)
@@ -139,10 +139,10 @@ def still_compacts(snapshot: ClusterState, member: int) -> tuple[int, int] | Non
 def _wait_for_compaction(member: int, context: Context) -> None:
     """Wait until a member has finished a compaction, so that defragmenting reclaims all of the space."""
     seen, since = None, time.monotonic()
-    while (now := still_compacts(snapshot := context.fresh(FRESH_SNAPSHOT_TIMEOUT), member)) is not None:
+    while (now := still_compacts(state := context.fresh(FRESH_TIMEOUT), member)) is not None:
         if now != seen:
             seen, since = now, time.monotonic()
-            name = sanitize(snapshot.label(member))
+            name = sanitize(state.label(member))
             report_progress(
                 f"{name} is still compacting: {si_bytes(now[0])} in use, {si_bytes(now[1])} elsewhere"
             )
@@ -157,13 +157,13 @@ def _wait_until_caught_up(member: int, context: Context) -> None:
     The leader may send it a snapshot during defragmentation, which can corrupt its database. Raises Refused
     if the member does not catch up in time.
     """
-    api, snapshot = context.writer(member), context.snapshot()
+    api, state = context.writer(member), context.state()
     version = parse_version(api.status(CALL_TIMEOUT).version)
     fixed = safe_defrag(version) if version is not None else None
-    if fixed is None or snapshot.leader_id in (None, member):
+    if fixed is None or state.leader_id in (None, member):
         return
-    committed = context.writer(snapshot.leader_id or 0).status(CALL_TIMEOUT).raft_index
-    began, name = time.monotonic(), sanitize(snapshot.label(member))
+    committed = context.writer(state.leader_id or 0).status(CALL_TIMEOUT).raft_index
+    began, name = time.monotonic(), sanitize(state.label(member))
     while (applied := _applied(api)) < committed:
         text = f"{name} is catching up, {committed - applied} raft entries behind"
         if time.monotonic() - began >= CATCH_UP_TIMEOUT:
@@ -192,7 +192,7 @@ def _disarm(args: Args, context: Context) -> str:
     raised = [alarm for alarm in api.alarms(CALL_TIMEOUT) if alarm.kind == kind]
     for alarm in raised:
         api.alarm_disarm(alarm, CALL_TIMEOUT)
-    names = ", ".join(sanitize(context.snapshot().label(alarm.member_id)) for alarm in raised)
+    names = ", ".join(sanitize(context.state().label(alarm.member_id)) for alarm in raised)
     return f"alarm {kind} disarmed on {names}" if raised else "nothing to disarm"
 
 

@@ -35,11 +35,11 @@ QUOTA_FIELD = Field(
 )
 
 
-def current_revision(snapshot: ClusterState) -> int:
+def current_revision(state: ClusterState) -> int:
     """Return the highest revision of all members. Raises UsageError if no member responds."""
-    if not snapshot.answers:
-        raise UsageError(f"{sanitize(snapshot.name)}: no member answers, so the revision is unknown")
-    return max(status.revision for status in snapshot.answers)
+    if not state.answers:
+        raise UsageError(f"{sanitize(state.name)}: no member answers, so the revision is unknown")
+    return max(status.revision for status in state.answers)
 
 
 def compact_step(revision: int, *, physical: bool) -> Step:
@@ -58,9 +58,7 @@ def compact_step(revision: int, *, physical: bool) -> Step:
     )
 
 
-def defrag_steps(
-    snapshot: ClusterState, rows: Sequence[EndpointRow], pause: float | None
-) -> tuple[Step, ...]:
+def defrag_steps(state: ClusterState, rows: Sequence[EndpointRow], pause: float | None) -> tuple[Step, ...]:
     """Return the steps that defragment the members in order. The leader transfers leadership first.
 
     Args:
@@ -72,8 +70,8 @@ def defrag_steps(
     defragmented: list[int] = []
     for row in rows:
         member = row.member_id or 0
-        target = transferee(snapshot, prefer=defragmented)
-        if member == snapshot.leader_id and target is not None:
+        target = transferee(state, prefer=defragmented)
+        if member == state.leader_id and target is not None:
             plan_steps.append(steps.move_step(row, target))
         plan_steps.append(_defrag_step(row, member, stable_for))
         defragmented.append(member)
@@ -140,7 +138,7 @@ def _space(row: EndpointRow) -> Space:
 
 
 def defrag_consequences(
-    snapshot: ClusterState, rows: Sequence[EndpointRow], history_size: int | None = 0
+    state: ClusterState, rows: Sequence[EndpointRow], history_size: int | None = 0
 ) -> tuple[str, ...]:
     """Return the consequences of defragmenting these members, for the review.
 
@@ -155,8 +153,8 @@ def defrag_consequences(
         "a member does not respond while it is defragmented; the others keep serving",
         f"space to reclaim: {estimates}",
     ]
-    leader = next((row for row in rows if row.member_id == snapshot.leader_id), None)
-    if leader is not None and len(snapshot.voters) == 1:
+    leader = next((row for row in rows if row.member_id == state.leader_id), None)
+    if leader is not None and len(state.voters) == 1:
         consequences[0] = (
             "warning: no reads or writes during the defragmentation, as the cluster has a single voter"
         )
@@ -166,9 +164,9 @@ def defrag_consequences(
         )
     versions = {version for row in rows if (version := _version(row)) is not None}
     consequences += [f"warning: etcd {v} {fault}" for v in sorted(versions) for fault in defrag_defects(v)]
-    if learners := [sanitize(row.name) for row in snapshot.rows if row.member and row.member.is_learner]:
+    if learners := [sanitize(row.name) for row in state.rows if row.member and row.member.is_learner]:
         consequences.append(f"learners are skipped: {', '.join(learners)}")
-    silent = [row for row in snapshot.voters if not row.reading.answered]
+    silent = [row for row in state.voters if not row.reading.answered]
     if silent:
         consequences.append(f"not responding, skipped: {', '.join(sanitize(row.name) for row in silent)}")
     return tuple(consequences)

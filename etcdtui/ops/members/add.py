@@ -21,10 +21,10 @@ from etcdtui.providers.capabilities import HasAvailableNodes, NewNode
 
 def plan_add_member(request: Request) -> Plan:
     """Plan adding a member on a new node. If peer URLs are given, no node is prepared."""
-    snapshot = request.snapshot
-    members_steps.require_known_members(snapshot)
+    state = request.state
+    members_steps.require_known_members(state)
     learner = not request.options.get("voter")
-    if learner and (reason := members_steps.why_learners_unsupported(snapshot)):
+    if learner and (reason := members_steps.why_learners_unsupported(state)):
         raise UsageError(reason, "add a voter: --voter")
     peer_urls = str(request.options.get("peer_urls") or "")
     if peer_urls and request.options.get("node"):
@@ -45,11 +45,11 @@ def plan_add_member(request: Request) -> Plan:
         ADD_MEMBER.id,
         f"add {sanitize(new_node.name)} as a {'member' if learner else 'voter'}"
         + (f" named {sanitize(new_node.member)}" if new_node.member else ""),
-        (*budget.around_addition(len(snapshot.voters), joins), compare_step(joined=True)),
+        (*budget.around_addition(len(state.voters), joins), compare_step(joined=True)),
         (
-            *join_sentences(snapshot, [new_node], learner=learner),
+            *join_sentences(state, [new_node], learner=learner),
             _undo_sentence(learner),
-            *budget.remarks(len(snapshot.voters) + 1),
+            *budget.remarks(len(state.voters) + 1),
         ),
         (),
         dangerous=not learner,
@@ -68,7 +68,7 @@ def _new_node(request: Request) -> NewNode:
             "leave out --node and --name, or start etcd manually and pass its --peer-urls",
         )
     if name:
-        _check_name(request.snapshot, name)
+        _check_name(request.state, name)
     free = provider.available_nodes() if node else growable(provider).propose_nodes(1)
     for new_node in free:
         if node in ("", new_node.name):
@@ -77,12 +77,12 @@ def _new_node(request: Request) -> NewNode:
     raise UsageError(f"--node: {sanitize(node, 60)!r} is not an available host", f"available: {names}")
 
 
-def _check_name(snapshot: ClusterState, name: str) -> None:
+def _check_name(state: ClusterState, name: str) -> None:
     if not name.isprintable() or set(name) & set("=, /\"'"):
         raise UsageError(
             f"--name: {sanitize(name, 40)!r} is not allowed in --initial-cluster", "use letters and digits"
         )
-    if name in {member.name for member in snapshot.members}:
+    if name in {member.name for member in state.members}:
         raise UsageError(f"--name: a member {sanitize(name, 40)} already exists", "choose another name")
 
 
@@ -98,13 +98,13 @@ def _available_names(request: Request) -> tuple[str, ...]:
 
 def _add_without_node(request: Request, urls: list[str], learner: bool) -> Plan:
     """Plan adding a member that the operator starts manually, using the flags shown in the review."""
-    snapshot = request.snapshot
+    state = request.state
     max_learners = members_steps.max_learners(request)
-    if member_by_urls(snapshot.members, urls) is not None:
-        raise GuardRefused(refusal(predict_add(snapshot, learner=learner, peer_urls=urls)))
-    name = str(request.options.get("name") or "") or _free_name(snapshot)
-    _check_name(snapshot, name)
-    flags = joining_flags(snapshot.members, name, urls)
+    if member_by_urls(state.members, urls) is not None:
+        raise GuardRefused(refusal(predict_add(state, learner=learner, peer_urls=urls)))
+    name = str(request.options.get("name") or "") or _free_name(state)
+    _check_name(state, name)
+    flags = joining_flags(state.members, name, urls)
     instructions = (
         f"then start etcd on the new host with: {flags}",
         "its data directory must be empty; once it is in sync, promote it"
@@ -118,26 +118,26 @@ def _add_without_node(request: Request, urls: list[str], learner: bool) -> Plan:
         ADD_MEMBER.id,
         f"add {sanitize(name)} as a {'learner' if learner else 'voter'}",
         tuple(members_steps.add_steps(name, urls, learner=learner, by_hand=True, most=max_learners)),
-        (*join_sentences(snapshot, [], learner=learner, voters=0 if learner else 1), *instructions),
+        (*join_sentences(state, [], learner=learner, voters=0 if learner else 1), *instructions),
         (),
         dangerous=not learner,
     )
 
 
-def _free_name(snapshot: ClusterState) -> str:
-    taken = {m.name for m in snapshot.members}
+def _free_name(state: ClusterState) -> str:
+    taken = {m.name for m in state.members}
     return next(name for n in range(1, len(taken) + 2) if (name := f"n{n}") not in taken)
 
 
 def join_sentences(
-    snapshot: ClusterState, new_nodes: list[NewNode], *, learner: bool, voters: int | None = None
+    state: ClusterState, new_nodes: list[NewNode], *, learner: bool, voters: int | None = None
 ) -> tuple[str, ...]:
     """Return the consequences of adding members, for the review.
 
     Args:
         voters: number of additional voters; defaults to one for each new node.
     """
-    voters_before = sum(not m.is_learner for m in snapshot.members)
+    voters_before = sum(not m.is_learner for m in state.members)
     voters_after = voters_before + (len(new_nodes) if voters is None else voters)
     consequences = [
         members_steps.size_sentence(voters_after),
@@ -148,7 +148,7 @@ def join_sentences(
             "the new member joins as a learner, which does not count for quorum, and is promoted once in sync"
         )
         return tuple(consequences)
-    if reason := members_steps.why_learners_unsupported(snapshot):
+    if reason := members_steps.why_learners_unsupported(state):
         consequences.append(f"{reason}: it joins as a voter")
     if voters_before == 1:
         consequences.append(
@@ -183,7 +183,7 @@ ADD_MEMBER = Action(
             label="Add as voter",
             kind=Kind.BOOL,
             help="skip the learner phase; needed for etcd 3.3 and 3.6.0 to 3.6.3",
-            default=lambda request: not members_steps.learners(request.snapshot),
+            default=lambda request: not members_steps.learners(request.state),
         ),
         Field(
             name="peer_urls",
@@ -213,7 +213,7 @@ ADD_MEMBER = Action(
 
 def plan_promote(request: Request) -> Plan:
     """Plan waiting until a learner is in sync and then promoting it."""
-    members_steps.require_known_members(request.snapshot)
+    members_steps.require_known_members(request.state)
     row, member = members_steps.member_row(request.row, "promoting")
     name = sanitize(row.name)
     if not member.is_learner:
@@ -226,7 +226,7 @@ def plan_promote(request: Request) -> Plan:
         members_steps.joined_step(name, ref),
         *(members_steps.require_data_steps(request.provider, row.node.name, ref) if row.node else ()),
     )
-    voters = 1 + sum(not m.is_learner for m in request.snapshot.members)
+    voters = 1 + sum(not m.is_learner for m in request.state.members)
     consequences = (
         members_steps.size_sentence(voters),
         f"{name} will vote and serve linearizable reads and writes",

@@ -35,9 +35,9 @@ def find(args: Args, members: Iterable[Member]) -> Member | None:
     return membership.member_by_urls(members, args["peer_urls"])
 
 
-def member_name_in(args: Args, snapshot: ClusterState) -> str:
+def member_name_in(args: Args, state: ClusterState) -> str:
     """Return the member's name, falling back to its node name, ID or peer URLs."""
-    member = find(args, snapshot.members)
+    member = find(args, state.members)
     if member is not None and member.name:
         return sanitize(member.name)
     if args.get("node"):
@@ -48,28 +48,28 @@ def member_name_in(args: Args, snapshot: ClusterState) -> str:
 # -- etcd's own checks ---------------------------------------------------------------------
 
 
-def predict(args: Args, snapshot: ClusterState) -> Prediction:
+def predict(args: Args, state: ClusterState) -> Prediction:
     """Predict whether etcd would allow a change. A change that is already applied counts as allowed.
 
     Args: ``change`` (``add``, ``remove``, ``promote`` or ``update``) and the member; for ``add`` also
     ``learner`` and ``max_learners``.
     """
-    member, change = find(args, snapshot.members), args["change"]
+    member, change = find(args, state.members), args["change"]
     if change == "add":
         if member is not None and (args.get("member") is not None or not member.started):
             return membership.ALLOWED
         # Plans stored by older versions of etcdtui have no `max_learners`.
         max_learners = args.get("max_learners", 1)
         return membership.predict_add(
-            snapshot, learner=args["learner"], peer_urls=args["peer_urls"], max_learners=max_learners
+            state, learner=args["learner"], peer_urls=args["peer_urls"], max_learners=max_learners
         )
     if change == "remove":
-        return membership.ALLOWED if member is None else membership.predict_remove(snapshot, member.id)
+        return membership.ALLOWED if member is None else membership.predict_remove(state, member.id)
     if change == "promote":
         if member is not None and not member.is_learner:
             return membership.ALLOWED
-        return membership.predict_promote(snapshot, member.id if member is not None else 0)
-    return membership.predict_update(snapshot, args["member"], args["peer_urls"])
+        return membership.predict_promote(state, member.id if member is not None else 0)
+    return membership.predict_update(state, args["member"], args["peer_urls"])
 
 
 def refusal(prediction: Prediction) -> str:
@@ -79,34 +79,32 @@ def refusal(prediction: Prediction) -> str:
 
 
 @guard("etcd-allows")
-def _etcd_allows(args: Args, snapshot: ClusterState) -> Answer:
+def _etcd_allows(args: Args, state: ClusterState) -> Answer:
     """Check that etcd would allow a change, now or after a wait. Args: see `predict`."""
-    if not snapshot.members_known:
-        return Answer(
-            False, f"the member list is not known: {sanitize(snapshot.members_error) or 'no answer'}"
-        )
-    prediction = predict(args, snapshot)
+    if not state.members_known:
+        return Answer(False, f"the member list is not known: {sanitize(state.members_error) or 'no answer'}")
+    prediction = predict(args, state)
     if not prediction.refused:
-        return Answer(True, f"etcd will {args['change']} {member_name_in(args, snapshot)}")
-    if prediction.wait > 0 or (args["change"] == "promote" and _is_catching_up(args, snapshot)):
+        return Answer(True, f"etcd will {args['change']} {member_name_in(args, state)}")
+    if prediction.wait > 0 or (args["change"] == "promote" and _is_catching_up(args, state)):
         return Answer(True, f"{prediction.explanation}: the plan will wait")
     # A member that etcdtui cannot reach may still be connected to its peers.
     return Answer(False, refusal(prediction), prediction.message == membership.UNHEALTHY)
 
 
-def _is_catching_up(args: Args, snapshot: ClusterState) -> bool:
+def _is_catching_up(args: Args, state: ClusterState) -> bool:
     """Return whether the learner is healthy and can therefore be expected to catch up."""
-    member = find(args, snapshot.members)
-    row = snapshot.row_of_member(member.id) if member is not None else None
-    return row is not None and is_healthy(snapshot, row)
+    member = find(args, state.members)
+    row = state.row_of_member(member.id) if member is not None else None
+    return row is not None and is_healthy(state, row)
 
 
 @verification("etcd-allows")
-def _allows(args: Args, snapshot: ClusterState) -> CheckResult:
+def _allows(args: Args, state: ClusterState) -> CheckResult:
     """Check that etcd allows the change now: it requires all members to have been connected for 5 s."""
-    prediction = predict(args, snapshot)
+    prediction = predict(args, state)
     if not prediction.refused:
-        return CheckResult(True, f"all members are connected: {quorum_status(snapshot).sentence()}")
+        return CheckResult(True, f"all members are connected: {quorum_status(state).sentence()}")
     if prediction.wait > 0:
         return CheckResult(False, prediction.explanation)
     return CheckResult(False, refusal(prediction), lost=True, stable_for=RESTART_GRACE)
@@ -115,30 +113,30 @@ def _allows(args: Args, snapshot: ClusterState) -> CheckResult:
 # -- quorum --------------------------------------------------------------------------------
 
 
-def after_change(args: Args, snapshot: ClusterState) -> QuorumStatus:
+def after_change(args: Args, state: ClusterState) -> QuorumStatus:
     """Return the quorum status after a change.
 
     An added voter counts as unhealthy because it is not running yet. A promoted learner keeps its current
     health.
     """
-    now, member = quorum_status(snapshot), find(args, snapshot.members)
-    row = snapshot.row_of_member(member.id) if member is not None else None
+    now, member = quorum_status(state), find(args, state.members)
+    row = state.row_of_member(member.id) if member is not None else None
     voters, healthy = now.voters, now.healthy
     if args["change"] == "add" and member is None and not args["learner"]:
         voters += 1
     if args["change"] == "promote" and member is not None and row is not None and member.is_learner:
-        voters, healthy = voters + 1, healthy + is_healthy(snapshot, row)
+        voters, healthy = voters + 1, healthy + is_healthy(state, row)
     if args["change"] == "remove" and member is not None and row is not None and not member.is_learner:
-        voters, healthy = voters - 1, healthy - is_healthy_voter(snapshot, row)
+        voters, healthy = voters - 1, healthy - is_healthy_voter(state, row)
     return QuorumStatus(voters, healthy, now.known)
 
 
 @guard("quorum-after-change")
-def _quorum_after_change(args: Args, snapshot: ClusterState) -> Answer:
+def _quorum_after_change(args: Args, state: ClusterState) -> Answer:
     """Check that the healthy voters still form a quorum after the change. Args: see `predict`."""
-    if problem := quorum_unknown(snapshot):
+    if problem := quorum_unknown(state):
         return problem
-    after, name = after_change(args, snapshot), member_name_in(args, snapshot)
+    after, name = after_change(args, state), member_name_in(args, state)
     if not after.voters:
         return Answer(False, f"{name} is the last voter and cannot be removed")
     if after.has_quorum:
@@ -154,13 +152,13 @@ def _quorum_after_change(args: Args, snapshot: ClusterState) -> Answer:
 
 
 @guard("voters-as-planned")
-def _voters_as_planned(args: Args, snapshot: ClusterState) -> Answer:
+def _voters_as_planned(args: Args, state: ClusterState) -> Answer:
     """Check that the number of voters matches the plan. Args: ``voters``, plus the arguments of `predict`."""
-    if problem := quorum_unknown(snapshot):
+    if problem := quorum_unknown(state):
         return problem
-    now, planned = len(snapshot.voters), args["voters"]
-    if args["change"] == "remove" and find(args, snapshot.members) is None:
-        return Answer(True, f"{member_name_in(args, snapshot)} has already been removed")
+    now, planned = len(state.voters), args["voters"]
+    if args["change"] == "remove" and find(args, state.members) is None:
+        return Answer(True, f"{member_name_in(args, state)} has already been removed")
     if now == planned:
         return Answer(True, f"{plural(now, 'voter')}, as planned")
     text = f"{plural(now, 'voter')} instead of {planned}: the membership changed after this plan was created"
@@ -168,27 +166,27 @@ def _voters_as_planned(args: Args, snapshot: ClusterState) -> Answer:
 
 
 @guard("quorum-if-cut-off")
-def _quorum_if_cut_off(args: Args, snapshot: ClusterState) -> Answer:
+def _quorum_if_cut_off(args: Args, state: ClusterState) -> Answer:
     """Check that the other voters keep quorum if they cannot reach this member. Args: ``member``."""
-    if problem := quorum_unknown(snapshot):
+    if problem := quorum_unknown(state):
         return problem
-    row, now = snapshot.row_of_member(args["member"]), quorum_status(snapshot)
+    row, now = state.row_of_member(args["member"]), quorum_status(state)
     if now.voters <= 1 or row is None or not row.is_voter:
         return Answer(True, f"quorum does not depend on this member: {now.sentence()}")
-    after = QuorumStatus(now.voters, now.healthy - is_healthy_voter(snapshot, row), now.known)
+    after = QuorumStatus(now.voters, now.healthy - is_healthy_voter(state, row), now.known)
     text = f"if its peers cannot reach {sanitize(row.name)} at these URLs: {after.sentence()}"
     return Answer(after.has_quorum, text, True)
 
 
 @guard("holds-no-vote")
-def _not_a_voter(args: Args, snapshot: ClusterState) -> Answer:
+def _not_a_voter(args: Args, state: ClusterState) -> Answer:
     """Check that a node's member is removed, a learner or unstarted, so it does not vote.
 
     Args: the member.
     """
-    member, name = find(args, snapshot.members), member_name_in(args, snapshot)
-    if member is None and snapshot.members_error and snapshot.answers:
-        return Answer(False, f"the member list is outdated: {sanitize(snapshot.members_error)}", True)
+    member, name = find(args, state.members), member_name_in(args, state)
+    if member is None and state.members_error and state.answers:
+        return Answer(False, f"the member list is outdated: {sanitize(state.members_error)}", True)
     if member is None:
         return Answer(True, f"{name} is no longer a member")
     if member.is_learner or not member.started:
@@ -200,44 +198,44 @@ def _not_a_voter(args: Args, snapshot: ClusterState) -> Answer:
 
 
 @verification("member-listed")
-def _listed(args: Args, snapshot: ClusterState) -> CheckResult:
+def _listed(args: Args, state: ClusterState) -> CheckResult:
     """Check that the member is in the list. Args: the member; ``voter``, whether it must be a voter."""
-    member, name = find(args, snapshot.members), member_name_in(args, snapshot)
+    member, name = find(args, state.members), member_name_in(args, state)
     if member is None:
         return CheckResult(False, f"{name} is not in the member list yet")
     if member.is_learner and args["voter"]:
         return CheckResult(False, f"{name} is still a learner")
     role = "learner" if member.is_learner else "voter"
-    return CheckResult(True, f"{name} is {role} {member.hex_id}: {quorum_status(snapshot).sentence()}")
+    return CheckResult(True, f"{name} is {role} {member.hex_id}: {quorum_status(state).sentence()}")
 
 
 @verification("member-gone")
-def _gone(args: Args, snapshot: ClusterState) -> CheckResult:
+def _gone(args: Args, state: ClusterState) -> CheckResult:
     """Check that the member is no longer in the list. Args: the member."""
-    name = member_name_in(args, snapshot)
-    if snapshot.members_error or find(args, snapshot.members) is not None:
+    name = member_name_in(args, state)
+    if state.members_error or find(args, state.members) is not None:
         return CheckResult(False, f"{name} is still in the member list")
-    return CheckResult(True, f"{name} is no longer a member: {quorum_status(snapshot).sentence()}")
+    return CheckResult(True, f"{name} is no longer a member: {quorum_status(state).sentence()}")
 
 
 @verification("node-retired")
-def _retired(args: Args, snapshot: ClusterState) -> CheckResult:
+def _retired(args: Args, state: ClusterState) -> CheckResult:
     """Check that the provider no longer lists the node. Args: ``node``."""
-    if snapshot.provider_error or snapshot.node(args["node"]) is not None:
+    if state.provider_error or state.node(args["node"]) is not None:
         return CheckResult(False, f"{sanitize(args['node'])} is still in the node list")
     return CheckResult(True, f"{sanitize(args['node'])} is no longer in the node list")
 
 
 def _find_member(
-    args: Args, snapshot: ClusterState
+    args: Args, state: ClusterState
 ) -> tuple[Member | None, EndpointRow | None, CheckResult | None]:
     """Return a new member, its row, and a failed result if the member was removed or its node is down."""
-    member = find(args, snapshot.members)
-    row = snapshot.row_of_member(member.id) if member is not None else None
+    member = find(args, state.members)
+    row = state.row_of_member(member.id) if member is not None else None
     if member is None:
-        text = f"{member_name_in(args, snapshot)} is not a member"
-        return None, None, CheckResult(False, text, lost=not snapshot.members_error, stable_for=RESTART_GRACE)
-    node = snapshot.node(args.get("node") or "") or (row.node if row else None)
+        text = f"{member_name_in(args, state)} is not a member"
+        return None, None, CheckResult(False, text, lost=not state.members_error, stable_for=RESTART_GRACE)
+    node = state.node(args.get("node") or "") or (row.node if row else None)
     return member, row, _node_failure(node)
 
 
@@ -252,20 +250,20 @@ def _node_failure(node: Node | None) -> CheckResult | None:
 
 
 @verification("learner-in-sync")
-def _in_sync(args: Args, snapshot: ClusterState) -> CheckResult:
+def _in_sync(args: Args, state: ClusterState) -> CheckResult:
     """Check that the learner is in sync with the leader.
 
     This is stricter than etcd's own check, because the learner is about to vote.
 
     Args: the member, ``node``.
     """
-    member, row, problem = _find_member(args, snapshot)
-    name = member_name_in(args, snapshot)
+    member, row, problem = _find_member(args, state)
+    name = member_name_in(args, state)
     if member is not None and not member.is_learner:
         return CheckResult(True, f"{name} is already a voter")
     if problem or member is None:
         return problem or CheckResult(False, f"{name} is not a member")
-    learner_index, leader_index = membership.learner_progress(snapshot, member.id)
+    learner_index, leader_index = membership.learner_progress(state, member.id)
     if leader_index is None:
         return CheckResult(False, "the leader is not responding, so the learner's progress is unknown")
     if learner_index is None:
@@ -274,11 +272,11 @@ def _in_sync(args: Args, snapshot: ClusterState) -> CheckResult:
         )
     text = f"{name} is at raft index {learner_index} of {leader_index}"
     if (
-        membership.predict_promote(snapshot, member.id).refused
+        membership.predict_promote(state, member.id).refused
         or leader_index - learner_index > MEMBER_LAG_WARNING
     ):
         return CheckResult(False, f"{text} ({learner_index * 100 // max(1, leader_index)} %)")
-    if row is None or not is_healthy(snapshot, row):
+    if row is None or not is_healthy(state, row):
         return CheckResult(False, f"{text} and does not know the leader yet")
     return CheckResult(
         True, f"{name} is in sync with the leader (raft index {learner_index} of {leader_index})"
@@ -286,47 +284,47 @@ def _in_sync(args: Args, snapshot: ClusterState) -> CheckResult:
 
 
 @verification("joined")
-def _joined(args: Args, snapshot: ClusterState) -> CheckResult:
+def _joined(args: Args, state: ClusterState) -> CheckResult:
     """Check that the member is a healthy voter and the other members are healthy, for ``hold`` seconds.
 
     Args: the member; ``node`` (or None), ``apart`` (IDs of members that may be unhealthy), ``hold``;
     ``is_new``, whether the time in which the member responded as a learner counts, too.
     """
-    member, row, problem = _find_member(args, snapshot)
-    name = member_name_in(args, snapshot)
+    member, row, problem = _find_member(args, state)
+    name = member_name_in(args, state)
     if problem or member is None or row is None:
         return problem or CheckResult(False, f"{name} has not joined yet")
     if member.is_learner:
         return CheckResult(False, f"{name} is still a learner")
-    result = check_voter(snapshot, row, name, {*args["apart"], member.id}, args["hold"])
-    if args.get("is_new") and _have_responded_for(snapshot, args["hold"], args["apart"]):
+    result = check_voter(state, row, name, {*args["apart"], member.id}, args["hold"])
+    if args.get("is_new") and _have_responded_for(state, args["hold"], args["apart"]):
         return replace(result, stable_for=min(result.stable_for, MIN_VOTER_PERIOD))
     return result
 
 
-def _have_responded_for(snapshot: ClusterState, seconds: float, exclude: Collection[int]) -> bool:
-    times = (row.reading.answering_since for row in snapshot.voters if row.member_id not in exclude)
-    return all(since is not None and snapshot.taken_at - since >= seconds for since in times)
+def _have_responded_for(state: ClusterState, seconds: float, exclude: Collection[int]) -> bool:
+    times = (row.reading.answering_since for row in state.voters if row.member_id not in exclude)
+    return all(since is not None and state.taken_at - since >= seconds for since in times)
 
 
 def check_voter(
-    snapshot: ClusterState, row: EndpointRow, name: str, exclude: set[int], stable_for: float
+    state: ClusterState, row: EndpointRow, name: str, exclude: set[int], stable_for: float
 ) -> CheckResult:
     """Check that a member is a healthy voter and that all members not in `exclude` are healthy."""
-    if not is_healthy_voter(snapshot, row):
+    if not is_healthy_voter(state, row):
         reason = sanitize(row.reading.reason) or "it does not know the current leader yet"
         return CheckResult(False, f"{name} is not healthy yet: {reason}")
-    if others := unhealthy_members(snapshot, exclude):
+    if others := unhealthy_members(state, exclude):
         return CheckResult(False, f"{name} is healthy; {', '.join(others)}")
     period = f" for {stable_for:g} s" if stable_for else ""
-    text = f"{name} is a healthy voter{period}: {quorum_status(snapshot).sentence()}"
+    text = f"{name} is a healthy voter{period}: {quorum_status(state).sentence()}"
     return CheckResult(True, text, stable_for=float(stable_for))
 
 
 @verification("peer-urls-set")
-def _urls_set(args: Args, snapshot: ClusterState) -> CheckResult:
+def _urls_set(args: Args, state: ClusterState) -> CheckResult:
     """Check that the member has exactly these peer URLs. Args: ``member``, ``peer_urls``."""
-    member = next((m for m in snapshot.members if m.id == args["member"]), None)
+    member = next((m for m in state.members if m.id == args["member"]), None)
     if member is None:
         return CheckResult(False, f"{args['member']:x} is not a member", lost=True, stable_for=RESTART_GRACE)
     text = f"{sanitize(member.label)} has {sanitize(', '.join(member.peer_urls))}"

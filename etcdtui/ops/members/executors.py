@@ -22,7 +22,7 @@ from etcdtui.model.quorum import is_healthy_voter, transferee
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
-    FRESH_SNAPSHOT_TIMEOUT,
+    FRESH_TIMEOUT,
     Context,
     executor,
     report_member,
@@ -62,18 +62,16 @@ def _add(args: Args, context: Context) -> str:
     Args: ``peer_urls``, ``learner``; ``node`` (the node that the plan prepares for the member, or None).
     """
     change = {**args, "change": "add"}
-    snapshot = _stable_snapshot(change, context)
-    before = {member.id for member in snapshot.members}
+    state = _stable_state(change, context)
+    before = {member.id for member in state.members}
     if args.get("member") is not None and args["member"] not in before:
         raise Refused(
-            f"{member_name_in(args, snapshot)} has been removed since it was added", "create a new plan"
+            f"{member_name_in(args, state)} has been removed since it was added", "create a new plan"
         )
-    if (existing := find(args, snapshot.members)) is not None and (
-        args.get("member") or not existing.started
-    ):
+    if (existing := find(args, state.members)) is not None and (args.get("member") or not existing.started):
         report_member(args["peer_urls"], existing.id)
         return f"{sanitize(existing.label)} is already a member"
-    row = snapshot.row_of_node(args["node"]) if args["node"] else None
+    row = state.row_of_node(args["node"]) if args["node"] else None
     if row is not None and row.member is not None:
         text = f"another console has added {sanitize(args['node'])} as member {row.member.hex_id}"
         raise Refused(text, "create a new plan")
@@ -84,7 +82,7 @@ def _add(args: Args, context: Context) -> str:
 
     _send(
         context,
-        _request_target(snapshot),
+        _request_target(state),
         lambda api: report_member(
             args["peer_urls"], api.member_add(args["peer_urls"], CALL_TIMEOUT, learner=args["learner"]).id
         ),
@@ -93,19 +91,19 @@ def _add(args: Args, context: Context) -> str:
         # was removed in the same second. etcd then reports NOT_FOUND.
         retry_on=(UNHEALTHY, NOT_FOUND),
     )
-    if (member := added(context.snapshot())) is not None:
+    if (member := added(context.state())) is not None:
         # If the response was lost, take the ID from the member list.
         report_member(args["peer_urls"], member.id)
-    name = member_name_in(args, context.fresh(FRESH_SNAPSHOT_TIMEOUT))
+    name = member_name_in(args, context.fresh(FRESH_TIMEOUT))
     return f"added {name} as a {'learner' if args['learner'] else 'voter'}"
 
 
 @executor("member.promote")
 def _promote(args: Args, context: Context) -> str:
     """Call Cluster.MemberPromote on the leader. Args: the member."""
-    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
-    member = find(args, snapshot.members)
-    name = member_name_in(args, snapshot)
+    state = context.fresh(FRESH_TIMEOUT)
+    member = find(args, state.members)
+    name = member_name_in(args, state)
     if member is None:
         raise Refused(f"{name} is not a member", "add it again")
     if not member.is_learner:
@@ -115,9 +113,7 @@ def _promote(args: Args, context: Context) -> str:
         current = find(args, shot.members)
         return current is not None and not current.is_learner
 
-    _send(
-        context, _request_target(snapshot), lambda api: api.member_promote(member.id, CALL_TIMEOUT), promoted
-    )
+    _send(context, _request_target(state), lambda api: api.member_promote(member.id, CALL_TIMEOUT), promoted)
     return f"promoted {name}"
 
 
@@ -130,18 +126,18 @@ def _remove(args: Args, context: Context) -> str:
     Args: the member.
     """
     change = {**args, "change": "remove"}
-    snapshot = _stable_snapshot(change, context)
-    member, name = find(args, snapshot.members), member_name_in(args, snapshot)
+    state = _stable_state(change, context)
+    member, name = find(args, state.members), member_name_in(args, state)
     if member is None:
         _confirm_removal(args, context)
         return f"{name} is no longer a member"
     moved = ""
-    if snapshot.leader_id == member.id:
-        moved = f"leadership moved to {_transfer_leadership(snapshot, member.id, context)}; "
-        snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
+    if state.leader_id == member.id:
+        moved = f"leadership moved to {_transfer_leadership(state, member.id, context)}; "
+        state = context.fresh(FRESH_TIMEOUT)
     _send(
         context,
-        _request_target(snapshot, member.id),
+        _request_target(state, member.id),
         lambda api: api.member_remove(member.id, CALL_TIMEOUT),
         lambda shot: not shot.members_error and find(args, shot.members) is None,
         before_retry=lambda: _require_quorum(change, context),
@@ -154,45 +150,45 @@ def _remove(args: Args, context: Context) -> str:
 @executor("member.update")
 def _update(args: Args, context: Context) -> str:
     """Call Cluster.MemberUpdate on the leader. Args: ``member``, ``peer_urls``."""
-    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
+    state = context.fresh(FRESH_TIMEOUT)
     new_urls = sorted(args["peer_urls"])
 
     def updated(shot: ClusterState) -> bool:
         return any(m.id == args["member"] and sorted(m.peer_urls) == new_urls for m in shot.members)
 
-    name, urls = sanitize(snapshot.label(args["member"])), sanitize(", ".join(args["peer_urls"]))
-    if updated(snapshot):
+    name, urls = sanitize(state.label(args["member"])), sanitize(", ".join(args["peer_urls"]))
+    if updated(state):
         return f"{name} already has {urls}"
     _send(
         context,
-        _request_target(snapshot),
+        _request_target(state),
         lambda api: api.member_update(args["member"], args["peer_urls"], CALL_TIMEOUT),
         updated,
     )
     return f"{name} has the peer URLs {urls}"
 
 
-def _stable_snapshot(args: Args, context: Context) -> ClusterState:
+def _stable_state(args: Args, context: Context) -> ClusterState:
     """Wait until all members have been connected for 5 s, as etcd requires, and return the cluster state.
 
     On timeout, the latest state is returned anyway.
     """
     deadline = time.monotonic() + MIN_CONNECTED + 2
     while True:
-        snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
-        if predict(args, snapshot).wait <= 0 or time.monotonic() >= deadline:
-            return snapshot
+        state = context.fresh(FRESH_TIMEOUT)
+        if predict(args, state).wait <= 0 or time.monotonic() >= deadline:
+            return state
         time.sleep(POLL_INTERVAL)
 
 
-def _request_target(snapshot: ClusterState, exclude: int | None = None) -> int:
+def _request_target(state: ClusterState, exclude: int | None = None) -> int:
     """Return the ID of the member to send a change to: the leader, or another voter if it is excluded."""
-    leader = snapshot.leader_id
+    leader = state.leader_id
     if leader is None:
         raise Refused("no leader: the membership cannot change", "wait for an election")
     if leader != exclude:
         return leader
-    other = transferee(snapshot)
+    other = transferee(state)
     if other is None or other.member_id is None:
         raise Refused("no other healthy voter")
     return other.member_id
@@ -236,35 +232,35 @@ def _send(
                 report_progress(f"etcd refused the change, retrying: {error.message}")
             time.sleep(RETRY_INTERVAL)
             before_retry()
-            member = _next_voter(context.snapshot(), member, exclude)
+            member = _next_voter(context.state(), member, exclude)
     except (DeadlineExceeded, Unreachable, Refused) as error:
-        if happened(context.fresh(FRESH_SNAPSHOT_TIMEOUT)):
+        if happened(context.fresh(FRESH_TIMEOUT)):
             return
         if isinstance(error, Refused) and not is_transient(error):
             raise
         raise OutcomeUnknown(error.message, error.hint) from error
 
 
-def _next_voter(snapshot: ClusterState, previous: int, exclude: int | None) -> int:
+def _next_voter(state: ClusterState, previous: int, exclude: int | None) -> int:
     """Return the ID of the healthy voter that follows `previous`, in a cycle; `previous` if there is none."""
-    healthy = (row.member_id for row in snapshot.voters if is_healthy_voter(snapshot, row))
+    healthy = (row.member_id for row in state.voters if is_healthy_voter(state, row))
     ids = sorted(member for member in healthy if member is not None and member != exclude)
     return next((member for member in ids if member > previous), ids[0] if ids else previous)
 
 
 def _require_quorum(change: Args, context: Context) -> None:
     """Raise GuardRefused if the change would now lose quorum, because other members have failed."""
-    verdict = evaluate(Check("quorum-after-change", change), context.fresh(FRESH_SNAPSHOT_TIMEOUT))
+    verdict = evaluate(Check("quorum-after-change", change), context.fresh(FRESH_TIMEOUT))
     if not verdict.ok:
         raise GuardRefused(verdict.reason)
 
 
-def _transfer_leadership(snapshot: ClusterState, member: int, context: Context) -> str:
+def _transfer_leadership(state: ClusterState, member: int, context: Context) -> str:
     """Move leadership away from a member; return the name of the new leader."""
-    leader, target = snapshot.leader_row, transferee(snapshot)
+    leader, target = state.leader_row, transferee(state)
     if leader is None or target is None:
         raise Refused(
-            f"{sanitize(snapshot.label(member))} is the leader and no other voter can take over",
+            f"{sanitize(state.label(member))} is the leader and no other voter can take over",
             "start another voter first",
         )
 
@@ -279,9 +275,9 @@ def _transfer_leadership(snapshot: ClusterState, member: int, context: Context) 
             lost = error
     # If the leader has just stopped, the other members still report it as leader until the next election.
     deadline = time.monotonic() + CALL_TIMEOUT
-    while not moved(now := context.fresh(FRESH_SNAPSHOT_TIMEOUT)):
+    while not moved(now := context.fresh(FRESH_TIMEOUT)):
         if time.monotonic() >= deadline:
-            raise lost or Refused(f"{sanitize(snapshot.label(member))} is still the leader", "try again")
+            raise lost or Refused(f"{sanitize(state.label(member))} is still the leader", "try again")
         time.sleep(POLL_INTERVAL)
     return sanitize(now.label(now.leader_id))
 
@@ -304,10 +300,10 @@ def _confirm_removal(args: Args, context: Context) -> str:
 
 def _poll_member_lists(args: Args, context: Context) -> tuple[int, list[str]]:
     """Return the number of responding members and the names of the members that still list the member."""
-    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
-    listed = {m.id for m in snapshot.members}
+    state = context.fresh(FRESH_TIMEOUT)
+    listed = {m.id for m in state.members}
     answered, listing = 0, []
-    for row in snapshot.rows:
+    for row in state.rows:
         # The removed member can still respond briefly, with an outdated member list.
         if not row.reading.answered or row.member_id not in listed or row.member_id == args.get("member"):
             continue
@@ -337,15 +333,15 @@ def _prepare(args: Args, context: Context) -> str:
 
     Args: ``node``, ``peer_url``, ``client_url``, ``member_name``.
     """
-    provider, snapshot = growable(context.provider), context.fresh(FRESH_SNAPSHOT_TIMEOUT)
+    provider, state = growable(context.provider), context.fresh(FRESH_TIMEOUT)
     new_node = NewNode(args["node"], args["peer_url"], args["client_url"], args.get("member_name", ""))
-    if find({"peer_urls": [new_node.peer_url]}, snapshot.members) is None:
+    if find({"peer_urls": [new_node.peer_url]}, state.members) is None:
         raise Refused(
             f"{sanitize(new_node.name)}: no member has the peer URL {sanitize(new_node.peer_url)}",
             "add it first",
         )
     return provider.prepare_node(
-        new_node, initial_cluster(snapshot.members, new_node.name, (new_node.peer_url,))
+        new_node, initial_cluster(state.members, new_node.name, (new_node.peer_url,))
     )
 
 
@@ -362,7 +358,7 @@ def _require_data(args: Args, context: Context) -> str:
 def _decommission(args: Args, context: Context) -> str:
     """Stop the node if it runs, then decommission it and archive its data. Args: ``node``."""
     provider = growable(context.provider)
-    if context.fresh(FRESH_SNAPSHOT_TIMEOUT).node(args["node"]) is None:
+    if context.fresh(FRESH_TIMEOUT).node(args["node"]) is None:
         return f"{sanitize(args['node'])} is no longer in the node list"
     if not isinstance(provider, Orchestrated):
         stop(startable(context.provider), args["node"], STOP_TIMEOUT)

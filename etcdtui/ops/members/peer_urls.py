@@ -16,13 +16,13 @@ from etcdtui.ops.members import steps as members_steps
 
 def plan_update_peer_urls(request: Request) -> Plan:
     """Plan changing the peer URLs and checking that the member stays healthy. Undo restores the old URLs."""
-    members_steps.require_known_members(request.snapshot)
+    members_steps.require_known_members(request.state)
     row, member = members_steps.member_row(request.row, "changing peer URLs")
     urls = members_steps.split_urls(str(request.options.get("peer_urls") or ""), "--peer-urls")
     name = sanitize(row.name)
     if sorted(urls) == sorted(member.peer_urls):
         raise AlreadyDone(f"{name} already has {', '.join(urls)}")
-    versions = filter(None, versions_of(request.snapshot).values())
+    versions = filter(None, versions_of(request.state).values())
     if member.is_learner and (version := promotes_by_update(versions)):
         raise GuardRefused(
             f"{name} is a learner, and etcd {version} would immediately make it a voter, even if it is down",

@@ -31,18 +31,18 @@ def plan_remove_member(request: Request) -> Plan:
     if row is not None and row.member is None and row.node is not None:
         return _remove_node(request, row, row.node)
     row, member = members_steps.member_row(row, "removing")
-    members_steps.require_known_members(request.snapshot)
+    members_steps.require_known_members(request.state)
     node = row.node
     if isinstance(provider, Orchestrated) and node and (reason := provider.stop_blocked_reason(node.name)):
         raise GuardRefused(f"its node must be removed too: {reason}")
-    remaining = _remaining_voters(request.snapshot, row, member)
-    steps = members_steps.removal_steps(provider, request.snapshot, row, member)
+    remaining = _remaining_voters(request.state, row, member)
+    steps = members_steps.removal_steps(provider, request.state, row, member)
     budget = DisruptionBudget(provider)
     if not member.is_learner:
         steps = budget.around_removal(remaining + 1, steps)
     consequences = (
         *([] if member.is_learner else [members_steps.size_sentence(remaining)]),
-        *_removal_sentences(provider, request.snapshot, row, member),
+        *_removal_sentences(provider, request.state, row, member),
         *budget.remarks(remaining),
     )
     title = f"remove {sanitize(row.name)}"
@@ -52,16 +52,16 @@ def plan_remove_member(request: Request) -> Plan:
 def plan_membership_only(request: Request) -> Plan:
     """Plan removing a member while leaving its node untouched."""
     row, member = members_steps.member_row(request.row, "removing")
-    members_steps.require_known_members(request.snapshot)
-    consequences = (members_steps.size_sentence(_remaining_voters(request.snapshot, row, member)),)
-    steps = tuple(members_steps.remove_steps(request.snapshot, row, member))
+    members_steps.require_known_members(request.state)
+    consequences = (members_steps.size_sentence(_remaining_voters(request.state, row, member)),)
+    steps = tuple(members_steps.remove_steps(request.state, row, member))
     title = f"remove {sanitize(row.name)}"
     return make_plan(request, REMOVE_MEMBER.id, title, steps, consequences, (row,), dangerous=True)
 
 
-def _remaining_voters(snapshot: ClusterState, row: EndpointRow, member: Member) -> int:
+def _remaining_voters(state: ClusterState, row: EndpointRow, member: Member) -> int:
     """Return the number of voters left after the removal. Raises GuardRefused if none would be left."""
-    remaining = sum(not m.is_learner and m.id != member.id for m in snapshot.members)
+    remaining = sum(not m.is_learner and m.id != member.id for m in state.members)
     if not remaining:
         raise GuardRefused(f"{sanitize(row.name)} is the last voter and cannot be removed")
     return remaining
@@ -69,7 +69,7 @@ def _remaining_voters(snapshot: ClusterState, row: EndpointRow, member: Member) 
 
 def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
     """Plan decommissioning a node that has no member, for example after an interrupted removal."""
-    members_steps.require_known_members(request.snapshot)
+    members_steps.require_known_members(request.state)
     name = sanitize(node.name)
     if not members_steps.can_grow(request.provider):
         raise UsageError(f"{name}: no member of this cluster runs there, so nothing can be removed")
@@ -85,12 +85,12 @@ def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
 
 
 def _removal_sentences(
-    provider: Provider, snapshot: ClusterState, row: EndpointRow, member: Member
+    provider: Provider, state: ClusterState, row: EndpointRow, member: Member
 ) -> tuple[str, ...]:
     """Return the consequences of a removal for leadership and for the member's node."""
     name, consequences = sanitize(row.name), []
-    target = transferee(snapshot)
-    if member.id == snapshot.leader_id:
+    target = transferee(state)
+    if member.id == state.leader_id:
         consequences.append(
             f"{name} is the leader: leadership is transferred to {sanitize(target.name)} first"
             if target is not None
@@ -125,21 +125,21 @@ def plan_replace_member(request: Request) -> Plan:
         return plan
     # The new member copies the leader's data, so the remaining members must agree with each other.
     first = replace(compare_others_step(row), guards=plan.steps[0].guards)
-    corrupt = any(alarm.kind == "CORRUPT" for alarm in request.snapshot.alarms or ())
+    corrupt = any(alarm.kind == "CORRUPT" for alarm in request.state.alarms or ())
     return replace(plan, steps=(first, *plan.steps, *([disarm_step("CORRUPT", None)] if corrupt else [])))
 
 
 def _plan_replacement(request: Request) -> Plan:
-    provider, snapshot = request.provider, request.snapshot
+    provider, state = request.provider, request.state
     if request.row is not None and request.row.member is None and request.row.node is not None:
         return _replace_former_member(request, request.row, request.row.node)
     row, member = members_steps.member_row(request.row, "replacing")
-    members_steps.require_known_members(snapshot)
+    members_steps.require_known_members(state)
     name = sanitize(row.name)
     node = row.node
     # If the pod has no persistent volume, replacing the member is the only way to recreate the pod.
     needed = request.options.get("diverged") or (node is not None and nodes.kept_data(provider, row, node))
-    if is_healthy(snapshot, row) and not needed:
+    if is_healthy(state, row) and not needed:
         raise GuardRefused(
             f"{name} is healthy and does not need to be replaced",
             "if its data has diverged, use --diverged; otherwise stop it first",
@@ -156,22 +156,22 @@ def _plan_replacement(request: Request) -> Plan:
     new_node = NewNode(node.name, (node.peer_urls or member.peer_urls)[0], node.client_urls[0])
     if isinstance(provider, Orchestrated):
         return _replace_with_volume(request, provider, row, member, new_node)
-    learner = members_steps.learners(snapshot)
+    learner = members_steps.learners(state)
     steps = (
-        *members_steps.remove_steps(snapshot, row, member),
+        *members_steps.remove_steps(state, row, member),
         *members_steps.stop_steps(provider, row),
         _archive_step(provider, node, members_steps.member_ref(row, member)),
         *members_steps.join_steps(provider, new_node, learner=learner),
         compare_step(joined=True),
     )
     consequences = (
-        _replacement_sentence(snapshot, row, member),
+        _replacement_sentence(state, row, member),
         f"its data is archived; the new member on {sanitize(node.name)} copies everything from the leader",
         *(
             []
             if learner
             else [
-                f"warning: {members_steps.why_learners_unsupported(snapshot)}: "
+                f"warning: {members_steps.why_learners_unsupported(state)}: "
                 "the new member is a voter before it has caught up"
             ]
         ),
@@ -181,8 +181,8 @@ def _plan_replacement(request: Request) -> Plan:
     )
 
 
-def _replacement_sentence(snapshot: ClusterState, row: EndpointRow, member: Member) -> str:
-    remaining = plural(_remaining_voters(snapshot, row, member), "voter")
+def _replacement_sentence(state: ClusterState, row: EndpointRow, member: Member) -> str:
+    remaining = plural(_remaining_voters(state, row, member), "voter")
     return (
         f"{sanitize(row.name)} is removed first: the cluster has {remaining} until the new member catches up"
     )
@@ -202,8 +202,8 @@ def _archive_step(provider: Provider, node: Node, ref: dict[str, Any]) -> Step:
 
 def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Plan:
     """Plan adding a new member on a node that came back after a recovery had removed its member."""
-    provider, snapshot, name = request.provider, request.snapshot, sanitize(node.name)
-    members_steps.require_known_members(snapshot)
+    provider, state, name = request.provider, request.state, sanitize(node.name)
+    members_steps.require_known_members(state)
     if isinstance(provider, Orchestrated):
         raise UsageError(f"{name}: no member of this cluster runs there", "scale the cluster with S")
     if node.run_state is RunState.UNKNOWN:
@@ -214,7 +214,7 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
             f"{name}: the URLs of its etcd are not known yet", "try again, or scale the cluster with S"
         )
     ref = {"member": None, "peer_urls": list(node.peer_urls), "node": node.name}
-    learner = members_steps.learners(snapshot)
+    learner = members_steps.learners(state)
     steps = (
         *members_steps.stop_steps(provider, row),
         _archive_step(provider, node, ref),
@@ -225,7 +225,7 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
     )
     consequences = (
         f"{name} belongs to no member of this cluster: its data is archived, and a new member is added there",
-        members_steps.size_sentence(len(snapshot.voters) + 1),
+        members_steps.size_sentence(len(state.voters) + 1),
     )
     return make_plan(request, REPLACE_MEMBER.id, f"replace {name}", steps, consequences, (), dangerous=True)
 
@@ -238,10 +238,10 @@ def _replace_with_volume(
     The new member is added before the volume is replaced, because the pod starts automatically as soon as it
     has a new volume.
     """
-    snapshot, node, name = request.snapshot, new_node.name, sanitize(row.name)
+    state, node, name = request.state, new_node.name, sanitize(row.name)
     new_node = replace(new_node, peer_url=(*member.peer_urls, new_node.peer_url)[0])
     ref = {"member": None, "peer_urls": [new_node.peer_url], "node": node}
-    learner, undo = members_steps.learners(snapshot), members_steps.undo_add_step([new_node.peer_url], node)
+    learner, undo = members_steps.learners(state), members_steps.undo_add_step([new_node.peer_url], node)
     empty = Step(
         verb="node.empty",
         args={"node": node, "marks": provider.volume_uids(node), "peer_urls": [new_node.peer_url]},
@@ -252,23 +252,23 @@ def _replace_with_volume(
         verify_timeout=members_steps.START_TIMEOUT,
     )
     steps = [
-        *members_steps.remove_steps(snapshot, row, member),
+        *members_steps.remove_steps(state, row, member),
         *members_steps.add_steps(node, [new_node.peer_url], learner=learner),
         members_steps.prepare_step(request.provider, new_node, None),
         empty,
         *(members_steps.promote_steps(node, ref, undo=undo) if learner else ()),
         members_steps.joined_step(node, ref),
         *members_steps.require_data_steps(request.provider, node, ref),
-        *resized_steps(request.provider, len(snapshot.members)),
+        *resized_steps(request.provider, len(state.members)),
     ]
     if row.node is not None:
         first = steps[0]
         steps[0] = replace(first, guards=(*first.guards, *nodes.kept_data(provider, row, row.node)))
-    remaining = _remaining_voters(snapshot, row, member)
+    remaining = _remaining_voters(state, row, member)
     around = DisruptionBudget(request.provider).around_addition(remaining, steps)
     with_budget = (*around, compare_step(joined=True))
     consequences = (
-        _replacement_sentence(snapshot, row, member),
+        _replacement_sentence(state, row, member),
         f"the PVC of {sanitize(node)} and its data will be deleted; the new member copies everything "
         "from the leader",
     )

@@ -28,9 +28,9 @@ from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.providers.orchestrated import HasPods, Orchestrated
 
 
-def _with_voter_count_guards(snapshot: ClusterState, steps: Iterable[Step]) -> tuple[Step, ...]:
+def _with_voter_count_guards(state: ClusterState, steps: Iterable[Step]) -> tuple[Step, ...]:
     """Add a guard to each membership change that checks that the voter count still matches the plan."""
-    voters, votes = len(snapshot.voters), {row.member_id for row in snapshot.voters}
+    voters, votes = len(state.voters), {row.member_id for row in state.voters}
     out = []
     for step in steps:
         change = next((guard for guard in step.guards if guard.name == "quorum-after-change"), None)
@@ -38,7 +38,7 @@ def _with_voter_count_guards(snapshot: ClusterState, steps: Iterable[Step]) -> t
             counted = Check("voters-as-planned", {**change.args, "voters": voters})
             step = replace(step, guards=(counted, *step.guards))
         voters += step.verb == "member.promote" or (step.verb == "member.add" and not step.args["learner"])
-        leaves = find(step.args, snapshot.members) if step.verb == "member.remove" else None
+        leaves = find(step.args, state.members) if step.verb == "member.remove" else None
         voters -= leaves is not None and leaves.id in votes
         out.append(step)
     return tuple(out)
@@ -47,8 +47,8 @@ def _with_voter_count_guards(snapshot: ClusterState, steps: Iterable[Step]) -> t
 def _scale_by_ordinal(request: Request, provider: Orchestrated, wanted: int) -> Plan:
     """Plan to add or remove the nodes with the highest ordinals, and to remove members that have no node."""
     order = provider.removal_order()
-    without_node = [row for row in request.snapshot.rows if row.member is not None and row.node is None]
-    elsewhere = [row for row in without_node if is_healthy(request.snapshot, row)]
+    without_node = [row for row in request.state.rows if row.member is not None and row.node is None]
+    elsewhere = [row for row in without_node if is_healthy(request.state, row)]
     if elsewhere:
         raise GuardRefused(
             f"{_join_names(row.name for row in elsewhere)} is healthy but has no node in this profile",
@@ -68,17 +68,17 @@ def _adjust_budget(request: Request, wanted: int) -> Plan:
     """Plan a change of the PodDisruptionBudget only, without adding or removing nodes."""
     steps = tuple(DisruptionBudget(request.provider).sized_for(wanted))
     if not steps:
-        raise AlreadyDone(f"{sanitize(request.snapshot.name)} has {plural(wanted, 'node')} already")
+        raise AlreadyDone(f"{sanitize(request.state.name)} has {plural(wanted, 'node')} already")
     title = f"stay at {plural(wanted, 'voter')}: {steps[0].title}"
     return make_plan(request, SCALE.id, title, steps, (members_steps.size_sentence(wanted),), ())
 
 
 def _grow_by_ordinal(request: Request, numbered: Orchestrated, wanted: int, now: int) -> Plan:
-    provider, snapshot, more = request.provider, request.snapshot, wanted - now
-    _require_healthy(snapshot, set())
+    provider, state, more = request.provider, request.state, wanted - now
+    _require_healthy(state, set())
     scripted = numbered.manages_members()
     new_nodes = numbered.next_nodes(more) if scripted else growable(provider).propose_nodes(more)
-    learner = not scripted and members_steps.learners(snapshot)
+    learner = not scripted and members_steps.learners(state)
     max_learners = members_steps.max_learners(request)
     steps, budget = list[Step](), DisruptionBudget(provider)
     for number, new_node in enumerate(new_nodes, now + 1):
@@ -91,12 +91,12 @@ def _grow_by_ordinal(request: Request, numbered: Orchestrated, wanted: int, now:
     if scripted:
         consequences.append("the pods add themselves as voters")
     else:
-        consequences = [*join_sentences(snapshot, list(new_nodes), learner=learner)]
+        consequences = [*join_sentences(state, list(new_nodes), learner=learner)]
     consequences.append("members are added one at a time, each once the previous one is a healthy voter")
     consequences += [*budget.remarks(wanted), *filter(None, (numbered.resize_remark(wanted),))]
     steps += [*resized_steps(provider, wanted), compare_step(joined=True)]
     title = f"grow to {plural(wanted, 'voter')}: add {_join_names(new_node.name for new_node in new_nodes)}"
-    counted = _with_voter_count_guards(snapshot, steps)
+    counted = _with_voter_count_guards(state, steps)
     return make_plan(request, SCALE.id, title, counted, tuple(consequences), (), dangerous=not learner)
 
 
@@ -107,25 +107,25 @@ def _shrink_by_ordinal(
     without_node: list[EndpointRow],
     wanted: int,
 ) -> Plan:
-    provider, snapshot = request.provider, request.snapshot
-    rows = {row.node.name: row for row in snapshot.rows if row.node is not None and row.node.name in going}
-    nodes = {node.name: node for node in snapshot.nodes}
+    provider, state = request.provider, request.state
+    rows = {row.node.name: row for row in state.rows if row.node is not None and row.node.name in going}
+    nodes = {node.name: node for node in state.nodes}
     removed = {r.member_id for r in (*rows.values(), *without_node) if r.member_id is not None}
-    _require_healthy(snapshot, removed)
-    exclude = _unhealthy_ids(snapshot, removed)
+    _require_healthy(state, removed)
+    exclude = _unhealthy_ids(state, removed)
     steps: list[Step] = []
     for orphan in without_node:
         if orphan.member is not None:
-            steps += members_steps.remove_steps(snapshot, orphan, orphan.member, exclude)
+            steps += members_steps.remove_steps(state, orphan, orphan.member, exclude)
     size = len(numbered.removal_order())
     budget = DisruptionBudget(provider)
     for name in going:
         size -= 1
         row, node = rows.get(name), nodes[name]
         if numbered.registers_itself(name):
-            removal = scripted_pods.removal_steps(provider, snapshot, row, node, size, exclude)
+            removal = scripted_pods.removal_steps(provider, state, row, node, size, exclude)
         elif row is not None and row.member is not None:
-            removal = members_steps.removal_steps(provider, snapshot, row, row.member, exclude)
+            removal = members_steps.removal_steps(provider, state, row, row.member, exclude)
         else:
             ref = {"member": None, "peer_urls": list(node.peer_urls), "node": name}
             removal = [members_steps.decommission_step(provider, name, ref)]
@@ -147,14 +147,14 @@ def _shrink_by_ordinal(
     names = _join_names((*(row.name for row in without_node), *going))
     title = f"shrink to {plural(wanted, 'voter')}: remove {names}"
     return make_plan(
-        request, SCALE.id, title, _with_voter_count_guards(snapshot, steps), consequences, (), dangerous=True
+        request, SCALE.id, title, _with_voter_count_guards(state, steps), consequences, (), dangerous=True
     )
 
 
-def _unhealthy_ids(snapshot: ClusterState, among: set[int]) -> list[int]:
+def _unhealthy_ids(state: ClusterState, among: set[int]) -> list[int]:
     """Return the IDs in `among` that belong to unhealthy members."""
-    rows = (row for row in snapshot.rows if row.member is not None and row.member.id in among)
-    return sorted(row.member_id or 0 for row in rows if not is_healthy(snapshot, row))
+    rows = (row for row in state.rows if row.member is not None and row.member.id in among)
+    return sorted(row.member_id or 0 for row in rows if not is_healthy(state, row))
 
 
 MAX_VOTERS = 9
@@ -165,15 +165,15 @@ at most seven.
 
 def plan_scale(request: Request) -> Plan:
     """Plan to add or remove voters one at a time, waiting for a healthy cluster before each change."""
-    snapshot = request.snapshot
-    members_steps.require_known_members(snapshot)
+    state = request.state
+    members_steps.require_known_members(state)
     if isinstance(request.provider, Orchestrated):
         return _scale_by_ordinal(request, request.provider, _requested_voters(request))
     if request.options.get("delete_data"):
         raise UsageError("--delete-data: this provider archives the data of removed nodes", "omit the flag")
-    wanted, now = _requested_voters(request), len(snapshot.voters)
+    wanted, now = _requested_voters(request), len(state.voters)
     if wanted == now:
-        raise AlreadyDone(f"{sanitize(snapshot.name)} has {plural(now, 'voter')} already")
+        raise AlreadyDone(f"{sanitize(state.name)} has {plural(now, 'voter')} already")
     return _grow(request, wanted, wanted - now) if wanted > now else _shrink(request, wanted, now - wanted)
 
 
@@ -188,19 +188,19 @@ def _requested_voters(request: Request) -> int:
 
 
 def _grow(request: Request, wanted: int, count: int) -> Plan:
-    provider, snapshot = request.provider, request.snapshot
-    _require_healthy(snapshot, set())
+    provider, state = request.provider, request.state
+    _require_healthy(state, set())
     try:
         new_nodes = list(growable(provider).propose_nodes(count))
     except ProviderError as error:
-        former = _join_names(r.node.name for r in snapshot.rows if r.member is None and r.node is not None)
+        former = _join_names(r.node.name for r in state.rows if r.member is None and r.node is not None)
         if not former:
             raise
         hint = "replace each with R (`etcdtui replace-member`), which archives its data and adds it again"
         raise GuardRefused(f"{error.message}. Former members still have data: {former}", hint) from None
-    learner, max_learners = members_steps.learners(snapshot), members_steps.max_learners(request)
+    learner, max_learners = members_steps.learners(state), members_steps.max_learners(request)
     steps: list[Step] = []
-    proven = len(snapshot.voters)
+    proven = len(state.voters)
     for voters, new_node in enumerate(new_nodes, proven + 1):
         # The next member may join at once if quorum survives the failure of all members that are not proven.
         is_held = not learner or voters == wanted or proven < quorum_of(voters + 1)
@@ -212,9 +212,9 @@ def _grow(request: Request, wanted: int, count: int) -> Plan:
         request,
         SCALE.id,
         f"grow to {plural(wanted, 'voter')}: add {_join_names(new_node.name for new_node in new_nodes)}",
-        _with_voter_count_guards(snapshot, steps),
+        _with_voter_count_guards(state, steps),
         (
-            *join_sentences(snapshot, new_nodes, learner=learner),
+            *join_sentences(state, new_nodes, learner=learner),
             "members are added one at a time, each once the previous one is a healthy voter",
         ),
         (),
@@ -223,22 +223,22 @@ def _grow(request: Request, wanted: int, count: int) -> Plan:
 
 
 def _shrink(request: Request, wanted: int, count: int) -> Plan:
-    provider, snapshot = request.provider, request.snapshot
-    going = members_steps.select_for_removal(snapshot, count)
+    provider, state = request.provider, request.state
+    going = members_steps.select_for_removal(state, count)
     ids = {member.id for _, member in going}
-    _require_healthy(snapshot, ids)
-    exclude = _unhealthy_ids(snapshot, ids)
+    _require_healthy(state, ids)
+    exclude = _unhealthy_ids(state, ids)
     steps: list[Step] = []
     for row, member in going:
-        steps += members_steps.removal_steps(provider, snapshot, row, member, exclude)
+        steps += members_steps.removal_steps(provider, state, row, member, exclude)
     return make_plan(
         request,
         SCALE.id,
         f"shrink to {plural(wanted, 'voter')}: remove {_join_names(row.name for row, _ in going)}",
-        _with_voter_count_guards(snapshot, steps),
+        _with_voter_count_guards(state, steps),
         (
             members_steps.size_sentence(wanted),
-            f"removed: {_join_names(_reason(snapshot, row) for row, _ in going)}",
+            f"removed: {_join_names(_reason(state, row) for row, _ in going)}",
             "each member is removed, its node stopped and decommissioned, and its data archived",
         ),
         tuple(row for row, _ in going),
@@ -246,17 +246,17 @@ def _shrink(request: Request, wanted: int, count: int) -> Plan:
     )
 
 
-def _require_healthy(snapshot: ClusterState, exclude: set[int]) -> None:
+def _require_healthy(state: ClusterState, exclude: set[int]) -> None:
     """Raise GuardRefused if any member outside `exclude` is unhealthy."""
-    if unhealthy := unhealthy_members(snapshot, exclude):
+    if unhealthy := unhealthy_members(state, exclude):
         text = f"not all members are healthy: {', '.join(unhealthy)}"
         raise GuardRefused(text, "start, replace or remove them first")
 
 
-def _reason(snapshot: ClusterState, row: EndpointRow) -> str:
-    if not is_healthy(snapshot, row):
+def _reason(state: ClusterState, row: EndpointRow) -> str:
+    if not is_healthy(state, row):
         return f"{row.name} ({row.state})"
-    return f"{row.name} ({'leads' if row.member_id == snapshot.leader_id else 'newest'})"
+    return f"{row.name} ({'leads' if row.member_id == state.leader_id else 'newest'})"
 
 
 def _join_names(names: Iterable[str]) -> str:
@@ -287,7 +287,7 @@ SCALE = Action(
             kind=Kind.INT,
             help="1, 3, 5 or 7; an even number does not tolerate more failures",
             required=True,
-            default=lambda request: len(request.snapshot.voters) + 2,
+            default=lambda request: len(request.state.voters) + 2,
         ),
         DISCARD_FIELD,
     ),

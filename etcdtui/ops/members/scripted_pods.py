@@ -16,7 +16,7 @@ from etcdtui.errors import Refused
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.quorum import quorum_of, quorum_status, transferee
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.engine.executors import FRESH_SNAPSHOT_TIMEOUT, Context, executor
+from etcdtui.ops.engine.executors import FRESH_TIMEOUT, Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Step, wait_step
 from etcdtui.ops.engine.verifications import CheckResult, verification
@@ -92,7 +92,7 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
 
 def removal_steps(
     provider: Provider,
-    snapshot: ClusterState,
+    state: ClusterState,
     row: EndpointRow | None,
     node: Node,
     size: int,
@@ -109,8 +109,8 @@ def removal_steps(
     urls = list(member.peer_urls if member is not None else node.peer_urls)
     ref = {"member": None, "peer_urls": urls, "node": node.name}
     steps: list[Step] = []
-    if row is not None and row.member_id is not None and row.member_id == snapshot.leader_id:
-        target = transferee(snapshot)
+    if row is not None and row.member_id is not None and row.member_id == state.leader_id:
+        target = transferee(state)
         steps += [rolling_steps.move_step(row, target)] if target is not None else []
     name, others = sanitize(node.name), sorted(exclude)
     quorum = Check("quorum-after-change", {**ref, "change": "remove"})
@@ -171,7 +171,7 @@ def _empty(args: Args, context: Context) -> str:
     data and must not be deleted.
     """
     provider = orchestrated(context.provider)
-    member = find({"peer_urls": args["peer_urls"]}, context.fresh(FRESH_SNAPSHOT_TIMEOUT).members)
+    member = find({"peer_urls": args["peer_urls"]}, context.fresh(FRESH_TIMEOUT).members)
     if member is None:
         raise Refused(
             f"{sanitize(args['node'])}: no member has this node's peer URL anymore", "check the cluster again"
@@ -182,10 +182,10 @@ def _empty(args: Args, context: Context) -> str:
 
 
 @guard("no-member")
-def _no_member(args: Args, snapshot: ClusterState) -> Answer:
+def _no_member(args: Args, state: ClusterState) -> Answer:
     """Check that the node's member is not in the member list. Args: ``peer_urls``, ``node``."""
-    member = find({"peer_urls": args["peer_urls"]}, snapshot.members)
-    if not snapshot.members_known or snapshot.members_error:
+    member = find({"peer_urls": args["peer_urls"]}, state.members)
+    if not state.members_known or state.members_error:
         return Answer(False, "the member list is not known")
     if member is not None:
         text = f"a previous {sanitize(args['node'])} is still member {member.hex_id}: remove it first"
@@ -197,35 +197,35 @@ def _no_member(args: Args, snapshot: ClusterState) -> Answer:
 
 
 @verification("steady")
-def _is_steady(args: Args, snapshot: ClusterState) -> CheckResult:
+def _is_steady(args: Args, state: ClusterState) -> CheckResult:
     """Check that all members are healthy for ``hold`` seconds. Args: ``hold``, ``apart`` (IDs to exclude)."""
-    if not snapshot.members_known:
+    if not state.members_known:
         return CheckResult(False, "the member list is not known yet")
-    if unhealthy := unhealthy_members(snapshot, set(args["apart"])):
+    if unhealthy := unhealthy_members(state, set(args["apart"])):
         return CheckResult(False, ", ".join(unhealthy))
     stable_for = float(args["hold"])
     return CheckResult(
-        True, f"healthy for {stable_for:g} s: {quorum_status(snapshot).sentence()}", stable_for=stable_for
+        True, f"healthy for {stable_for:g} s: {quorum_status(state).sentence()}", stable_for=stable_for
     )
 
 
 @verification("joined-by-itself")
-def _joined(args: Args, snapshot: ClusterState) -> CheckResult:
+def _joined(args: Args, state: ClusterState) -> CheckResult:
     """Check that a node has added its own member and that all voters stay healthy for ``hold`` seconds.
 
     The pod's script may fail and restart, so the check gives up only after several restarts.
 
     Args: the member reference, ``node``, ``hold``.
     """
-    node = snapshot.node(args["node"])
-    member, name = find(args, snapshot.members), member_name_in(args, snapshot)
-    row = snapshot.row_of_member(member.id) if member is not None else None
+    node = state.node(args["node"])
+    member, name = find(args, state.members), member_name_in(args, state)
+    row = state.row_of_member(member.id) if member is not None else None
     if node is not None and node.run_state is RunState.FAILED:
         text = f"{name} has failed ({sanitize(node.detail)})"
         return CheckResult(False, text, lost=(node.restarts or 0) >= MAX_NODE_RESTARTS, stable_for=3.0)
     if member is None or row is None:
         return CheckResult(False, f"{name} has not added itself yet")
-    return check_voter(snapshot, row, name, set(), args["hold"])
+    return check_voter(state, row, name, set(), args["hold"])
 
 
 KEEP = "nodes.keep"

@@ -43,12 +43,12 @@ def can_grow(provider: Provider) -> bool:
     )
 
 
-def require_known_members(snapshot: ClusterState) -> None:
+def require_known_members(state: ClusterState) -> None:
     """Check that the membership is known and can change. Raises MembersUnknown or GuardRefused."""
-    name = sanitize(snapshot.name)
-    require_member_list(snapshot)
-    if snapshot.leader_id is None or not quorum_status(snapshot).has_quorum:
-        text = f"{name}: {quorum_status(snapshot).sentence()}"
+    name = sanitize(state.name)
+    require_member_list(state)
+    if state.leader_id is None or not quorum_status(state).has_quorum:
+        text = f"{name}: {quorum_status(state).sentence()}"
         raise GuardRefused(
             f"{text}: the membership cannot change without a quorum", "start the stopped members first"
         )
@@ -63,23 +63,23 @@ def member_row(row: EndpointRow | None, doing: str) -> tuple[EndpointRow, Member
     return row, row.member
 
 
-def why_learners_unsupported(snapshot: ClusterState) -> str:
+def why_learners_unsupported(state: ClusterState) -> str:
     """Return the reason why new members must join directly as voters, or "" if they can join as learners."""
-    return learner_fault(version for s in snapshot.answers if (version := parse_version(s.version)))
+    return learner_fault(version for s in state.answers if (version := parse_version(s.version)))
 
 
-def learners(snapshot: ClusterState) -> bool:
-    return not why_learners_unsupported(snapshot)
+def learners(state: ClusterState) -> bool:
+    return not why_learners_unsupported(state)
 
 
 def max_learners(request: Request) -> int | None:
     """Return the maximum number of learners that etcd allows, or None if the node settings are unknown."""
-    provider, snapshot = request.provider, request.snapshot
-    if not any(member.is_learner for member in snapshot.members):
+    provider, state = request.provider, request.state
+    if not any(member.is_learner for member in state.members):
         return 1
     if not isinstance(provider, Upgradable):
         return None
-    return learners_allowed(provider.node_settings(node.name) for node in snapshot.nodes)
+    return learners_allowed(provider.node_settings(node.name) for node in state.nodes)
 
 
 def split_urls(text: str, flag: str) -> list[str]:
@@ -303,7 +303,7 @@ def _describe_or(describe: Callable[[], str], otherwise: str) -> str:
 
 
 def remove_steps(
-    snapshot: ClusterState, row: EndpointRow, member: Member, exclude: Sequence[int] = ()
+    state: ClusterState, row: EndpointRow, member: Member, exclude: Sequence[int] = ()
 ) -> list[Step]:
     """Return the steps that transfer leadership, wait until etcd allows the removal, and remove a member.
 
@@ -313,8 +313,8 @@ def remove_steps(
     ref, name = member_ref(row, member), sanitize(row.name)
     change = {**ref, "change": "remove"}
     guards: tuple[Check, ...] = (Check("etcd-allows", change), Check("quorum-after-change", change))
-    guards += check_removal(snapshot, row)
-    votes = not member.is_learner and is_healthy(snapshot, row)
+    guards += check_removal(state, row)
+    votes = not member.is_learner and is_healthy(state, row)
     if votes:
         # Only needed for a healthy voter. Removing a learner or an unhealthy member cannot cost the quorum.
         guards += (Check("others-well", {"apart": sorted({*exclude, member.id})}),)
@@ -331,9 +331,9 @@ def remove_steps(
     if votes:
         wait = f"check that {name} can be removed"
         steps.insert(0, wait_step(wait, Check("etcd-allows", change), WAIT_TIMEOUT, guards))
-    target = transferee(snapshot)
+    target = transferee(state)
     # A leader that has just failed is still reported by the other members, but cannot transfer leadership.
-    if member.id == snapshot.leader_id and row.reading.answered and target is not None:
+    if member.id == state.leader_id and row.reading.answered and target is not None:
         move = rolling_steps.move_step(row, target)
         steps.insert(0, replace(move, guards=(*guards, *move.guards)))
     return steps
@@ -355,32 +355,32 @@ def stop_steps(provider: Provider, row: EndpointRow) -> list[Step]:
 
 def removal_steps(
     provider: Provider,
-    snapshot: ClusterState,
+    state: ClusterState,
     row: EndpointRow,
     member: Member,
     exclude: Sequence[int] = (),
 ) -> list[Step]:
     """Return the steps that remove a member, stop its node and decommission it."""
-    steps = [*remove_steps(snapshot, row, member, exclude), *stop_steps(provider, row)]
+    steps = [*remove_steps(state, row, member, exclude), *stop_steps(provider, row)]
     if row.node is not None and row.node.run_state is not RunState.UNKNOWN and can_grow(provider):
         steps.append(decommission_step(provider, row.node.name, member_ref(row, member)))
     return steps
 
 
-def select_for_removal(snapshot: ClusterState, count: int) -> list[tuple[EndpointRow, Member]]:
+def select_for_removal(state: ClusterState, count: int) -> list[tuple[EndpointRow, Member]]:
     """Select the voters to remove: unhealthy members first, then the newest, and the leader last.
 
     Providers list their nodes from oldest to newest. The age of a member without a node is guessed from its
     name.
     """
-    order = {node.name: number for number, node in enumerate(snapshot.nodes)}
+    order = {node.name: number for number, node in enumerate(state.nodes)}
 
     def rank(pair: tuple[EndpointRow, Member]) -> tuple[Any, ...]:
         row, member = pair
         age = order.get(row.node.name, -1) if row.node is not None else -1
-        return (is_healthy(snapshot, row), member.id == snapshot.leader_id, -age, _descending(member.label))
+        return (is_healthy(state, row), member.id == state.leader_id, -age, _descending(member.label))
 
-    voters = [(row, row.member) for row in snapshot.voters if row.member is not None]
+    voters = [(row, row.member) for row in state.voters if row.member is not None]
     return sorted(voters, key=rank)[:count]
 
 

@@ -20,10 +20,10 @@ from etcdtui.ops.purge.selection import Selection
 
 def plan_purge(request: Request) -> Plan:
     """Return a plan that saves and deletes the selected keys. It stores the filters, not the keys."""
-    options, snapshot = dict(request.options), request.snapshot
+    options, state = dict(request.options), request.state
     if request.reader is None or request.scan is None:
         raise UsageError("purge needs to read the keys")
-    voters = defrag_order(snapshot) or [row for row, _ in snapshot.answering]
+    voters = defrag_order(state) or [row for row, _ in state.answering]
     if not voters:
         raise GuardRefused("no member answers")
     if "older_than" in options:
@@ -39,7 +39,7 @@ def plan_purge(request: Request) -> Plan:
     if options["prefix"] == "/" and not any(selection.filters.has_excluded.values()):
         risks.append("this deletes every key below /")
     guards = (Check("writes-accepted", {"grows": False}), Check(IS_SAFE, {"risks": risks}))
-    file = str(deleted_keys.new_path(snapshot.name))
+    file = str(deleted_keys.new_path(state.name))
     reviewed = {"file": file, "options": options, "revision": selection.revision, "keys": total.keys}
     reviewed["risks"] = {name: tally.keys for name, tally in selection.risks.items()}
     selected = count_keys(total.keys)

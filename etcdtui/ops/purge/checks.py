@@ -10,7 +10,7 @@ IS_SAFE = "purge-is-safe"
 
 
 @guard(IS_SAFE)
-def _is_safe(args: Args, _snapshot: ClusterState) -> Answer:
+def _is_safe(args: Args, _state: ClusterState) -> Answer:
     """Refuse a purge that can damage more than its keys. Args: ``risks``, as sentences."""
     if args["risks"]:
         return Answer(False, "; ".join(args["risks"]), True)

@@ -82,7 +82,7 @@ def _save(args: Args, context: Context) -> str:
         if not selection.total.keys:
             raise PlanStale("all keys were changed or deleted since the review", "stop their writer first")
 
-    path, cluster_id = Path(args["file"]), f"{context.snapshot().cluster_id or 0:x}"
+    path, cluster_id = Path(args["file"]), f"{context.state().cluster_id or 0:x}"
     origin = deleted_keys.Origin(
         cluster_id, args["revision"], time.time(), f"purge {args['options']['prefix']}"
     )
@@ -117,7 +117,7 @@ def _delete(args: Args, context: Context) -> str:
             _report("deleted", done, total)
             deleter.delete_paced(batch)
             done += len(batch)
-    has_alarm = any(alarm.kind == "NOSPACE" for alarm in context.snapshot().alarms or ())
+    has_alarm = any(alarm.kind == "NOSPACE" for alarm in context.state().alarms or ())
     changed = f", {deleter.changed:,} kept because they have changed" if deleter.changed else ""
     undelete = shlex.join(("undelete", args["options"]["prefix"], "--from", str(path)))
     return (
@@ -176,7 +176,7 @@ class _Deleter:
                 time.sleep(_RETRY_INTERVAL)
                 raise_if_cancelled(f"etcd not answering: {error.message}")
         # The time on the network is no load for etcd.
-        network = min((row.reading.rtt or 0.0 for row, _ in self._context.snapshot().answering), default=0.0)
+        network = min((row.reading.rtt or 0.0 for row, _ in self._context.state().answering), default=0.0)
         taken = time.monotonic() - began
         factor = _BUSY_PAUSE_FACTOR if self._others_write else _PAUSE_FACTOR
         time.sleep(min(max(min(taken, _MIN_WORK), taken - network) * factor, _MAX_PAUSE))

@@ -40,20 +40,20 @@ def newest(request: Request) -> str | None:
 
     Snapshots of other clusters with the same name are skipped if the cluster ID is known.
     """
-    if request.snapshot.data_loss is not None:
-        return _last_before_loss(request, request.snapshot.data_loss)
+    if request.state.data_loss is not None:
+        return _last_before_loss(request, request.state.data_loss)
     try:
-        saved = snapshots.list_snapshots(snapshots.directory_for(request.snapshot.name))
+        saved = snapshots.list_snapshots(snapshots.directory_for(request.state.name))
     except snapshots.SnapshotError:
         return None
-    cluster_id = request.snapshot.cluster_id
+    cluster_id = request.state.cluster_id
     ours = [entry for entry in saved if cluster_id is None or entry.origin.cluster_id == f"{cluster_id:x}"]
     return str(ours[-1].path) if ours else None
 
 
 def _last_before_loss(request: Request, loss: DataLoss) -> str | None:
     """Return the last snapshot of the lost data. Later ones can be snapshots of the emptied store."""
-    state, candidates = request.snapshot, list[snapshots.Saved]()
+    state, candidates = request.state, list[snapshots.Saved]()
     for place in filter(None, (request.kept.to, str(snapshots.directory_for(state.name)))):
         # Planning a restore downloads its snapshot, which a diagnosis must not do.
         if not is_address(place):
@@ -190,7 +190,7 @@ RESTORE = Action(
 
 def _quorum_lost_guard(request: Request, held: Mapping[str, StoredData]) -> Check:
     """Return the guard that refuses a recovery while starting nodes could still restore the quorum."""
-    gap = find_gap(held, quorum_to_elect(request.snapshot))
+    gap = find_gap(held, quorum_to_elect(request.state))
     empty = [name for name, data in held.items() if data.empty]
     # Nodes that are started one at a time can be ordered so that the node with all writes becomes the leader.
     if gap is None or (gap.can_lead and not isinstance(request.provider, Orchestrated)):
@@ -202,8 +202,8 @@ def _rebuild_from(request: Request, pairs: tuple[Pair, ...], node: str, gone: Ch
     """Return the steps that restore the data of one node on all nodes. Raises UsageError or ProviderError."""
     # Do this first, because it raises ProviderError if the provider cannot restore.
     dry_run = recovery_steps.dry_run_step(request.provider)
-    known, directory = request.snapshot.cluster_id, request.options.get("directory")
-    path = save_snapshot.file_for(request.snapshot, known, node, directory).absolute()
+    known, directory = request.state.cluster_id, request.options.get("directory")
+    path = save_snapshot.file_for(request.state, known, node, directory).absolute()
     saved = (_read_database_step(request, node, path),)
     token = f"recovered-{request.plan_id}"
     rebuild = recovery_steps.rebuild(request, pairs, path, token, REVISION_BUMP, saved)
@@ -219,13 +219,13 @@ def _read_database_step(request: Request, node: str, path: Path) -> Step:
 
     The snapshot API may need a login, which needs a quorum.
     """
-    known = request.snapshot.cluster_id
+    known = request.state.cluster_id
     return Step(
         verb="data.salvage",
         args={
             "node": node,
             "path": str(path),
-            "cluster": request.snapshot.name,
+            "cluster": request.state.name,
             "cluster_id": f"{known:x}" if known is not None else "",
         },
         title=f"save the database of {sanitize(node)}",
@@ -239,12 +239,12 @@ SURVIVOR_START_TIMEOUT = 60.0
 
 def survivors(request: Request) -> tuple[str, ...]:
     """Return the nodes that the cluster can be recovered from, newest data first."""
-    if not request.snapshot.nodes:
+    if not request.state.nodes:
         return ()
     pairs = recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(request.provider, pairs)
     names = [node.name for _, node in sorted(pairs, key=partial(_data_rank, held), reverse=True)]
-    keeper = _keeper(request.snapshot, held)
+    keeper = _keeper(request.state, held)
     return tuple(sorted(names, key=lambda name: name != keeper))
 
 
@@ -258,9 +258,9 @@ def _keeper(state: ClusterState, held: Mapping[str, StoredData]) -> str:
 
 def best(request: Request) -> str | None:
     """Return the node with the newest data, or None if that is unknown."""
-    pairs = recovery_steps.pairs_of(request) if request.snapshot.nodes else ()
+    pairs = recovery_steps.pairs_of(request) if request.state.nodes else ()
     held = recovery_steps.held_data(request.provider, pairs)
-    return _keeper(request.snapshot, held) or _best(pairs, held)
+    return _keeper(request.state, held) or _best(pairs, held)
 
 
 def _best(pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str | None:
@@ -283,7 +283,7 @@ def plan_recover_quorum(request: Request) -> Plan:
     """Plan a new cluster from a surviving node: either that node alone, or its data on all nodes."""
     provider, pairs = request.provider, recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
-    node_name = request.options.get("node") or _keeper(request.snapshot, held) or _best(pairs, held)
+    node_name = request.options.get("node") or _keeper(request.state, held) or _best(pairs, held)
     if not node_name:
         names = ", ".join(sanitize(node.name) for _, node in pairs)
         raise UsageError(
@@ -298,7 +298,7 @@ def plan_recover_quorum(request: Request) -> Plan:
     if (data := held.get(chosen[1].name)) is not None and data.empty:
         raise NodeError(f"{sanitize(chosen[1].name)}: {data.sentence()}", "choose another node")
     clusters, lost = recovery_steps.held_clusters(pairs, held), _writes_lost_by_recovery(held, pairs, chosen)
-    if (loss := request.snapshot.data_loss) is not None and loss.keeper == node_name:
+    if (loss := request.state.data_loss) is not None and loss.keeper == node_name:
         lost = (*_writes_since(loss), *(line for line in lost if _NEWER_DATA not in line))
     gone = _quorum_lost_guard(request, held)
     v2 = plan_transfer(request, [chosen[1].name], is_recovery=True)
@@ -347,7 +347,7 @@ def _force_new_cluster(
     sentences = (
         *recovery_steps.absent_sentences(request, name if survivor.founds is None else ""),
         *lost,
-        *_recovery_consequences(request.snapshot, pairs, chosen, survivor),
+        *_recovery_consequences(request.state, pairs, chosen, survivor),
     )
     rows = (row,) if row is not None and survivor.founds is None else ()
     return replace(_recovery_plan(request, chosen, steps, sentences, rows, gone), founds=survivor.founds)
@@ -379,7 +379,7 @@ def _recovery_plan(
 ) -> Plan:
     """Return a plan that refuses to start unless the quorum is lost."""
     gated = (replace(steps[0], guards=(gone, *steps[0].guards)), *steps[1:])
-    title = f"recover {sanitize(request.snapshot.name)} from {sanitize(chosen[1].name)} (force new cluster)"
+    title = f"recover {sanitize(request.state.name)} from {sanitize(chosen[1].name)} (force new cluster)"
     plan = make_plan(request, RECOVER_QUORUM.id, title, gated, sentences, rows, dangerous=True)
     return replace(plan, undone_before=first_start(steps))
 
@@ -427,10 +427,10 @@ def _writes_lost_by_recovery(
 
 
 def _recovery_consequences(
-    snapshot: ClusterState, pairs: tuple[Pair, ...], chosen: Pair, survivor: SoleMember
+    state: ClusterState, pairs: tuple[Pair, ...], chosen: Pair, survivor: SoleMember
 ) -> tuple[str, ...]:
     node = chosen[1]
-    name, count = sanitize(node.name), max(len(snapshot.voters), len(snapshot.nodes))
+    name, count = sanitize(node.name), max(len(state.voters), len(state.nodes))
     rest = ", ".join(sanitize(other.name) for _, other in pairs if other.name != node.name)
     others = f"; stopped, with archived data: {rest}" if rest else ""
     undo = (
@@ -470,7 +470,7 @@ RECOVER_QUORUM = Action(
             label="Snapshot directory",
             kind=Kind.PATH,
             help="where the database is saved; in Kubernetes only",
-            default=lambda request: str(snapshots.directory_for(request.snapshot.name)),
+            default=lambda request: str(snapshots.directory_for(request.state.name)),
             offered=lambda provider: isinstance(provider, Orchestrated),
         ),
     ),

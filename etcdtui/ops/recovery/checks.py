@@ -13,42 +13,42 @@ NEW_CLUSTER = "cluster-founded"
 
 
 @verification("nodes-stopped")
-def _nodes_stopped(_args: Args, snapshot: ClusterState) -> CheckResult:
+def _nodes_stopped(_args: Args, state: ClusterState) -> CheckResult:
     """Check that all nodes are stopped (not just failed and restarting) and that no endpoint responds."""
-    if undone := undone_stop(snapshot.nodes):
+    if undone := undone_stop(state.nodes):
         return undone
-    running = (node for node in snapshot.nodes if node.run_state is not RunState.STOPPED)
+    running = (node for node in state.nodes if node.run_state is not RunState.STOPPED)
     left = [f"{sanitize(node.name)} is {node.run_state}" for node in running]
-    left += [f"{sanitize(row.name)} still answers" for row in snapshot.rows if row.reading.answered]
-    return CheckResult(not left, ", ".join(left) or f"{len(snapshot.nodes)} nodes are stopped")
+    left += [f"{sanitize(row.name)} still answers" for row in state.rows if row.reading.answered]
+    return CheckResult(not left, ", ".join(left) or f"{len(state.nodes)} nodes are stopped")
 
 
 @verification("nodes-run")
-def _nodes_run(args: Args, snapshot: ClusterState) -> CheckResult:
+def _nodes_run(args: Args, state: ClusterState) -> CheckResult:
     """Check that the nodes are running and stay up briefly. Args: ``nodes`` (their names)."""
-    states = {node.name: node.run_state for node in snapshot.nodes}
+    states = {node.name: node.run_state for node in state.nodes}
     wanted = [(sanitize(name), states.get(name, RunState.UNKNOWN)) for name in args["nodes"]]
-    left = [f"{name} is {state}" for name, state in wanted if state is not RunState.RUNNING]
+    left = [f"{name} is {run_state}" for name, run_state in wanted if run_state is not RunState.RUNNING]
     return CheckResult(
         not left, ", ".join(left) or f"{len(wanted)} nodes run", stable_for=1.0 if not left else 0.0
     )
 
 
 @verification(NEW_CLUSTER)
-def _new_cluster(args: Args, snapshot: ClusterState) -> CheckResult:
+def _new_cluster(args: Args, state: ClusterState) -> CheckResult:
     """Check that the new cluster is healthy. Args: ``cluster_id``, ``members`` (the expected count)."""
     expected, name = args["members"], f"{args['cluster_id']:x}"
-    if args["cluster_id"] not in {status.cluster_id for status in snapshot.answers}:
+    if args["cluster_id"] not in {status.cluster_id for status in state.answers}:
         return CheckResult(False, f"cluster {name} does not answer yet")
-    figures = quorum_status(snapshot)
-    done = len(snapshot.members) == figures.healthy == expected
+    figures = quorum_status(state)
+    done = len(state.members) == figures.healthy == expected
     return CheckResult(done, f"the new cluster {name}: {figures.sentence()}")
 
 
 @verification("alone")
-def _alone(args: Args, snapshot: ClusterState) -> CheckResult:
+def _alone(args: Args, state: ClusterState) -> CheckResult:
     """Check that the node's member is the only member and is the leader. Args: ``node``."""
-    row = snapshot.row_of_node(args["node"])
+    row = state.row_of_node(args["node"])
     node = row.node if row is not None and not row.reading.answered else None
     if node is not None and node.run_state.has_ended:
         text = f"{sanitize(node.name)} is {node.run_state}: {sanitize(node.detail)}"
@@ -56,41 +56,41 @@ def _alone(args: Args, snapshot: ClusterState) -> CheckResult:
     if row is None or not row.reading.answered:
         reason = f": {sanitize(row.reading.reason)}" if row is not None and row.reading.reason else ""
         return CheckResult(False, f"{sanitize(args['node'])} does not answer yet{reason}")
-    if len(snapshot.members) != 1:
-        return CheckResult(False, f"the member list still has {len(snapshot.members)} members")
+    if len(state.members) != 1:
+        return CheckResult(False, f"the member list still has {len(state.members)} members")
     return CheckResult(
-        is_healthy_voter(snapshot, row), f"{sanitize(row.name)} is the only member and serves clients"
+        is_healthy_voter(state, row), f"{sanitize(row.name)} is the only member and serves clients"
     )
 
 
-def may_return(snapshot: ClusterState) -> tuple[EndpointRow, ...]:
+def may_return(state: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the unresponsive voters that could come back, because the provider can reach their nodes."""
     return tuple(
         row
-        for row in snapshot.voters
+        for row in state.voters
         if not row.reading.answered and row.node is not None and row.node.run_state is not RunState.UNKNOWN
     )
 
 
 @guard("quorum-gone")
-def _quorum_gone(args: Args, snapshot: ClusterState) -> Answer:
+def _quorum_gone(args: Args, state: ClusterState) -> Answer:
     """Check that the quorum is lost and that starting nodes cannot restore it.
 
     Args: ``old`` (optional; nodes that must not be started because they are empty or lack writes).
     """
-    status = quorum_status(snapshot)
-    if snapshot.data_loss is not None and snapshot.data_loss.keeper:
+    status = quorum_status(state)
+    if state.data_loss is not None and state.data_loss.keeper:
         return Answer(False, "the recovery replaces the cluster that the other members have formed", True)
-    if not snapshot.members_known:
+    if not state.members_known:
         return Answer(False, "the member list is unknown, so a lost quorum cannot be confirmed", True)
     if status.has_quorum:
         return Answer(
             False, f"the cluster has its quorum ({status.sentence()}): replace the failed members instead"
         )
-    answering = sum(row.reading.answered for row in snapshot.voters)
+    answering = sum(row.reading.answered for row in state.voters)
     if answering >= status.quorum:
         return Answer(False, f"{answering} of {status.voters} voters answer: wait for their election", True)
-    startable = [r for r in may_return(snapshot) if r.node is None or r.node.name not in args.get("old", ())]
+    startable = [r for r in may_return(state) if r.node is None or r.node.name not in args.get("old", ())]
     if answering + len(startable) >= quorum_of(status.voters):
         names = ", ".join(sanitize(row.name) for row in startable)
         return Answer(

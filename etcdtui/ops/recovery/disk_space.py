@@ -58,7 +58,7 @@ def space_checks(provider: Provider, nodes: Sequence[str], size: int) -> tuple[C
 
 
 @guard("room-for-restore")
-def _room_for_restore(args: Args, _snapshot: ClusterState) -> Answer:
+def _room_for_restore(args: Args, _state: ClusterState) -> Answer:
     """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
     return Answer(
         False,

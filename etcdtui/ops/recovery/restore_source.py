@@ -40,14 +40,14 @@ def restore_source(
         held: the data of the stopped nodes, by name.
     """
     status, origin = snapshots.snapshot_status(path, copies=True), snapshots.origin_of(path)
-    related = lineage.lineage(status, origin, request.snapshot, held)
-    consequences = lineage.lost_writes(request.snapshot, path, status, origin, held)
+    related = lineage.lineage(status, origin, request.state, held)
+    consequences = lineage.lost_writes(request.state, path, status, origin, held)
     space = space_checks(request.provider, nodes, status.size)
     args = {"path": str(path), "sha256": status.sha256}
     title, call = f"check {path.name}", f"read {path}, compare its checksum"
     if not status.complete:
         # etcdutl rejects a file without a checksum, so the nodes get a copy that has one.
-        copy = file_for(request.snapshot, None, "copy", None)
+        copy = file_for(request.state, None, "copy", None)
         args, call = {**args, "path": str(copy), "copy_of": str(path)}, f"{path} and its SHA-256 > {copy}"
         risk = "if etcd was running when it was copied, it may be damaged"
         consequences = (*consequences, f"warning: {sanitize(path.name)} is {NO_CHECKSUM}: {risk}")

@@ -34,7 +34,7 @@ _COUNT_TIMEOUT = 5.0
 
 
 def guard_undo(
-    undo: Plan, interrupted: InterruptedPlan, snapshot: ClusterState, provider: Provider, lock: str
+    undo: Plan, interrupted: InterruptedPlan, state: ClusterState, provider: Provider, lock: str
 ) -> Plan:
     """Add a guard against losing writes to an undo plan, if the new cluster may have served clients.
 
@@ -53,7 +53,7 @@ def guard_undo(
         "changes": None,
         "revision": 0,
     }
-    first, answering = _first_revisions(founding, plan), _answering(args, snapshot)
+    first, answering = _first_revisions(founding, plan), _answering(args, state)
     if answering:
         now, url = max(answering)
         args["revision"], begun = now, _revisions_since_start(now, first)
@@ -85,9 +85,9 @@ def _first_revisions(founding: list[Step], plan: Plan) -> list[int]:
     return sorted(recorded) or next((s.args["revisions"] for s in plan.steps if s.verb == "keys.count"), [])
 
 
-def _answering(args: Args, snapshot: ClusterState) -> list[tuple[int, str]]:
+def _answering(args: Args, state: ClusterState) -> list[tuple[int, str]]:
     """Return the revision and URL of each responding member of the new cluster."""
-    rows = (row for row in snapshot.rows if row.node is not None and row.node.name in args["nodes"])
+    rows = (row for row in state.rows if row.node is not None and row.node.name in args["nodes"])
     answers = ((row.endpoint, row.reading.answer) for row in rows)
     wanted = args["cluster_id"]
     return [(status.revision, url) for url, status in answers if status and status.cluster_id == wanted]
@@ -143,7 +143,7 @@ def _stored_changes(data: StoredData, first: list[int]) -> int:
 
 
 @guard("new-cluster-unused")
-def _new_cluster_unused(args: Args, snapshot: ClusterState) -> Answer:
+def _new_cluster_unused(args: Args, state: ClusterState) -> Answer:
     """Check that the new cluster has accepted no writes, because the undo would discard them.
 
     Args: ``cluster_id``, ``nodes`` (their names), ``changes`` (writes at planning time, None if unknown),
@@ -153,7 +153,7 @@ def _new_cluster_unused(args: Args, snapshot: ClusterState) -> Answer:
     changes, before = args["changes"], args["revision"]
     if changes is None:
         return Answer(False, f"clients may have written to the new cluster: {archived}", loses_data=True)
-    now = max((revision for revision, _ in _answering(args, snapshot)), default=before)
+    now = max((revision for revision, _ in _answering(args, state)), default=before)
     # Add the writes since planning. There is no baseline if the cluster was down at that time.
     changes += max(0, now - before - _OWN_REVISIONS) if before else 0
     if not changes:
@@ -187,7 +187,7 @@ def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -
 
 
 @guard("old-cluster-unused")
-def _old_cluster_unused(args: Args, _snapshot: ClusterState) -> Answer:
+def _old_cluster_unused(args: Args, _state: ClusterState) -> Answer:
     """Refuse unless the loss is accepted. Args: ``changes`` (writes since the plan started)."""
     changes = plural(args["changes"], "change")
     text = f"the old cluster was running again: {changes} since this plan started will be lost"

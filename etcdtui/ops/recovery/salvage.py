@@ -38,13 +38,13 @@ from etcdtui.providers.orchestrated import Orchestrated
 
 
 @guard("salvage-needed")
-def _salvage_needed(args: Args, snapshot: ClusterState) -> Answer:
+def _salvage_needed(args: Args, state: ClusterState) -> Answer:
     """Refuse if the cluster has a quorum, or could have one without a salvage.
 
     Args: ``node``; ``intact``, the other nodes in whose data no damage was found.
     """
-    quorum, name = quorum_to_elect(snapshot), sanitize(args["node"])
-    healthy = [row for row in snapshot.voters if is_healthy_voter(snapshot, row)]
+    quorum, name = quorum_to_elect(state), sanitize(args["node"])
+    healthy = [row for row in state.voters if is_healthy_voter(state, row)]
     if sum(row.node is None or row.node.name != args["node"] for row in healthy) >= quorum:
         return Answer(False, f"the other members have quorum: `etcdtui replace-member {name}` loses nothing")
     if len(healthy) >= quorum:
@@ -52,7 +52,7 @@ def _salvage_needed(args: Args, snapshot: ClusterState) -> Answer:
     hidden = (State.UNKNOWN, State.NOT_PERMITTED)
     usable = [
         row.name
-        for row in snapshot.rows
+        for row in state.rows
         if row.reading.answered
         or (row.node is not None and row.node.name in args["intact"])
         or (row.state in hidden and (row.node is None or row.node.name != args["node"]))
@@ -83,7 +83,7 @@ def plan_salvage(request: Request) -> Plan:
     """Plan to restore the readable data of the best node on all nodes, or first to stop the pods."""
     provider, name = request.provider, target(request, "salvage")[1].name
     needed = Check("salvage-needed", {"node": name, "intact": []})
-    answer = _salvage_needed(needed.args, request.snapshot)
+    answer = _salvage_needed(needed.args, request.state)
     if not answer.ok and not answer.overridable:
         raise GuardRefused(answer.reason)
     pairs = recovery_steps.pairs_of(request)
@@ -92,7 +92,7 @@ def plan_salvage(request: Request) -> Plan:
         node.run_state is not RunState.STOPPED for _, node in pairs
     )
     # A diagnosis has no reader. It only asks whether the action is possible, so it must not copy the data.
-    if has_pods or request.snapshot.leader_id is not None or request.reader is None:
+    if has_pods or request.state.leader_id is not None or request.reader is None:
         steps = (*recovery_steps.dry_run_step(provider), *_stop_steps(provider, pairs))
         steps = steps or (nodes.bare_stop(*pairs[0]),)
         consequences = (
@@ -111,13 +111,13 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
 
     provider, all_names = request.provider, [node.name for _, node in pairs]
     names = [named] if request.options.get("only") else list(dict.fromkeys((named, *all_names)))
-    default_directory = snapshots.directory_for(request.snapshot.name)
+    default_directory = snapshots.directory_for(request.state.name)
     directory = Path(request.options.get("directory") or default_directory).absolute()
     # Lost writes had revisions that clients have seen, so the bump must not depend on the restore tool.
     tool_bump = REVISION_BUMP if _tools_can_bump(provider, all_names) else 0
     with work_directory(directory) as work:
         copies = NodeCopies(provider, work, REVISION_BUMP - tool_bump)
-        choice = copies.choose(names, request.snapshot.cluster_id)
+        choice = copies.choose(names, request.state.cluster_id)
         best, rescued, database, results = choice.node, choice.rescued, choice.database, copies.results
         # The file has no record, so it never counts as a backup. The name makes repeated reviews share it.
         path = directory / f"salvaged-{rescued.revision}-{snapshots.check(database)[1][:8]}.db"
@@ -215,7 +215,7 @@ SALVAGE = Action(
             label="Snapshot directory",
             kind=Kind.PATH,
             help="for the snapshot and temporary copies",
-            default=lambda request: str(snapshots.directory_for(request.snapshot.name)),
+            default=lambda request: str(snapshots.directory_for(request.state.name)),
         ),
     ),
     group="recovery",

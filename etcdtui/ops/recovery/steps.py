@@ -46,20 +46,20 @@ def pairs_of(request: Request) -> tuple[Pair, ...]:
 
     Raises UsageError if there are none.
     """
-    snapshot = request.snapshot
-    if not snapshot.nodes:
-        raise UsageError(f"{sanitize(snapshot.name)}: no nodes are known", sanitize(snapshot.provider_error))
-    pairs = tuple((snapshot.row_of_node(node.name), node) for node in snapshot.nodes if not node.unreachable)
-    if snapshot.members_known:
+    state = request.state
+    if not state.nodes:
+        raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
+    pairs = tuple((state.row_of_node(node.name), node) for node in state.nodes if not node.unreachable)
+    if state.members_known:
         pairs = tuple((row, node) for row, node in pairs if row is not None and row.member is not None)
     if not pairs:
-        raise UsageError(f"{sanitize(snapshot.name)}: no host of a member can be reached")
+        raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
     return pairs
 
 
 def unmanaged_members(request: Request) -> dict[str, bool]:
     """Map the name of each member that has no node in this profile to whether it responds."""
-    rows = (row for row in request.snapshot.rows if row.member is not None and row.node is None)
+    rows = (row for row in request.state.rows if row.member is not None and row.node is None)
     return {sanitize(row.name): row.reading.answered for row in rows}
 
 
@@ -72,12 +72,12 @@ def absent_sentences(request: Request, survivor: str = "") -> tuple[str, ...]:
     Args:
         survivor: the node that keeps the cluster ID, or empty if a new cluster is created.
     """
-    snapshot = request.snapshot
-    gone = [sanitize(node.name) for node in snapshot.nodes if node.unreachable]
+    state = request.state
+    gone = [sanitize(node.name) for node in state.nodes if node.unreachable]
     gone = list(dict.fromkeys((*gone, *unmanaged_members(request))))
     if not gone:
         return ()
-    names, voters = ", ".join(gone), max(len(snapshot.voters), len(snapshot.nodes))
+    names, voters = ", ".join(gone), max(len(state.voters), len(state.nodes))
     consequences = [f"warning: unreachable nodes keep their old data: {names}"]
     if len(gone) < quorum_of(voters):
         consequences.append(f"{names} alone cannot elect a leader: replace them with R once they are back")

@@ -75,7 +75,7 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
     Args:
         is_recovery: whether the new cluster is created from the data of the only given node.
     """
-    provider, state = request.provider, request.snapshot
+    provider, state = request.provider, request.state
     # A diagnosis has no reader. It only asks whether the action is possible.
     if request.reader is None or not isinstance(provider, HasDataFiles):
         return V2Transfer()
@@ -114,7 +114,7 @@ def _kept(keys: Sequence[str]) -> str:
 
 def _has_pods(request: Request) -> bool:
     """Return whether pods use the volumes, so that they cannot be read yet."""
-    states = {node.run_state for node in request.snapshot.nodes}
+    states = {node.run_state for node in request.state.nodes}
     return isinstance(request.provider, Orchestrated) and states != {RunState.STOPPED}
 
 
@@ -128,7 +128,7 @@ def _is_enabled(provider: Provider, node: str) -> bool:
 def served_keys(request: Request) -> tuple[str, ...] | None:
     """Return the v2 keys that the members serve; None if no member lists them."""
     keys = None
-    for row in request.snapshot.rows:
+    for row in request.state.rows:
         with contextlib.suppress(EtcdtuiError):
             if request.reader is not None and row.reading.answered and not keys:
                 keys = request.reader(row.endpoint).v2_keys(CALL_TIMEOUT)
@@ -142,8 +142,8 @@ def existing_keys(request: Request) -> tuple[str, ...] | None:
     # The API hides keys that start with an underscore, and may need a password.
     with contextlib.suppress(EtcdtuiError):
         if isinstance(request.provider, HasDataFiles):
-            nodes = [row.node.name for row in request.snapshot.rows if row.node and row.member]
-            data = read_newest(request.provider, nodes, snapshots.directory_for(request.snapshot.name))
+            nodes = [row.node.name for row in request.state.rows if row.node and row.member]
+            data = read_newest(request.provider, nodes, snapshots.directory_for(request.state.name))
             return data.keys if data else ()
     return served
 

@@ -53,7 +53,7 @@ _NEWEST_MINOR = (3, 7)
 
 def _recommended_upgrade(request: Request) -> str | None:
     """Return the next version without known issues: a patch release, or else the next minor version."""
-    low = lowest(request.snapshot)
+    low = lowest(request.state)
     if low is None:
         return None
     if (fixed := first_fixed(low)) > low:
@@ -111,12 +111,12 @@ def _check_restart(
     request: Request, rolling: rolling_steps.RollingPlan, *, changes_version: bool
 ) -> tuple[str, ...]:
     names = [node.name for _, node in rolling.pairs]
-    return check_restart(request.provider, request.snapshot, names, changes_version=changes_version)
+    return check_restart(request.provider, request.state, names, changes_version=changes_version)
 
 
 def plan_rolling_restart(request: Request) -> Plan:
     """Plan to restart unhealthy nodes, then learners, followers and the leader."""
-    rolling = rolling_steps.plan_order(request.snapshot, _pause(request))
+    rolling = rolling_steps.plan_order(request.state, _pause(request))
     consequences = (
         *rolling_steps.order_sentences(rolling),
         *_check_restart(request, rolling, changes_version=False),
@@ -149,7 +149,7 @@ ROLLING_RESTART = Action(
 
 def is_stopped(request: Request) -> bool:
     """Return whether all nodes are stopped and the provider can start them individually."""
-    known = request.snapshot.nodes
+    known = request.state.nodes
     stopped = bool(known) and all(node.run_state.has_ended for node in known)
     return stopped and not isinstance(request.provider, Orchestrated)
 
@@ -162,10 +162,10 @@ def _upgrade_while_stopped(
     Args:
         checks: steps to run first.
     """
-    provider, name = upgradable(request.provider), sanitize(request.snapshot.name)
+    provider, name = upgradable(request.provider), sanitize(request.state.name)
     installed = {release.version for release in provider.releases()}
     steps = [*checks]
-    for node in request.snapshot.nodes:
+    for node in request.state.nodes:
         before = provider.node_release(node.name)
         undo = rolling_steps.switch_step(provider, node, before, None) if before in installed else None
         steps.append(rolling_steps.switch_step(provider, node, version, undo))
@@ -213,7 +213,7 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
 def _require_switchable(request: Request, version: str) -> None:
     """Raise ProviderError if a node cannot switch versions at all, so that we do not ask for a tarball."""
     provider = upgradable(request.provider)
-    for node in request.snapshot.nodes if isinstance(provider, ReleaseInstaller) else ():
+    for node in request.state.nodes if isinstance(provider, ReleaseInstaller) else ():
         provider.describe_switch(node.name, version)
 
 
@@ -237,7 +237,7 @@ def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
 
 def upgrade_choices(request: Request) -> tuple[str, ...]:
     """Return the installed versions that the cluster can be upgraded to, oldest first."""
-    low, high, current = (f(request.snapshot) for f in (lowest, highest, cluster_version))
+    low, high, current = (f(request.state) for f in (lowest, highest, cluster_version))
     if low is None or high is None or current is None or not isinstance(request.provider, Upgradable):
         return ()
     return tuple(
@@ -246,7 +246,7 @@ def upgrade_choices(request: Request) -> tuple[str, ...]:
         if (version := parse_version(release.version)) is not None
         # If a downgrade is enabled, also offer the running version, because upgrading to it cancels the
         # downgrade.
-        and (version > low or (version == low and downgrade_target(request.snapshot)))
+        and (version > low or (version == low and downgrade_target(request.state)))
         and version.minor >= high.minor
         and version.minor <= (current[0], current[1] + 1)
     )
@@ -254,14 +254,14 @@ def upgrade_choices(request: Request) -> tuple[str, ...]:
 
 def _outdated(request: Request, target: Version) -> rolling_steps.RollingPlan:
     """Return the rolling order, limited to members that are unhealthy or not yet on the target version."""
-    rolling = rolling_steps.plan_order(request.snapshot, _pause(request))
-    runs = versions_of(request.snapshot)
+    rolling = rolling_steps.plan_order(request.state, _pause(request))
+    runs = versions_of(request.state)
     left = tuple(
         (row, node)
         for row, node in rolling.pairs
         if row.member is None or row.member.id in rolling.broken or runs.get(row.member.id) != target
     )
-    if not left and not stale_downgrade(request.snapshot, target):
+    if not left and not stale_downgrade(request.state, target):
         raise AlreadyDone(f"all members already run etcd {target}")
     return replace(rolling, pairs=left)
 
@@ -272,7 +272,7 @@ def _gated(steps: tuple[Step, ...], gate: Check) -> tuple[Step, ...]:
 
 def _drops_v2(request: Request, target: Version) -> bool:
     """Return whether this is an upgrade to 3.6, which does not start if there is v2 API data."""
-    low = lowest(request.snapshot)
+    low = lowest(request.state)
     return target[:2] == (3, 6) and low is not None and low < (3, 6, 0)
 
 
@@ -314,27 +314,27 @@ def _require_gates(gates: Iterable[Gate]) -> None:
 def plan_upgrade(request: Request) -> Plan:
     """Plan a rolling upgrade with the leader last. If all nodes are stopped, switch them all at once."""
     text, target = _target_version(request, upgrade_choices(request))
-    _require_gates(upgrade_gates(request.snapshot, target))
+    _require_gates(upgrade_gates(request.state, target))
     settings = check_settings(request, target)
     if is_stopped(request):
-        names = [node.name for node in request.snapshot.nodes]
+        names = [node.name for node in request.state.nodes]
         checks = (*_install_steps(request, text), *_v2_checks(request, names, target))
-        notes = (*settings, *upgrade_notes(request.snapshot, target))
+        notes = (*settings, *upgrade_notes(request.state, target))
         return _upgrade_while_stopped(request, text, checks, notes)
     rolling = _outdated(request, target)
     checks = _v2_checks(request, [node.name for _, node in rolling.pairs], target)
     rolled = (
         *_install_steps(request, text),
         *checks,
-        *cancel_steps(request.snapshot, target, rolling),
+        *cancel_steps(request.state, target, rolling),
         *rolling_steps.steps(request.provider, rolling, text),
     )
     steps = _gated(rolled, Check(UPGRADE_GATES, {"version": text}))
     consequences = (
-        *cancel_sentences(request.snapshot, target),
+        *cancel_sentences(request.state, target),
         *settings,
         *((V2_UNKNOWN,) if _drops_v2(request, target) and not checks else ()),
-        *upgrade_notes(request.snapshot, target),
+        *upgrade_notes(request.state, target),
         *rolling_steps.order_sentences(rolling),
         *_check_restart(request, rolling, changes_version=True),
         "if a step fails, the plan stops; undoing it switches the node back to its previous version",
@@ -344,7 +344,7 @@ def plan_upgrade(request: Request) -> Plan:
     return make_plan(
         request,
         UPGRADE.id,
-        f"upgrade {sanitize(request.snapshot.name)} to etcd {text}",
+        f"upgrade {sanitize(request.state.name)} to etcd {text}",
         (*steps, _wait_for_version_step(text, rolling)),
         consequences,
         tuple(row for row, _ in rolling.pairs),
@@ -371,7 +371,7 @@ UPGRADE = Action(
 
 def downgrade_choices(request: Request) -> tuple[str, ...]:
     """Return the installed versions that the cluster can be downgraded to, or else all older ones."""
-    low, high = lowest(request.snapshot), highest(request.snapshot)
+    low, high = lowest(request.state), highest(request.state)
     if low is None or high is None or not isinstance(request.provider, Upgradable):
         return ()
     installed = {
@@ -390,24 +390,24 @@ def plan_downgrade(request: Request) -> Plan:
         how = "name the version, and give its tarball as `release`" if installs else "put one on PATH"
         raise UsageError("no older etcd is available", how)
     text, target = _target_version(request, choices)
-    _require_gates(downgrade_gates(request.snapshot, target))
+    _require_gates(downgrade_gates(request.state, target))
     settings = check_settings(request, target)
     rolling = _outdated(request, target)
     steps = (
         *_install_steps(request, text),
-        *cancel_steps(request.snapshot, target, rolling),
-        *(enable_steps(target) if needs_api(request.snapshot, target) else ()),
+        *cancel_steps(request.state, target, rolling),
+        *(enable_steps(target) if needs_api(request.state, target) else ()),
         *rolling_steps.steps(request.provider, rolling, text),
     )
     return make_plan(
         request,
         DOWNGRADE.id,
-        f"downgrade {sanitize(request.snapshot.name)} to etcd {text}",
+        f"downgrade {sanitize(request.state.name)} to etcd {text}",
         (*_gated(steps, Check(DOWNGRADE_GATES, {"version": text})), _wait_for_version_step(text, rolling)),
         (
             *settings,
-            *cancel_sentences(request.snapshot, target),
-            *_downgrade_sentences(request.snapshot, target),
+            *cancel_sentences(request.state, target),
+            *_downgrade_sentences(request.state, target),
             *rolling_steps.order_sentences(rolling),
             *_check_restart(request, rolling, changes_version=True),
             "save a snapshot first, in case the older etcd does not start on the data",
@@ -418,8 +418,8 @@ def plan_downgrade(request: Request) -> Plan:
     )
 
 
-def _downgrade_sentences(snapshot: ClusterState, target: Version) -> tuple[str, ...]:
-    low = lowest(snapshot)
+def _downgrade_sentences(state: ClusterState, target: Version) -> tuple[str, ...]:
+    low = lowest(state)
     if low is not None and target.minor < low.minor == (3, 5):
         return (
             "the cluster version goes down to 3.4 with the first node; 3.4 cannot read users from 3.5, "
@@ -427,7 +427,7 @@ def _downgrade_sentences(snapshot: ClusterState, target: Version) -> tuple[str, 
             f"keep {DOWNGRADE_COMPAT_FLAG} as long as the cluster runs 3.4: "
             "its WAL refers to 3.5 for a while",
         )
-    if not needs_api(snapshot, target):
+    if not needs_api(state, target):
         return ("the cluster version does not change: members of both versions work together",)
     version = target.minor
     return (
@@ -453,7 +453,7 @@ DOWNGRADE = Action(
 
 def plan_move_leader(request: Request) -> Plan:
     """Plan to transfer leadership to the selected member, regardless of the leader at that time."""
-    row, leader = request.row, request.snapshot.leader_row
+    row, leader = request.row, request.state.leader_row
     if row is None or row.member_id is None:
         raise UsageError("moving leadership needs a member", "select or name one")
     name = sanitize(row.name)

@@ -34,35 +34,35 @@ NODE_FAILURE_GRACE = 20.0
 # -- leadership ----------------------------------------------------------------------------
 
 
-def leads(args: Args, snapshot: ClusterState) -> bool:
+def leads(args: Args, state: ClusterState) -> bool:
     """Return whether the transfer described by the ``leader.move`` arguments has happened."""
-    leader, source = snapshot.leader_id, args.get("from")
+    leader, source = state.leader_id, args.get("from")
     if leader is None:
         return False
     return leader == args["target"] or (source is not None and leader != source)
 
 
 @verification("leader-moved")
-def _leader_moved(args: Args, snapshot: ClusterState) -> CheckResult:
+def _leader_moved(args: Args, state: ClusterState) -> CheckResult:
     """Check that the target is the leader. Takes the arguments of ``leader.move``."""
-    leader = snapshot.leader_id
+    leader = state.leader_id
     if leader is None:
         return CheckResult(False, "no leader is known yet")
-    text = f"{sanitize(snapshot.label(leader))} leads in term {snapshot.raft_term}"
-    return CheckResult(leads(args, snapshot), text)
+    text = f"{sanitize(state.label(leader))} leads in term {state.raft_term}"
+    return CheckResult(leads(args, state), text)
 
 
 @guard("leader-target")
-def _leader_target(args: Args, snapshot: ClusterState) -> Answer:
+def _leader_target(args: Args, state: ClusterState) -> Answer:
     """Check that the target is a healthy voter in sync with the leader.
 
     Takes the arguments of ``leader.move``.
     """
-    if leads(args, snapshot):
-        return Answer(True, f"{sanitize(snapshot.label(snapshot.leader_id))} leads already")
-    row, leader = snapshot.row_of_member(args["target"]), snapshot.leader_row
-    name = sanitize(snapshot.label(args["target"]))
-    if row is None or not is_healthy_voter(snapshot, row):
+    if leads(args, state):
+        return Answer(True, f"{sanitize(state.label(state.leader_id))} leads already")
+    row, leader = state.row_of_member(args["target"]), state.leader_row
+    name = sanitize(state.label(args["target"]))
+    if row is None or not is_healthy_voter(state, row):
         return Answer(False, f"{name} is not a healthy voter and cannot lead")
     if leader is None or not leader.reading.answered:
         return Answer(False, "the leader does not answer, and only it can transfer leadership")
@@ -76,9 +76,9 @@ def _leader_target(args: Args, snapshot: ClusterState) -> Answer:
 
 
 @verification("release-switched")
-def _switched(args: Args, snapshot: ClusterState) -> CheckResult:
+def _switched(args: Args, state: ClusterState) -> CheckResult:
     """Check that the stopped node will start with the given version. Args: ``node``, ``version``."""
-    node = snapshot.node(args["node"])
+    node = state.node(args["node"])
     if node is None:
         return CheckResult(False, f"node {sanitize(args['node'])} is not listed")
     if node.run_state.has_process:
@@ -92,7 +92,7 @@ def _switched(args: Args, snapshot: ClusterState) -> CheckResult:
 # -- settling ------------------------------------------------------------------------------
 
 
-def unhealthy_members(snapshot: ClusterState, exclude: set[int]) -> list[str]:
+def unhealthy_members(state: ClusterState, exclude: set[int]) -> list[str]:
     """Return a description of each unhealthy member.
 
     Args:
@@ -100,31 +100,31 @@ def unhealthy_members(snapshot: ClusterState, exclude: set[int]) -> list[str]:
     """
     return [
         f"{sanitize(row.name)} is {row.state}"
-        for row in snapshot.rows
-        if row.member is not None and row.member.id not in exclude and not is_healthy(snapshot, row)
+        for row in state.rows
+        if row.member is not None and row.member.id not in exclude and not is_healthy(state, row)
     ]
 
 
-def is_healthy(snapshot: ClusterState, row: EndpointRow) -> bool:
+def is_healthy(state: ClusterState, row: EndpointRow) -> bool:
     """Return whether a row's member is a healthy voter, or a learner that knows the leader."""
     status = row.reading.status
     if row.member is not None and row.member.is_learner:
-        return row.reading.answered and status is not None and status.leader == snapshot.leader_id != 0
-    return is_healthy_voter(snapshot, row)
+        return row.reading.answered and status is not None and status.leader == state.leader_id != 0
+    return is_healthy_voter(state, row)
 
 
 @guard("others-well")
-def _others_healthy(args: Args, snapshot: ClusterState) -> Answer:
+def _others_healthy(args: Args, state: ClusterState) -> Answer:
     """Check that all members are healthy. Args: ``apart``, IDs of members to ignore."""
-    if not snapshot.members_known:
+    if not state.members_known:
         return Answer(False, "the member list is unknown, so the members' health cannot be checked", True)
-    if unhealthy := unhealthy_members(snapshot, set(args["apart"])):
+    if unhealthy := unhealthy_members(state, set(args["apart"])):
         return Answer(False, f"not all members are healthy: {', '.join(unhealthy)}", True)
-    return Answer(True, f"all other members are healthy: {quorum_status(snapshot).sentence()}")
+    return Answer(True, f"all other members are healthy: {quorum_status(state).sentence()}")
 
 
 @verification("settled")
-def _healthy_again(args: Args, snapshot: ClusterState) -> CheckResult:
+def _healthy_again(args: Args, state: ClusterState) -> CheckResult:
     """Check that a member and all others have been continuously healthy for some seconds.
 
     etcd treats a member as connected only after 5 s (``server/etcdserver/cluster_util.go``).
@@ -132,29 +132,29 @@ def _healthy_again(args: Args, snapshot: ClusterState) -> CheckResult:
     Args: ``node``, ``member`` (ID or None), ``apart`` (IDs of members to ignore), ``hold`` in seconds,
     ``version`` that the member must run (or None); optionally ``run``, the `Node.run` that must have exited.
     """
-    node = snapshot.node(args["node"])
+    node = state.node(args["node"])
     if args.get("run") and (not_yet := _not_renewed(args, node)):
         return not_yet
     if node is not None and node.run_state.has_ended:
         return CheckResult(False, describe_node(node), lost=True, stable_for=3.0)
     member = args.get("member")
-    row = snapshot.row_of_member(member) if member is not None else snapshot.row_of_node(args["node"])
+    row = state.row_of_member(member) if member is not None else state.row_of_node(args["node"])
     name = sanitize(row.name if row is not None else args["node"])
-    if row is None or not is_healthy(snapshot, row):
-        state = f"{row.state} {sanitize(row.reading.reason)}".strip() if row is not None else "not there"
-        return CheckResult(False, f"{name} is not healthy yet: {state}")
+    if row is None or not is_healthy(state, row):
+        condition = f"{row.state} {sanitize(row.reading.reason)}".strip() if row is not None else "not there"
+        return CheckResult(False, f"{name} is not healthy yet: {condition}")
     status, wanted = row.reading.status, args.get("version")
     if wanted and status is not None and parse_version(status.version) != parse_version(wanted):
         return CheckResult(
             False, f"{name} runs etcd {sanitize(status.version)}, not {wanted}", lost=True, stable_for=3.0
         )
-    if unhealthy := unhealthy_members(snapshot, {*args["apart"], row.member_id or 0}):
+    if unhealthy := unhealthy_members(state, {*args["apart"], row.member_id or 0}):
         return CheckResult(False, f"{name} is healthy; {', '.join(unhealthy)}")
     stable_for = float(args["hold"])
     version = f" with etcd {sanitize(status.version)}" if status is not None else ""
     text = (
         f"{name} is healthy{version} for {stable_for:g} s, and so are the others: "
-        f"{quorum_status(snapshot).sentence()}"
+        f"{quorum_status(state).sentence()}"
     )
     return CheckResult(True, text, stable_for=stable_for)
 
@@ -172,7 +172,7 @@ def _not_renewed(args: Args, node: Node | None) -> CheckResult | None:
 
 
 @verification("renewed")
-def _upgraded(args: Args, snapshot: ClusterState) -> CheckResult:
+def _upgraded(args: Args, state: ClusterState) -> CheckResult:
     """Check that the node was restarted, and that its member is healthy and in sync with the leader.
 
     While too few members are running for a quorum, no member can be healthy, so a process that stays up
@@ -180,14 +180,14 @@ def _upgraded(args: Args, snapshot: ClusterState) -> CheckResult:
 
     Args: ``node``, ``member`` (ID or None); ``run``, the `Node.run` that must have exited.
     """
-    node = snapshot.node(args["node"])
+    node = state.node(args["node"])
     if not_yet := _not_renewed(args, node):
         return not_yet
     member = args.get("member")
-    row = snapshot.row_of_member(member) if member is not None else snapshot.row_of_node(args["node"])
-    name, leader = sanitize(row.name if row is not None else args["node"]), snapshot.leader_row
-    if row is None or not is_healthy(snapshot, row):
-        up, quorum = running_voters(snapshot)
+    row = state.row_of_member(member) if member is not None else state.row_of_node(args["node"])
+    name, leader = sanitize(row.name if row is not None else args["node"]), state.leader_row
+    if row is None or not is_healthy(state, row):
+        up, quorum = running_voters(state)
         if up < quorum:
             return CheckResult(
                 True, f"{name} runs and waits: {up} running, quorum is {quorum}", stable_for=2.0
@@ -198,7 +198,7 @@ def _upgraded(args: Args, snapshot: ClusterState) -> CheckResult:
     if leader is not None and (behind := raft_lag(row, leader)) > TRANSFER_LAG:
         return CheckResult(False, f"{name} is {behind} raft entries behind the leader")
     return CheckResult(
-        True, f"{name} was restarted, is healthy and in sync: {quorum_status(snapshot).sentence()}"
+        True, f"{name} was restarted, is healthy and in sync: {quorum_status(state).sentence()}"
     )
 
 
@@ -208,18 +208,18 @@ ALL_RUN = "all-run"
 
 
 @verification(ALL_RUN)
-def _all_run(args: Args, snapshot: ClusterState) -> CheckResult:
+def _all_run(args: Args, state: ClusterState) -> CheckResult:
     """Check that all members run the given minor version, and that no downgrade is in progress.
 
     Args: ``version``; ``apart``, IDs of members to ignore.
     """
     minor = minor_version(args["version"])
-    for member in snapshot.members:
+    for member in state.members:
         if member.id in args["apart"]:
             continue
-        row = snapshot.row_of_member(member.id)
+        row = state.row_of_member(member.id)
         status = row.reading.status if row is not None and row.reading.answered else None
-        name = sanitize(snapshot.label(member.id))
+        name = sanitize(state.label(member.id))
         if status is None or minor_version(status.version) != minor:
             return CheckResult(False, f"{name} does not answer with etcd {args['version']} yet")
         if (stored := minor_version(status.storage_version or "")) and stored != minor:
@@ -235,14 +235,14 @@ def _all_run(args: Args, snapshot: ClusterState) -> CheckResult:
 
 
 @verification("downgrade-ready")
-def _ready(args: Args, snapshot: ClusterState) -> CheckResult:
+def _ready(args: Args, state: ClusterState) -> CheckResult:
     """Check that all members have enabled the downgrade and converted their data.
 
     Args: ``version``, major and minor; ``enabled``, False to wait until a cancellation has taken effect;
     ``apart``, IDs of members to ignore.
     """
     wanted = minor_version(args["version"])
-    for row in snapshot.rows:
+    for row in state.rows:
         status = row.reading.status
         if row.member is None or row.member.id in args.get("apart", ()):
             continue
@@ -266,28 +266,28 @@ def _ready(args: Args, snapshot: ClusterState) -> CheckResult:
 
 
 @guard(UPGRADE_GATES)
-def _upgrade_gates(args: Args, snapshot: ClusterState) -> Answer:
+def _upgrade_gates(args: Args, state: ClusterState) -> Answer:
     """Check the preconditions of an upgrade. Args: ``version``; ``stopped``, True if no node runs."""
     gates = version_gates if args.get("stopped") else upgrade_gates
-    return _evaluated(gates(snapshot, _version(args)))
+    return _evaluated(gates(state, _version(args)))
 
 
 @guard(DOWNGRADE_GATES)
-def _downgrade_gates(args: Args, snapshot: ClusterState) -> Answer:
+def _downgrade_gates(args: Args, state: ClusterState) -> Answer:
     """Check the preconditions of a downgrade. Args: ``version``."""
-    return _evaluated(downgrade_gates(snapshot, _version(args)))
+    return _evaluated(downgrade_gates(state, _version(args)))
 
 
 @guard("way-back")
-def _can_switch_back(args: Args, snapshot: ClusterState) -> Answer:
+def _can_switch_back(args: Args, state: ClusterState) -> Answer:
     """Check that a member can go back to an older version. Args: ``version``.
 
     The cluster version is raised a few seconds after all members run a higher minor version. From then on,
     etcd rejects older members (``server/etcdserver/cluster_util.go``, isCompatibleWithCluster).
     """
-    low, wanted = lowest(snapshot), _version(args)
-    silent = any(row.member and not row.reading.answered for row in snapshot.rows)
-    enabled = parse_version(downgrade_target(snapshot))
+    low, wanted = lowest(state), _version(args)
+    silent = any(row.member and not row.reading.answered for row in state.rows)
+    enabled = parse_version(downgrade_target(state))
     if low is None or silent or low.minor <= wanted.minor:
         return Answer(True, f"the cluster still accepts members with etcd {sanitize(args['version'])}")
     if enabled is not None and enabled.minor == wanted.minor:
@@ -318,8 +318,8 @@ def check_settings(request: Request, target: Version) -> tuple[str, ...]:
     provider, to = request.provider, target.minor
     if not isinstance(provider, Upgradable):
         return ()
-    given = {sanitize(node.name): provider.node_settings(node.name) for node in request.snapshot.nodes}
-    _require_compatible(request.snapshot, target, given)
+    given = {sanitize(node.name): provider.node_settings(node.name) for node in request.state.nodes}
+    _require_compatible(request.state, target, given)
     if text := _by_nodes({name: refused(settings, target) for name, settings in given.items()}):
         raise GuardRefused(
             f"etcd {to} does not start with these settings: {text}",
@@ -338,13 +338,13 @@ def _by_nodes(by_node: Mapping[str, tuple[str, ...]]) -> str:
 
 
 def _require_compatible(
-    snapshot: ClusterState, target: Version, given: Mapping[str, tuple[Setting, ...]]
+    state: ClusterState, target: Version, given: Mapping[str, tuple[Setting, ...]]
 ) -> None:
     """Check that all nodes have the setting that lets etcd 3.4 start on data written by 3.5.
 
     Raises GuardRefused if any node lacks it.
     """
-    low, high = lowest(snapshot), highest(snapshot)
+    low, high = lowest(state), highest(state)
     if low is None or high is None or target.minor != MIN_DOWNGRADE_TO_34.minor or high < (3, 5, 0):
         return
     without = [name for name, settings in given.items() if not any(map(_is_compatible, settings))]

@@ -9,7 +9,7 @@ from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import minor_version
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
-    FRESH_SNAPSHOT_TIMEOUT,
+    FRESH_TIMEOUT,
     Context,
     executor,
     report_progress,
@@ -28,22 +28,19 @@ def _move_leader(args: Args, context: Context) -> str:
     Args: ``target`` (member ID), ``from`` (member ID or None). If ``from`` is set, the step is satisfied as
     soon as any other member is the leader.
     """
-    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
-    if leads(args, snapshot):
-        return f"{sanitize(snapshot.label(snapshot.leader_id))} leads already"
-    leader = snapshot.leader_id
+    state = context.fresh(FRESH_TIMEOUT)
+    if leads(args, state):
+        return f"{sanitize(state.label(state.leader_id))} leads already"
+    leader = state.leader_id
     if leader is None:
         raise Refused("no leader to transfer leadership from", "wait for an election")
     try:
         context.writer(leader).move_leader(args["target"], CALL_TIMEOUT)
     except (DeadlineExceeded, Unreachable, Refused):
         # The transfer may have succeeded even though the response was lost or an election interfered.
-        if not leads(args, context.fresh(FRESH_SNAPSHOT_TIMEOUT)):
+        if not leads(args, context.fresh(FRESH_TIMEOUT)):
             raise
-    return (
-        f"leadership moved from {sanitize(snapshot.label(leader))} to "
-        f"{sanitize(snapshot.label(args['target']))}"
-    )
+    return f"leadership moved from {sanitize(state.label(leader))} to {sanitize(state.label(args['target']))}"
 
 
 # -- releases ------------------------------------------------------------------------------
@@ -110,12 +107,12 @@ def _check_v2(args: Args, context: Context) -> str:
 
 
 def _enabled_downgrade(context: Context) -> str:
-    """Return the target version of the enabled downgrade, or an empty string. Uses a fresh snapshot.
+    """Return the target version of the enabled downgrade, or an empty string. Uses a fresh state.
 
     Raises Refused if a member's status lacks the downgrade field, e.g. when read through an old etcdctl.
     """
-    snapshot = context.fresh(FRESH_SNAPSHOT_TIMEOUT)
-    for row in snapshot.rows:
+    state = context.fresh(FRESH_TIMEOUT)
+    for row in state.rows:
         status = row.reading.status
         if status is None or not row.reading.answered or minor_version(status.version) < (3, 6):
             continue
@@ -124,7 +121,7 @@ def _enabled_downgrade(context: Context) -> str:
                 f"{sanitize(row.name)}: its etcdctl does not report whether a downgrade is enabled",
                 "install etcdctl 3.6 or newer there, or permit port forwarding",
             )
-    return downgrade_target(snapshot)
+    return downgrade_target(state)
 
 
 @executor("downgrade.validate")
@@ -152,9 +149,9 @@ def _cancel(_args: Args, context: Context) -> str:
     """Call Maintenance.Downgrade CANCEL on a member that reports the downgrade (it has the newer version)."""
     if not _enabled_downgrade(context):
         return "no downgrade is enabled"
-    snapshot = context.snapshot()
-    aware = [status.member_id for status in snapshot.answers if status.downgrade_enabled]
-    member = snapshot.leader_id if snapshot.leader_id in aware or not aware else aware[0]
+    state = context.state()
+    aware = [status.member_id for status in state.answers if status.downgrade_enabled]
+    member = state.leader_id if state.leader_id in aware or not aware else aware[0]
     if member is None:
         raise Refused("no leader", "wait for an election")
     context.writer(member).downgrade("cancel", "", CALL_TIMEOUT)
@@ -163,7 +160,7 @@ def _cancel(_args: Args, context: Context) -> str:
 
 def _leader(context: Context) -> EtcdWriter:
     """Return the API client for the leader. Raises Refused if there is no leader."""
-    leader = context.snapshot().leader_id
+    leader = context.state().leader_id
     if leader is None:
         raise Refused("no leader", "wait for an election")
     return context.writer(leader)

@@ -47,7 +47,7 @@ class RollingPlan:
     stable_for: float = MIN_HEALTHY_PERIOD
 
 
-def plan_order(snapshot: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> RollingPlan:
+def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> RollingPlan:
     """Order the nodes: unhealthy members first, then learners, followers and the leader.
 
     Raises:
@@ -55,39 +55,37 @@ def plan_order(snapshot: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -
         UsageError: if no node is known.
         GuardRefused: if there is no quorum.
     """
-    name = sanitize(snapshot.name)
-    require_member_list(snapshot)
+    name = sanitize(state.name)
+    require_member_list(state)
     if stable_for < MIN_HEALTHY_PERIOD:
         raise UsageError(
             f"--pause {stable_for:g}: etcd only treats a member as connected after {MIN_HEALTHY_PERIOD:g} s",
             f"use at least {MIN_HEALTHY_PERIOD:g}",
         )
-    if not quorum_status(snapshot).has_quorum:
-        raise GuardRefused(f"{name}: {quorum_status(snapshot).sentence()}", "start the stopped members first")
+    if not quorum_status(state).has_quorum:
+        raise GuardRefused(f"{name}: {quorum_status(state).sentence()}", "start the stopped members first")
     pairs: list[Pair] = []
-    for member in snapshot.members:
-        row = snapshot.row_of_member(member.id)
+    for member in state.members:
+        row = state.row_of_member(member.id)
         if row is not None and row.node is not None:
             pairs.append((row, row.node))
     if not pairs:
-        raise UsageError(
-            f"{name}: no member runs on a node of this profile", sanitize(snapshot.provider_error)
-        )
+        raise UsageError(f"{name}: no member runs on a node of this profile", sanitize(state.provider_error))
     here = {row.member_id for row, _ in pairs}
     exclude = frozenset(
         row.member.id
-        for row in snapshot.rows
-        if row.member is not None and row.member.id not in here and not is_healthy(snapshot, row)
+        for row in state.rows
+        if row.member is not None and row.member.id not in here and not is_healthy(state, row)
     )
-    pairs.sort(key=lambda pair: (_rank(snapshot, pair[0]), pair[1].name))
-    broken = frozenset(row.member.id for row, _ in pairs if row.member and not is_healthy(snapshot, row))
-    return RollingPlan(tuple(pairs), exclude, broken, transferee(snapshot), stable_for)
+    pairs.sort(key=lambda pair: (_rank(state, pair[0]), pair[1].name))
+    broken = frozenset(row.member.id for row, _ in pairs if row.member and not is_healthy(state, row))
+    return RollingPlan(tuple(pairs), exclude, broken, transferee(state), stable_for)
 
 
-def _rank(snapshot: ClusterState, row: EndpointRow) -> int:
-    if not is_healthy(snapshot, row):
+def _rank(state: ClusterState, row: EndpointRow) -> int:
+    if not is_healthy(state, row):
         return 0
-    if row.member_id == snapshot.leader_id:
+    if row.member_id == state.leader_id:
         return 3
     return 1 if row.state is State.LEARNER else 2
 
@@ -276,24 +274,24 @@ def enable_steps(target: Version) -> tuple[Step, ...]:
     )
 
 
-def stale_downgrade(snapshot: ClusterState, target: Version) -> str:
+def stale_downgrade(state: ClusterState, target: Version) -> str:
     """Return the version of an enabled downgrade that differs from `target`, or an empty string.
 
     Such a downgrade would pin the cluster version, regardless of the version that the members run.
     """
-    enabled = downgrade_target(snapshot)
+    enabled = downgrade_target(state)
     return "" if minor_version(enabled) == target.minor else enabled
 
 
-def cancel_steps(snapshot: ClusterState, target: Version, rolling: RollingPlan) -> tuple[Step, ...]:
+def cancel_steps(state: ClusterState, target: Version, rolling: RollingPlan) -> tuple[Step, ...]:
     """Return the step that cancels an interrupted downgrade to a different version, if there is one."""
-    enabled = stale_downgrade(snapshot, target)
+    enabled = stale_downgrade(state, target)
     return (_cancel_step(enabled, sorted(rolling.exclude | rolling.broken)),) if enabled else ()
 
 
-def cancel_sentences(snapshot: ClusterState, target: Version) -> tuple[str, ...]:
+def cancel_sentences(state: ClusterState, target: Version) -> tuple[str, ...]:
     """Return the review text for `cancel_steps`."""
-    if not (enabled := stale_downgrade(snapshot, target)):
+    if not (enabled := stale_downgrade(state, target)):
         return ()
     return (f"a downgrade to {sanitize(enabled)} is still enabled: it will be cancelled first",)
 

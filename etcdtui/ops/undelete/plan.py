@@ -85,9 +85,9 @@ def _plan(request: Request, source: Source, review: Review, count: int, size: in
 
 
 @guard("undelete-fits")
-def _fits(args: Args, snapshot: ClusterState) -> Answer:
+def _fits(args: Args, state: ClusterState) -> Answer:
     """Check that the keys do not raise the alarm NOSPACE. Args: ``bytes``."""
-    for row, space in spaces(snapshot):
+    for row, space in spaces(state):
         grown = max(space.size, (space.in_use or space.size) + args["bytes"])
         if space.quota and grown * 100 >= space.quota * QUOTA_FULL_PERCENT and grown > space.size:
             text = (

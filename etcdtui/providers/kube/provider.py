@@ -510,27 +510,27 @@ class KubeProvider(KubePods):
 
         return Lease(self)
 
-    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
+    def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between replicas, pods, PVCs and members."""
         if self.siblings.found:
             from etcdtui.providers.kube.statefulset.findings import shared_budgets
 
             providers = self.siblings.all()
-            shared = tuple(shared_budgets([item.state() for item in providers], len(snapshot.voters)))
-            merged = concat_unique([shared, *(item._findings(snapshot) for item in providers)])
+            shared = tuple(shared_budgets([item.state() for item in providers], len(state.voters)))
+            merged = concat_unique([shared, *(item._findings(state) for item in providers)])
             return tuple(item for item in merged if item.severity is not Severity.OK) or merged[:1]
-        return self._findings(snapshot)
+        return self._findings(state)
 
-    def _findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
-        state = self._state
-        if state is None:
+    def _findings(self, state: ClusterState) -> tuple[Finding, ...]:
+        workload = self._state
+        if workload is None:
             return ()
-        absent = [name for name in state.node_names if name not in state.pods]
+        absent = [name for name in workload.node_names if name not in workload.pods]
         reasons = {node: why for node, (_, why) in self.failures.items()}
         reasons |= {name: self.events.not_created_reason(name) for name in absent}
         from etcdtui.providers.kube.statefulset.findings import drift
 
-        return drift(state, snapshot, reasons, now=time.time(), alone=not self.siblings.found)
+        return drift(workload, state, reasons, now=time.time(), alone=not self.siblings.found)
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         """Return a finding for each required permission, and one that shows whether a restore is possible."""

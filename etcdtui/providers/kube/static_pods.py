@@ -167,9 +167,9 @@ class StaticPods(KubePods):
         options = etcd.options.get(pod, ()) if isinstance(etcd, StaticSet) else ()
         return etcdctl_endpoint(self.container(pod), url, options)
 
-    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
+    def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return a finding that explains the limits of static pods and the alternative."""
-        del snapshot
+        del state
         return (Finding("nodes", Severity.OK, f"{REASON}; {HINT}"),)
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:

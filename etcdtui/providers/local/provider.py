@@ -99,9 +99,9 @@ class LocalReleases:
         """Return an empty string, because a local cluster has no provider summary; see `HasFindings`."""
         return ""
 
-    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
+    def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return a warning if the oldest etcd version in use is unsupported or has a known defect."""
-        del snapshot
+        del state
         running = min(map(self._cluster.next_version, self._cluster.nodes), key=version_key)
         version = parse_version(running)
         if version is None:

@@ -287,11 +287,11 @@ class SshProvider(NodeCapabilities, LoggedIn):
         free = [host.name for host in list(self._hosts.values()) if host.available]
         return f"free: {sanitize(', '.join(free))}" if free else ""
 
-    def findings(self, snapshot: ClusterState) -> tuple[Finding, ...]:
+    def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between members, units, processes and data."""
         from etcdtui.providers.ssh.host.drift import drift
 
-        return drift(self.hosts(), snapshot)
+        return drift(self.hosts(), state)
 
     def _node(self, host: EtcdHost, *, late: bool) -> Node:
         from etcdtui.providers.ssh.connection.connection import Status

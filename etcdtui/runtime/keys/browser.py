@@ -166,15 +166,15 @@ class KeyReader:
 
     def stale_warning(self) -> str:
         """Return the reason that the last response may be stale; empty if it is current."""
-        snapshot = self._session.snapshot()
-        row = next((row for row in snapshot.rows if self._last and row.endpoint == self._last), None)
+        state = self._session.state()
+        row = next((row for row in state.rows if self._last and row.endpoint == self._last), None)
         if row is None or row.state is State.NOT_PERMITTED:
             return ""
         if not row.reading.answered:
             reason = "no longer responds"
         elif row.state is State.NO_LEADER:
             reason = "has no leader"
-        elif (lag := raft_lag(row, snapshot.leader_row)) > TRANSFER_LAG:
+        elif (lag := raft_lag(row, state.leader_row)) > TRANSFER_LAG:
             reason = f"is {lag:,} raft entries behind the leader"
         else:
             return ""
@@ -186,7 +186,7 @@ class KeyReader:
         if latest > self._latest > 0:
             self._written_at = now
         self._latest = max(latest, self._latest)
-        row = next((row for row in self._session.snapshot().rows if row.endpoint == url), None)
+        row = next((row for row in self._session.state().rows if row.endpoint == url), None)
         if row is not None and self.others_write:
             worked = max(0.0, taken - (row.reading.rtt or 0.0))
             rest = _LEADER_PAUSE_FACTOR if row.state is State.LEADER else _PAUSE_FACTOR
@@ -203,7 +203,7 @@ class KeyReader:
         It is smaller while others write or if values may be large.
         """
         spared = most // _BUSY_DIVISOR if self.others_write else most
-        used = max((status.db_size for status in self._session.snapshot().answers), default=0)
+        used = max((status.db_size for status in self._session.state().answers), default=0)
         return max(_MIN_PAGE_KEYS, min(spared, _MAX_SCAN_BYTES * left // max(1, used)))
 
     def _endpoints(self) -> list[str]:
@@ -211,9 +211,7 @@ class KeyReader:
             return row.endpoint != self._last, row.state is State.LEADER, row.reading.rtt or 0.0
 
         # A user who can read keys may lack permission for Status, so include those endpoints.
-        rows = [
-            r for r in self._session.snapshot().rows if r.reading.answered or r.state is State.NOT_PERMITTED
-        ]
+        rows = [r for r in self._session.state().rows if r.reading.answered or r.state is State.NOT_PERMITTED]
         return [row.endpoint for row in sorted(rows, key=rank)]
 
     # -- the tree --------------------------------------------------------------------------
@@ -297,7 +295,7 @@ class KeyReader:
             middle = prefix_end(first[: (len(entry.key) + len(first)) // 2 + 1])
             some += self._some_sizes(middle, end, entry.keys) if is_before(middle, end) else []
             estimate = sum(some) * entry.keys // len(some)
-        used = (status.db_size_in_use or status.db_size for status in self._session.snapshot().answers)
+        used = (status.db_size_in_use or status.db_size for status in self._session.state().answers)
         return Size(min(estimate, max(used, default=estimate)), exact=False)
 
     def _some_sizes(self, start: bytes, end: bytes, most: int) -> list[int]:

@@ -77,7 +77,7 @@ class ClusterMoment:
     def __init__(self, session: Session, revision: int = 0) -> None:
         self._session, self._reader = session, KeyReader(session)
         self._leases: dict[int, bool] = {}
-        self._reader.revision = revision or _revision_of(session.snapshot())
+        self._reader.revision = revision or _revision_of(session.state())
         if not self._reader.revision:
             # This user may read keys, but not the status.
             self._reader.read(b"\0", count_only=True)
@@ -148,7 +148,7 @@ class ClusterMoment:
     @property
     def is_small(self) -> bool:
         """Return whether the database is known to be small enough for a watch without fragments."""
-        sizes = [status.db_size_in_use or status.db_size for status in self._session.snapshot().answers]
+        sizes = [status.db_size_in_use or status.db_size for status in self._session.state().answers]
         return bool(sizes) and max(sizes) <= _MAX_UNFRAGMENTED_DB_BYTES
 
     def watch(self, prefix: bytes, revision: int, *, fragment: bool) -> Watch:
@@ -158,7 +158,7 @@ class ClusterMoment:
         )
 
     def _endpoint(self) -> str:
-        for row in self._session.snapshot().rows:
+        for row in self._session.state().rows:
             if row.reading.answered or row.state is State.NOT_PERMITTED:
                 return row.endpoint
         raise NothingAnswers("no endpoint answers", "check `etcdtui status`")
@@ -412,7 +412,7 @@ def dated_by_cluster(source: Source, session: Session, prefix: bytes) -> Source:
 def open_revision(session: Session, word: str) -> tuple[ClusterMoment, str]:
     """Return the keys of a cluster at a revision or time, and its name. Raises UsageError."""
     # A user who may not read the status does not know the current revision.
-    revision, when = find_revision(session.profile, word, _revision_of(session.snapshot()))
+    revision, when = find_revision(session.profile, word, _revision_of(session.state()))
     return ClusterMoment(session, revision), f"revision {revision}{when}"
 
 

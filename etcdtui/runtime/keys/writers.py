@@ -25,10 +25,10 @@ _ALL = b"\0"
 
 def find_most_written(session: Session, seconds: float) -> Finding:
     """Watch all keys for `seconds` and report the longest prefix that gets more than half of the writes."""
-    snapshot = session.snapshot()
-    rows = [row for row in snapshot.rows if row.reading.answered]
+    state = session.state()
+    rows = [row for row in state.rows if row.reading.answered]
     # Prefer a follower, because it has less load than the leader.
-    rows.sort(key=lambda row: row.member_id == snapshot.leader_id)
+    rows.sort(key=lambda row: row.member_id == state.leader_id)
     writes, sizes = Counter[str](), Counter[str]()
     try:
         if not rows:

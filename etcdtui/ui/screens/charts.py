@@ -331,9 +331,9 @@ class ChartsScreen(Panel[None], AboutMember):
     def on_mount(self) -> None:
         self._read()
 
-    def update_snapshot(self, snapshot: ClusterState) -> None:
+    def update_state(self, state: ClusterState) -> None:
         """Reload the history if a reload is due."""
-        del snapshot
+        del state
         if self._at is None and time.monotonic() - self._read_at > _INTERVAL:
             self._read()
 

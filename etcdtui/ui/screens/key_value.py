@@ -181,7 +181,7 @@ class ValueScreen(Sheet[bool]):
         self._stale_warning = warning = self._reader.stale_warning()
         self.about([*about_lines(shown), *([(Span(warning, "warn"),)] if warning else [])])
 
-    def update_snapshot(self, _: ClusterState) -> None:
+    def update_state(self, _: ClusterState) -> None:
         """Warn if the member that served the value has fallen behind."""
         if self._shown is not None and self._reader.stale_warning() != self._stale_warning:
             self.while_open(self._draw_about)(self._shown)

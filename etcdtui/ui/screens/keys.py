@@ -211,10 +211,10 @@ class KeysScreen(ListSheet[None]):
         return "" if not entry.lease else "leased" if ttl is None else "expired" if ttl < 0 else duration(ttl)
 
     def _current_freshness(self) -> tuple[str, bool]:
-        latest = max((status.revision for status in self._session.snapshot().answers), default=0)
+        latest = max((status.revision for status in self._session.state().answers), default=0)
         return self._reader.stale_warning(), 0 < self._reader.revision < latest
 
-    def update_snapshot(self, _: ClusterState) -> None:
+    def update_state(self, _: ClusterState) -> None:
         """Show when the list has become outdated."""
         if self._current_freshness() != self._freshness and self.query("#sheet-hint"):
             self._draw_title()

@@ -44,7 +44,7 @@ FINDING_LINES = range(5, 16)
 TIMELINE_WITH_MEMBERS = 4
 """Minimum timeline height in lines below the member list. With less space, only one of the two is shown."""
 STALE_GRACE = 5.0
-"""Values are marked as stale if no snapshot arrives for two refresh intervals plus this many seconds."""
+"""Values are marked as stale if no state arrives for two refresh intervals plus this many seconds."""
 PINNED_KEYS = ("help", "palette", "quit")
 """IDs of the keys that are always shown, at the right end."""
 HIDDEN_ACTIONS = frozenset({
@@ -66,7 +66,7 @@ class MainScreen(Screen[None]):
 
     def __init__(
         self,
-        snapshot: ClusterState,
+        state: ClusterState,
         read_only: bool,
         footer: Callable[[int], Line],
         key_of: Callable[[str], str],
@@ -75,7 +75,7 @@ class MainScreen(Screen[None]):
     ) -> None:
         super().__init__()
         self._compositor = PartialCompositor()
-        self.snapshot = snapshot
+        self.state = state
         self._arrived = time.monotonic()
         self._read_only = read_only
         self._footer = footer
@@ -141,12 +141,12 @@ class MainScreen(Screen[None]):
     @property
     def selected(self) -> EndpointRow | None:
         key = self.endpoints.selected_key
-        return self.snapshot.row_by_key(key) if key is not None else None
+        return self.state.row_by_key(key) if key is not None else None
 
     @property
     def worst(self) -> Headline | None:
-        """Return the most severe problem in the displayed snapshot."""
-        return headline(self.snapshot, self._unfinished, demo=self._demo)
+        """Return the most severe problem in the displayed state."""
+        return headline(self.state, self._unfinished, demo=self._demo)
 
     @property
     def _unfinished(self) -> str:
@@ -159,7 +159,7 @@ class MainScreen(Screen[None]):
     def choose(self, choice: ColumnChoice) -> None:
         """Change the columns or the sort order of the endpoint table."""
         self.choice = choice
-        self.show(self.snapshot)
+        self.show(self.state)
 
     @property
     def pane(self) -> str:
@@ -168,61 +168,61 @@ class MainScreen(Screen[None]):
             self._pane = self.focused.id
         return self._pane
 
-    def show(self, snapshot: ClusterState) -> None:
-        follow = moved(self.selected, snapshot)
-        if snapshot is not self.snapshot:
-            self.snapshot, self._arrived = snapshot, time.monotonic()
+    def show(self, state: ClusterState) -> None:
+        follow = moved(self.selected, state)
+        if state is not self.state:
+            self.state, self._arrived = state, time.monotonic()
         if not self._area.width:
             return
-        columns, sheet = render.status_sheet(snapshot)
+        columns, sheet = render.status_sheet(state)
         visible = columns
         if self.choice is not None:
             from etcdtui.model.views.column_choice import chosen, sort_rows
 
-            sheet = sort_rows(snapshot, sheet, columns, self.choice.sort)
+            sheet = sort_rows(state, sheet, columns, self.choice.sort)
             visible = chosen(columns, replace(self.choice, keys=()) if self._wide else self.choice)
         self._fill("endpoints", visible, sheet, follow)
-        if self._to_leader and snapshot.leader_row is not None:
+        if self._to_leader and state.leader_row is not None:
             self._to_leader = False
-            self.endpoints.move_to(snapshot.leader_row.key)
+            self.endpoints.move_to(state.leader_row.key)
         shown = {s.key for s in self.endpoints.slots}
         self._hidden = tuple(c for c in columns if c.key not in shown)
-        self._fill("members", render.MEMBER_COLUMNS, render.member_sheet(snapshot), None)
+        self._fill("members", render.MEMBER_COLUMNS, render.member_sheet(state), None)
         self.show_header()
         self.show_detail()
         self._arrange()
 
-    def turn_to(self, snapshot: ClusterState, read_only: bool) -> None:
+    def turn_to(self, state: ClusterState, read_only: bool) -> None:
         """Switch to another cluster and select its first row."""
         self._read_only, self._past, self.interrupted = read_only, "", ""
         self.unfilter()
         for grid in (self.endpoints, self._members):
             grid.show((), Sheet())
-        self.snapshot = ClusterState(snapshot.name)
+        self.state = ClusterState(state.name)
         self.timeline.replace(())
         self.show_charts((), [])
-        self.show(snapshot)
+        self.show(state)
         self.action_pane("endpoints")
 
-    def show_moment(self, snapshot: ClusterState, events: Iterable[Event], past: str = "") -> None:
-        """Show a snapshot together with the events that preceded it.
+    def show_moment(self, state: ClusterState, events: Iterable[Event], past: str = "") -> None:
+        """Show a state together with the events that preceded it.
 
         Args:
             past: header label for a point in history. Empty for the live view.
         """
         self._past = past
-        self.show(snapshot)
+        self.show(state)
         self.timeline.replace(events)
 
     def show_header(self) -> None:
         lines = render.header_lines(
-            self.snapshot,
+            self.state,
             self._read_only,
             self._area.width,
             self._outdated,
             self._key_of,
             self._past,
-            tour(self.snapshot, self.selected, self._key_of) if self._demo else None,
+            tour(self.state, self.selected, self._key_of) if self._demo else None,
             self._unfinished,
         )
         self._header.show(lines)
@@ -233,13 +233,13 @@ class MainScreen(Screen[None]):
 
     @property
     def _outdated(self) -> float:
-        """Return the age of the snapshot in seconds if the next one is overdue, otherwise 0."""
+        """Return the age of the state in seconds if the next one is overdue, otherwise 0."""
         age = 0 if self._past else time.monotonic() - self._arrived
-        return age if age > 2 * self.snapshot.refresh + STALE_GRACE else 0
+        return age if age > 2 * self.state.refresh + STALE_GRACE else 0
 
     def show_detail(self) -> None:
         width, height = self._area.width, self._detail_height
-        self._detail.show(render.detail_lines(self.snapshot, self.selected, self._hidden, width, height))
+        self._detail.show(render.detail_lines(self.state, self.selected, self._hidden, width, height))
 
     @property
     def _detail_height(self) -> int:
@@ -360,7 +360,7 @@ class MainScreen(Screen[None]):
     # -- events ----------------------------------------------------------------------------
 
     def on_mount(self) -> None:
-        """Start a timer that marks the header as stale when snapshots stop arriving."""
+        """Start a timer that marks the header as stale when states stop arriving."""
         self.set_interval(1.0, self._show_age)
 
     def _show_age(self) -> None:
@@ -374,7 +374,7 @@ class MainScreen(Screen[None]):
     def _lay_out(self, size: Size) -> None:
         self._area = size
         self.show_keys()
-        self.show(self.snapshot)
+        self.show(self.state)
 
     def on_grid_highlighted(self, event: Grid.Highlighted) -> None:
         """Update the details, and select the same member in both tables."""
@@ -424,7 +424,7 @@ class MainScreen(Screen[None]):
             if pane == "timeline":
                 self.timeline.filter(words)
             else:
-                self.show(self.snapshot)
+                self.show(self.state)
 
         self._field = FilterField(changed, self._end_filter, self._words.get(pane, ""))
         self._keys.display = False
@@ -447,7 +447,7 @@ class MainScreen(Screen[None]):
         if filtered:
             self._words = {}
             self.timeline.filter("")
-            self.show(self.snapshot)
+            self.show(self.state)
             self.show_keys()
         return filtered
 
@@ -462,7 +462,7 @@ class MainScreen(Screen[None]):
         grid = self.endpoints
         grid.set_class(self._wide, "-wide")
         grid.fixed = 2 if self._wide else 0
-        self.show(self.snapshot)
+        self.show(self.state)
 
     def action_go(self, where: str) -> None:
         widget = self.query_one(f"#{self.pane}")

@@ -81,7 +81,7 @@ class SettingsScreen(ConfigPanel):
     _rows: Sequence[SettingRow] = ()
 
     def read(self) -> list[Entry]:
-        report = settings_report(self._session, self._session.snapshot())
+        report = settings_report(self._session, self._session.state())
         differing = report.differences
         rows = sorted(report.rows(), key=lambda row: (row.name not in differing, row.name not in TYPES))
         width = max(20, self.app.size.width // 3)
@@ -123,7 +123,7 @@ class CertificatesScreen(ConfigPanel):
     ]
 
     def read(self) -> list[Entry]:
-        facts, now = certificate_facts(self._session.provider, self._session.snapshot()), time.time()
+        facts, now = certificate_facts(self._session.provider, self._session.state()), time.time()
         listed = sorted(facts.certificates, key=lambda fact: not fact.problems_at(now))
         cells = [
             (

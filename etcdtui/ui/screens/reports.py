@@ -27,16 +27,16 @@ from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
 
 
-def details(snapshot: ClusterState, row: EndpointRow) -> list[tuple[str, str]]:
+def details(state: ClusterState, row: EndpointRow) -> list[tuple[str, str]]:
     """Return all known details of a member as (title, sanitized value) pairs."""
     member, node, status = row.member, row.node, row.reading.status
-    out = [(c.title, c.text(snapshot, row)) for c in STATUS_COLUMNS]
+    out = [(c.title, c.text(state, row)) for c in STATUS_COLUMNS]
     out.append(("reason", sanitize(row.reading.reason)))
     if status is not None and row.reading.answered:
         out += [("revision", str(status.revision)), ("leader", f"{status.leader:x}")]
         out.append(("cluster ID", f"{status.cluster_id:x}" if status.cluster_id else ""))
         out.append(("database", space_of(status).sentence()))
-    raised = [alarm.kind for alarm in snapshot.alarms or () if alarm.member_id == row.member_id]
+    raised = [alarm.kind for alarm in state.alarms or () if alarm.member_id == row.member_id]
     out.append(("alarms", sanitize(", ".join(raised))))
     if member is not None:
         out += [("member status", member.status), ("peer addrs", sanitize(", ".join(member.peer_urls)))]
@@ -46,7 +46,7 @@ def details(snapshot: ClusterState, row: EndpointRow) -> list[tuple[str, str]]:
         out += [("pid", str(node.pid or "")), ("node detail", sanitize(node.detail))]
         out += [(sanitize(title), sanitize(value)) for title, value in node.details]
         out += [("data dir", sanitize(node.data_dir)), ("installed etcd", sanitize(node.etcd_version))]
-    out.append(("impact of failure", sanitize(loss_sentence(snapshot, row))))
+    out.append(("impact of failure", sanitize(loss_sentence(state, row))))
     return [(title, value) for title, value in out if value not in ("", "-")]
 
 
@@ -92,31 +92,31 @@ class ValuesScreen(Panel[None]):
 class DetailsScreen(ValuesScreen, AboutMember):
     """Shows all details of a member, and updates them while the panel is open."""
 
-    def __init__(self, snapshot: ClusterState, row: EndpointRow) -> None:
-        super().__init__(sanitize(row.name, 40), details(snapshot, row))
+    def __init__(self, state: ClusterState, row: EndpointRow) -> None:
+        super().__init__(sanitize(row.name, 40), details(state, row))
         self.row_key = row.key
 
-    def update_snapshot(self, snapshot: ClusterState) -> None:
-        row = snapshot.row_by_key(self.row_key)
+    def update_state(self, state: ClusterState) -> None:
+        row = state.row_by_key(self.row_key)
         if row is None:
             self.hint("Member removed; showing last known values · y: copy this value · Esc: close")
         else:
-            self.show_pairs(details(snapshot, row))
+            self.show_pairs(details(state, row))
 
 
 WAITING = EndpointHealth("", "", None, note="waiting for its answer")
 """Placeholder result for an endpoint that has not responded yet."""
 
 
-def preliminary_report(snapshot: ClusterState, *, checked: bool) -> HealthReport:
-    """Build a preliminary health report from a snapshot, for display while the check is running.
+def preliminary_report(state: ClusterState, *, checked: bool) -> HealthReport:
+    """Build a preliminary health report from a state, for display while the check is running.
 
     Args:
         checked: whether the endpoints are about to be checked.
     """
-    rows = [row for row in snapshot.rows if row.endpoint] if checked else []
+    rows = [row for row in state.rows if row.endpoint] if checked else []
     waiting = tuple(replace(WAITING, endpoint=row.endpoint, name=row.name) for row in rows)
-    return HealthReport(waiting, findings(snapshot), snapshot.wall_time)
+    return HealthReport(waiting, findings(state), state.wall_time)
 
 
 def _verdict(item: EndpointHealth) -> Span:

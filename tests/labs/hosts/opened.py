@@ -48,8 +48,8 @@ class Seen:
         self._cv = threading.Condition()
         session.subscribe(self._arrived)
 
-    def _arrived(self, snapshot: ClusterState) -> None:
-        del snapshot
+    def _arrived(self, state: ClusterState) -> None:
+        del state
         with self._cv:
             self._cv.notify_all()
 
@@ -57,7 +57,7 @@ class Seen:
         """Wait until the condition holds for the cluster state, and return the seconds waited."""
         began, timeout = time.monotonic(), scaled_timeout(timeout)
         with self._cv:
-            while not true(self.session.snapshot()):
+            while not true(self.session.state()):
                 left = began + timeout - time.monotonic()
                 if left <= 0:
                     raise TimeoutError(f"not in {timeout:g} s: {self.told()}")
@@ -66,13 +66,13 @@ class Seen:
 
     def told(self) -> str:
         """Describe the rows, for error messages."""
-        snapshot = self.session.snapshot()
+        state = self.session.state()
         rows = [
             f"{row.name}: {row.state} ({row.reading.reason}); "
             + (f"{row.node.run_state}: {row.node.detail}" if row.node else "no node")
-            for row in snapshot.rows
+            for row in state.rows
         ]
-        return " | ".join([*rows, snapshot.provider_error])
+        return " | ".join([*rows, state.provider_error])
 
     def settled(self, answering: int = 3, timeout: float = 30) -> float:
         """Wait until this many members respond, a leader is known, and their nodes are running."""
@@ -88,7 +88,7 @@ class Seen:
 
     def row(self, name: str) -> Any:
         """Return the row of a node or member."""
-        return self.session.snapshot().find(name)
+        return self.session.state().find(name)
 
     def act(self, action: str, node: str = "", override: str | None = None, **options: Any) -> Result:
         """Plan and run an action on a node or the cluster."""

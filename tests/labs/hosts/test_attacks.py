@@ -143,7 +143,7 @@ def test_host_cannot_impersonate_another_member(lab: Lab, cluster: LabCluster, t
         with opened(lab, tmp_path) as seen:
             seen.until(lambda s: any(url in node.client_urls for node in s.nodes if node.name == "n1"))
             seen.until(lambda s: len(s.members) == 3)
-            members = {m.name: m.id for m in seen.session.snapshot().members}
+            members = {m.name: m.id for m in seen.session.state().members}
             with closing(seen.provider.dial(url)) as api:
                 assert api.status(5).member_id == members["n2"]
     finally:

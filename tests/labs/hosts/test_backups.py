@@ -26,7 +26,7 @@ def test_empty_hosts_are_restored_from_object_storage(
     place = f"s3://{BUCKET}/{tmp_path.name}/"
     with opened(hosts, tmp_path) as seen:
         seen.settled()
-        old = seen.session.snapshot().cluster_id
+        old = seen.session.state().cluster_id
         put(seen, b"blue")
         seen.done("snapshot-save", directory=place)
         (saved,) = SnapshotStore.at(place).listing().saved
@@ -36,5 +36,5 @@ def test_empty_hosts_are_restored_from_object_storage(
             hosts[name].run("sh", "-c", f"rm -rf {DATA[kind]}/*")
         seen.done("restore", override="lab", snapshot=f"{place}{saved.path.name}")
         seen.settled()
-        assert seen.session.snapshot().cluster_id != old
+        assert seen.session.state().cluster_id != old
         assert colors(seen) == {"blue"}

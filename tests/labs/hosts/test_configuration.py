@@ -67,7 +67,7 @@ def test_restart_is_refused_while_files_or_settings_would_keep_a_member_out(host
     with opened(hosts, tmp_path) as seen:
         seen.settled()
         assert messages(seen) == []
-        assert read_facts(seen.provider, seen.session.snapshot(), 60).unchecked == ()
+        assert read_facts(seen.provider, seen.session.state(), 60).unchecked == ()
         assert "PRIVATE" not in repr(seen.provider.node_config("n1"))
 
         cluster.issue(n3, days=-1)

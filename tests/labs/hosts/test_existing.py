@@ -35,7 +35,7 @@ def bootstrapped(lab: Lab, root: Path) -> Iterator[tuple[Session, tuple[Machine,
 
 
 def row_of(session: Session, node: str) -> EndpointRow:
-    row = session.snapshot().find(node)
+    row = session.state().find(node)
     assert row is not None
     return row
 

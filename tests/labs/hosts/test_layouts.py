@@ -160,7 +160,7 @@ def upgrade(seen: Seen, layout: Layout) -> None:
     else:
         seen.done("upgrade", version=BUILT["3.7"])
         seen.settled()
-        assert {status.version for status in seen.session.snapshot().answers} == {BUILT["3.7"]}
+        assert {status.version for status in seen.session.state().answers} == {BUILT["3.7"]}
 
 
 def replace_and_remove(seen: Seen, new_console: Console, layout: Layout) -> None:
@@ -219,7 +219,7 @@ def test_settings_are_changed_or_refused_for_the_layout(hosts: Lab, tmp_path: Pa
                 seen.session.prepare("restart-node", seen.row("n1"))
             if "upgrade" not in layout.refused:
                 seen.session.prepare("upgrade", None, {"version": BUILT["3.7"]})
-            assert not settings_report(seen.session, seen.session.snapshot()).errors
+            assert not settings_report(seen.session, seen.session.state()).errors
             if words := SETTINGS_BELONG.get(layout.name):
                 assert words in refused(seen, "settings-set", "", settings="quota-backend-bytes=3GiB")
             else:

@@ -31,7 +31,7 @@ def written(seen: Seen) -> Iterator[Writer]:
     """Write continuously through the jump host, then verify that no acknowledged write was lost."""
 
     def serving() -> list[str]:
-        rows = seen.session.snapshot().rows
+        rows = seen.session.state().rows
         return [row.endpoint for row in rows if row.reading.answered and row.member is not None]
 
     with Writer(serving(), current=serving, reach=seen.provider.dial) as writer:
@@ -58,9 +58,9 @@ def test_scale_down_and_up_works_with_every_service_manager(
         with written(seen):
             seen.done("scale", voters=1)
             (left,) = names(seen)
-            assert [n.name for n in seen.session.snapshot().nodes] == [left]
+            assert [n.name for n in seen.session.state().nodes] == [left]
             # Another console also sees that the nodes were decommissioned.
-            wait_until(lambda: [n.name for n in other.session.snapshot().nodes] == [left], "given up", 30)
+            wait_until(lambda: [n.name for n in other.session.state().nodes] == [left], "given up", 30)
             seen.done("scale", voters=3)
             assert names(seen) == {"n1", "n2", "n3"}
     # A new console detects all nodes and can restart them.
@@ -77,14 +77,14 @@ def test_additional_host_is_set_up_like_its_sibling(lab: Lab, mixed: LabCluster,
     mixed.give_kubelet(lab.spare)
     with opened(lab, tmp_path, hosts=("n2", "n1", "n3", "n4")) as seen:
         seen.settled()
-        assert seen.session.snapshot().provider_note == "free: n4"
+        assert seen.session.state().provider_note == "free: n4"
         with written(seen):
             seen.done("add-member")
             assert names(seen) == set(ALL)
             seen.done("restart-node", "n4")
             seen.done("remove-member", "n4")
             assert names(seen) == set(ALL) - {"n4"}
-            assert "n4" not in {n.name for n in seen.session.snapshot().nodes}
+            assert "n4" not in {n.name for n in seen.session.state().nodes}
             assert lab["n4"].run("sh", "-c", f"ls -d {DATA['static']}.aside-*/member").strip()
             assert lab["n4"].run("pgrep", "-x", "etcd", check=False) == ""
 

@@ -31,8 +31,8 @@ from tests.support.writer import Writer
 pytestmark = pytest.mark.timeout(150)
 
 
-def node_of(snapshot: ClusterState, name: str) -> Node:
-    row = snapshot.find(name)
+def node_of(state: ClusterState, name: str) -> Node:
+    row = state.find(name)
     assert row is not None
     assert row.node is not None
     return row.node
@@ -42,12 +42,12 @@ def runs_none(machine: Machine) -> bool:
     return machine.run("pgrep", "-x", "etcd", check=False) == ""
 
 
-def stopped(name: str, snapshot: ClusterState) -> bool:
-    return node_of(snapshot, name).run_state is RunState.STOPPED
+def stopped(name: str, state: ClusterState) -> bool:
+    return node_of(state, name).run_state is RunState.STOPPED
 
 
-def detail_of(snapshot: ClusterState, name: str) -> str:
-    return node_of(snapshot, name).detail
+def detail_of(state: ClusterState, name: str) -> str:
+    return node_of(state, name).detail
 
 
 def drift_of(seen: Seen) -> str:
@@ -68,7 +68,7 @@ def test_systemd_static_pod_and_process_are_found_stopped_and_started(hosts: Lab
     LabCluster(lab, MIXED).up()
     with opened(lab, tmp_path) as seen:
         seen.settled()
-        words = {n.name: n.detail for n in seen.session.snapshot().nodes}
+        words = {n.name: n.detail for n in seen.session.state().nodes}
         assert "kvstore.service active (running) since " in words["n1"]
         assert f"static pod {MANIFEST_FILE}" in words["n2"]
         assert "started manually" in words["n3"]
@@ -165,9 +165,9 @@ def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, t
             thread.start()
             # Every member logs leadership changes. Retry, because following may start after the first one.
             for _ in range(4):
-                leader = seen.session.snapshot().leader_row
+                leader = seen.session.state().leader_row
                 assert leader is not None
-                other = next(r.name for r in seen.session.snapshot().rows if r.name != leader.name)
+                other = next(r.name for r in seen.session.state().rows if r.name != leader.name)
                 seen.done("move-leader", other)
                 if came.wait(2):
                     break
@@ -302,7 +302,7 @@ def test_tls_files_in_the_kubeadm_layout_are_read_from_the_hosts(hosts: Lab, tmp
     prompter = Answers(pat="pat-secret")
     with opened(hosts, tmp_path, prompter=prompter, hosts=("n1", "pat@n2", "n3")) as seen:
         seen.settled()
-        assert all(row.endpoint.startswith("https://") for row in seen.session.snapshot().rows)
+        assert all(row.endpoint.startswith("https://") for row in seen.session.state().rows)
         assert [p.split(" of ")[0] for p in prompter.prompts] == ["sudo password"]
         seen.done("snapshot-save", directory=str(tmp_path / "saved"))
         assert len(prompter.prompts) == 1
@@ -316,7 +316,7 @@ def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(hosts: Lab, tm
     cluster.up(before=OLDER)
     with opened(lab, tmp_path) as seen:
         seen.settled()
-        assert {status.version for status in seen.session.snapshot().answers} == {DEBIAN}
+        assert {status.version for status in seen.session.state().answers} == {DEBIAN}
         assert isinstance(seen.provider, Upgradable)
         assert [release.version for release in seen.provider.releases()] == [DEBIAN, *BUILT.values()]
         with Writer(seen.provider.seeds(), reach=seen.provider.dial) as writer:

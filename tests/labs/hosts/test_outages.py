@@ -41,8 +41,8 @@ cp -a kept/. default/
 EMPTY = "systemctl stop etcd; cd /var/lib/etcd && umount default && rmdir default && mv kept default"
 
 
-def row_of(snapshot: ClusterState, name: str) -> EndpointRow:
-    row = snapshot.find(name)
+def row_of(state: ClusterState, name: str) -> EndpointRow:
+    row = state.find(name)
     assert row is not None
     return row
 
@@ -58,7 +58,7 @@ def test_lost_jump_host_makes_all_members_unknown_until_it_returns(
         console.wait_for("3 of 3 voters healthy")
         lab.jump.power(False)
         seen.until(lambda s: all(r.state is State.UNKNOWN for r in s.rows), DETECTION_TIMEOUT)
-        assert all("ops@jump" in r.reading.reason for r in seen.session.snapshot().rows), seen.told()
+        assert all("ops@jump" in r.reading.reason for r in seen.session.state().rows), seen.told()
         seen.until(lambda s: all(n.run_state is RunState.UNKNOWN for n in s.nodes), DETECTION_TIMEOUT)
         console.wait_for("Quorum unknown")
         # A console quits promptly, and so does a session that never managed to connect.
@@ -137,10 +137,10 @@ def test_member_partitioned_from_its_peers_is_reported(lab: Lab, cluster: LabClu
             seen.until(
                 lambda s: s.label(s.leader_id) in ("n1", "n2") and row_of(s, "n3").state is State.NO_LEADER
             )
-            leader = seen.session.snapshot().label(seen.session.snapshot().leader_id)
+            leader = seen.session.state().label(seen.session.state().leader_id)
             view = f"n1, n2 follow {leader}; n3 knows no leader"
             wait_until(lambda: f"n3 cut off from the leader: {view}" in timeline(seen), "it is told")
-            message = loss_sentence(seen.session.snapshot(), seen.row("n3"))
+            message = loss_sentence(seen.session.state(), seen.row("n3"))
             assert message == f"n3 is cut off from its peers: {view}"
             assert "quorum lost" not in timeline(seen)
         finally:
@@ -168,9 +168,9 @@ def test_polling_tolerates_network_latency_and_stalls(lab: Lab, cluster: LabClus
         assert all(sample is not None and sample > 0.1 for sample in rtt)
 
 
-def told_by(snapshot: ClusterState, name: str) -> tuple[int, int]:
+def told_by(state: ClusterState, name: str) -> tuple[int, int]:
     """Return the cluster ID and leader that a member reports, or zeros if it has not responded."""
-    status = row_of(snapshot, name).reading.status
+    status = row_of(state, name).reading.status
     return (status.cluster_id, status.leader) if status else (0, 0)
 
 
@@ -187,11 +187,11 @@ def test_forbidden_forwarding_falls_back_to_the_hosts_etcdctl(
             seen.done("stop-node", "n1")
             seen.done("start-node", "n1")
             seen.settled()
-            leader = seen.session.snapshot().leader_row
+            leader = seen.session.state().leader_row
             assert leader is not None
             if leader.name != "n1":
                 seen.done("move-leader", "n1")
-            other_name = next(r.name for r in seen.session.snapshot().rows if r.name != "n1")
+            other_name = next(r.name for r in seen.session.state().rows if r.name != "n1")
             seen.done("move-leader", other_name)
     finally:
         lab["n1"].run("rm", "/etc/ssh/sshd_config.d/no.conf")
@@ -210,7 +210,7 @@ def test_changed_host_key_is_refused_with_its_known_hosts_line(
         seen.until(lambda s: sum(r.reading.answered for r in s.rows) >= 2)
         seen.until(lambda s: any("has changed" in row.reading.reason for row in s.rows))
         seen.until(lambda s: any("has changed" in node.detail for node in s.nodes))
-        (node,) = (n for n in seen.session.snapshot().nodes if "has changed" in n.detail)
+        (node,) = (n for n in seen.session.state().nodes if "has changed" in n.detail)
         assert node.name == "n2"
         assert f"{known}:{n2 + 1}" in node.detail
 

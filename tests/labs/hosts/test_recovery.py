@@ -30,7 +30,7 @@ KINDS = ("systemd", "static", "process")
 
 def put(seen: Seen, value: bytes) -> None:
     """Write the test key."""
-    row = next(row for row in seen.session.snapshot().rows if row.reading.answered)
+    row = next(row for row in seen.session.state().rows if row.reading.answered)
     api = seen.provider.dial(row.endpoint)
     api.put(b"color", value, 5)
     api.close()
@@ -54,7 +54,7 @@ def test_snapshot_becomes_a_new_cluster(hosts: Lab, tmp_path: Path) -> None:
     prompter = Answers(sudo="pat-secret")
     with opened(hosts, tmp_path, prompter=prompter, hosts=("n1", "n2", "pat@n3")) as seen:
         seen.settled()
-        old = seen.session.snapshot().cluster_id
+        old = seen.session.state().cluster_id
         put(seen, b"blue")
         seen.done("snapshot-save", directory=str(tmp_path / "saved"))
         (file,) = (tmp_path / "saved").glob("*.db")
@@ -62,7 +62,7 @@ def test_snapshot_becomes_a_new_cluster(hosts: Lab, tmp_path: Path) -> None:
         message = seen.done("restore", override="lab", snapshot=str(file))
         assert "hold 1 key, the same as the snapshot" in message
         seen.settled()
-        assert seen.session.snapshot().cluster_id != old
+        assert seen.session.state().cluster_id != old
         assert colors(seen) == {"blue"}
         for machine, kind in zip(hosts.nodes, KINDS, strict=True):
             assert machine.run("sh", "-c", f"ls -d {DATA[kind]}.shelf-*/member").strip()
@@ -81,7 +81,7 @@ def test_quorum_is_recovered_from_the_survivor(hosts: Lab, tmp_path: Path, kind:
     with opened(hosts, tmp_path) as seen:
         seen.settled()
         put(seen, b"green")
-        if seen.session.snapshot().leader_row is not seen.row(survivor):
+        if seen.session.state().leader_row is not seen.row(survivor):
             seen.done("move-leader", survivor)
         for name in set(NODES) - {survivor}:
             result = seen.act("stop-node", name, override="lab")

@@ -92,7 +92,7 @@ def hurried(plan: Plan) -> Plan:
 
 def leader_of(session: Session) -> str:
     """Return the leader's name in the session's latest snapshot."""
-    row = session.snapshot().leader_row
+    row = session.state().leader_row
     assert row is not None
     return row.name
 
@@ -133,7 +133,7 @@ class Console:
 
     def endpoints(self) -> list[str]:
         """Return the endpoints of the responding members, or all endpoints if none responds."""
-        rows = [row for row in self.session.snapshot().rows if row.endpoint]
+        rows = [row for row in self.session.state().rows if row.endpoint]
         return [row.endpoint for row in rows if row.reading.answered] or [row.endpoint for row in rows]
 
     def told(self) -> list[str]:

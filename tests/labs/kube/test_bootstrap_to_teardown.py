@@ -44,7 +44,7 @@ class Life:
         def well(shot: ClusterState) -> bool:
             return len(shot.answers) == len(shot.voters) == len(shot.members) and shot.leader_id is not None
 
-        wait_until(lambda: well(self.session.snapshot()), "all are well", 60, 0.3)
+        wait_until(lambda: well(self.session.state()), "all are well", 60, 0.3)
         return sorted(member.name for member in self.session.fresh(5).members)
 
     def put(self, value: bytes) -> None:

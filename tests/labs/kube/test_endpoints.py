@@ -180,11 +180,11 @@ def test_pod_deletion_is_detected_immediately_and_the_new_pod_is_reconnected(
             return pod is None or bool(pod["metadata"]["uid"] != uid)
 
         def renewed() -> bool:
-            row = console.session.snapshot().find("etcd-2")
+            row = console.session.state().find("etcd-2")
             return row is not None and row.node is not None and row.node.run != before["etcd-2"]
 
         def seen() -> bool:
-            row = console.session.snapshot().find("etcd-2")
+            row = console.session.state().find("etcd-2")
             return row is None or not row.reading.answered or renewed()
 
         # With polling effectively off, the change can only come from the watch or a closed connection.

@@ -282,7 +282,7 @@ def test_every_action_on_two_deviations(place: Place, tmp_path: Path, pair: tupl
 
 def restored(case: Case, writer: Writer, where: Path) -> None:
     """Save a snapshot, restore it, and check that no acknowledged write was lost."""
-    urls = [row.endpoint for row in case.console.session.snapshot().rows]
+    urls = [row.endpoint for row in case.console.session.state().rows]
     tally = writer.verify(urls[:1])
     if not tally.acknowledged or tally.lost:
         case.wrong.append(f"writes: {tally}")

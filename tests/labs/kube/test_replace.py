@@ -28,7 +28,7 @@ def test_member_with_lost_data_is_replaced_on_a_new_pvc(place: Place, tmp_path: 
         place.end_container("etcd-1", "rm -rf /var/lib/etcd/data/member")
 
         def broken() -> bool:
-            row = console.session.snapshot().find("etcd-1")
+            row = console.session.state().find("etcd-1")
             return row is not None and row.node is not None and row.node.run_state is RunState.FAILED
 
         wait_until(broken, "it fails", 90, 0.3)

@@ -159,7 +159,7 @@ def test_quorum_is_recovered_from_a_running_pod_and_from_a_pvc(place: Place, tmp
             return len(shot.answers) == 1 and failed == ["etcd-1", "etcd-2"]
 
         wait_until(lost, "two members are lost", 90, 0.5)
-        wait_until(lambda: len(console.session.snapshot().answers) == 1, "it is shown")
+        wait_until(lambda: len(console.session.state().answers) == 1, "it is shown")
         plan = console.session.prepare("recover-quorum", None, {"directory": str(tmp_path / "saved")})
         assert [step.verb for step in plan.steps] == [
             "restore.rehearse", "nodes.stop", "data.salvage", *["data.shelve"] * 3, *["node.restore"] * 3,
@@ -172,7 +172,7 @@ def test_quorum_is_recovered_from_a_running_pod_and_from_a_pvc(place: Place, tmp
         # Now all pods are stopped and one PVC is deleted.
         carried_out(console.session, console.session.prepare("stop-all"))
         place.run("delete", "pvc", "data-etcd-0")
-        wait_until(lambda: all(n.run_state is RunState.STOPPED for n in console.session.snapshot().nodes), "")
+        wait_until(lambda: all(n.run_state is RunState.STOPPED for n in console.session.state().nodes), "")
         with pytest.raises(GuardRefused, match="etcd-0 would start without data: the PVC is gone"):
             console.session.prepare("start-all")
         options = {"node": "etcd-1", "directory": str(tmp_path / "salvaged")}

@@ -27,7 +27,7 @@ def test_self_registering_set_is_scaled_and_repaired(place: Place, tmp_path: Pat
         place.end_container("etcd-3")
 
         def loops() -> bool:
-            row = console.session.snapshot().find("etcd-3")
+            row = console.session.state().find("etcd-3")
             node = row.node if row is not None else None
             return node is not None and bool(node.restarts) and node.run_state is RunState.FAILED
 

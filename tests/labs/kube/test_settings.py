@@ -67,7 +67,7 @@ def test_settings_are_changed_pod_by_pod(place, tmp_path, source, version):
                 assert result.outcome is Outcome.FAILED and "rolled back" in result.message, result.message
                 assert place.get("statefulset", "etcd")["spec"]["template"] == before
             elif source in ("envFrom", "script"):
-                rows = settings_report(session, session.snapshot()).rows()
+                rows = settings_report(session, session.state()).rows()
                 assert ("election-timeout", "1500", "", "all") in [row[:4] for row in rows]
                 done(session.execute(console.prepare("settings-unset", names="heartbeat-interval")))
                 assert "heartbeat" not in str(place.get("configmap", "etcd-config")["data"]).lower()

@@ -43,7 +43,7 @@ def test_action_saves_to_an_address_and_prunes(any_s3: None, saved: Path) -> Non
     (step,) = SNAPSHOT_SAVE.plan(request(Snapshots(), directory=where, keep=1)).steps
     assert f" > {where}/" in step.call
     member = SavedMember(saved.read_bytes())
-    context = SimpleNamespace(snapshot=lambda: CLUSTER, reader=lambda _url: member)
+    context = SimpleNamespace(state=lambda: CLUSTER, reader=lambda _url: member)
     for _ in range(2):
         text = EXECUTORS[step.verb](step.args, cast("Any", context))
     assert "SHA-256 verified" in text and "; deleted, beyond the last 1: " in text

@@ -165,9 +165,9 @@ def test_secrets_are_redacted(tmp_path: Path, text: str) -> None:
 
 
 def test_control_sequences_from_the_cluster_are_escaped(tmp_path: Path) -> None:
-    snapshot = ClusterState("lab", members=(Member(1, "\x1b[31mred\n{}"),), members_known=True)
+    state = ClusterState("lab", members=(Member(1, "\x1b[31mred\n{}"),), members_known=True)
     log = AuditLog(tmp_path / "audit.jsonl")
-    log.write(record(members_before=members_of(snapshot)))
+    log.write(record(members_before=members_of(state)))
     raw = log.path.read_bytes()
     assert not re.search(rb"[\x00-\x09\x0b-\x1f]", raw)
     assert raw.count(b"\n") == 1

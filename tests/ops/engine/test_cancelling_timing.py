@@ -19,8 +19,8 @@ from tests.ops.scripted import Clock, Cluster, Signal, clock
 __all__ = ["clock"]
 
 
-def running(snapshot: ClusterState) -> set[str]:
-    return {node.name for node in snapshot.nodes if node.run_state is RunState.RUNNING}
+def running(state: ClusterState) -> set[str]:
+    return {node.name for node in state.nodes if node.run_state is RunState.RUNNING}
 
 
 @pytest.mark.parametrize(("action", "apart"), [("restart-node", 1), ("rolling-restart", 7)])
@@ -31,7 +31,7 @@ def test_cancelling_at_any_point_leaves_no_node_stopped(
     for moment in range(1, 10_000, apart):
         world = World([Seat(n, n) for n in (1, 2, 3)], "3.6.17", leader=1)
         made = Cluster(clock, AuditLog(tmp_path / "audit.jsonl"), world)
-        before, stop = made.snapshot(), Signal(clock)
+        before, stop = made.state(), Signal(clock)
         row = before.row_of_node("n2") if action == "restart-node" else None
         plan = next(a for a in ACTIONS if a.id == action).plan(Request(before, made, row, {}, f"p{moment}"))
         made.on("fresh", stop.set, moment)

@@ -59,17 +59,17 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
 
 
-def unlisted(snapshot: ClusterState) -> ClusterState:
+def unlisted(state: ClusterState) -> ClusterState:
     """Return the state in which no member responds and no member list was ever read."""
-    rows = tuple(replace(row, member=None) for row in snapshot.rows)
-    return replace(snapshot, rows=rows, members=(), members_known=False)
+    rows = tuple(replace(row, member=None) for row in state.rows)
+    return replace(state, rows=rows, members=(), members_known=False)
 
 
-def never_started(snapshot: ClusterState) -> ClusterState:
+def never_started(state: ClusterState) -> ClusterState:
     """Return the state in which n3 was added but has never run."""
     added = Member(3, "", (peer(3),))
-    rows = tuple(replace(r, member=added) if r.member and r.member.id == 3 else r for r in snapshot.rows)
-    return replace(snapshot, rows=rows, members=(*snapshot.members[:2], added))
+    rows = tuple(replace(r, member=added) if r.member and r.member.id == 3 else r for r in state.rows)
+    return replace(state, rows=rows, members=(*state.members[:2], added))
 
 
 ONE_DOWN, ALL_DOWN = simple(3, down=(3,)), simple(3, down=(1, 2, 3))
@@ -77,7 +77,7 @@ LOST, NONE = "n3 has lost its data: /data holds no data, and ", "n3 holds no dat
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "site", "problem", "asked"),
+    ("state", "site", "problem", "asked"),
     [
         (ONE_DOWN, Disks(n3=full(3)), "", ["n3"]),
         (ONE_DOWN, Disks(n3=EMPTY), f"{LOST}member 3 has run", ["n3"]),
@@ -107,9 +107,9 @@ LOST, NONE = "n3 has lost its data: /data holds no data, and ", "n3 holds no dat
     ],
 )  # fmt: skip
 def test_voter_that_lost_its_data_does_not_start(
-    snapshot: ClusterState, site: Disks, problem: str, asked: list[str] | None
+    state: ClusterState, site: Disks, problem: str, asked: list[str] | None
 ) -> None:
-    check = check_start(site, snapshot, "n3")
+    check = check_start(site, state, "n3")
     assert check.problem.startswith(problem) and bool(check.problem) == bool(problem), check.problem
     assert asked is None or site.asked == asked
     if problem:
@@ -201,7 +201,7 @@ def test_wrong_clock_does_not_hide_older_data(ahead: float) -> None:
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "had", "asked"),
+    ("state", "had", "asked"),
     [
         # The leader is at index 99.
         (ONE_DOWN, 99, False),
@@ -213,19 +213,19 @@ def test_wrong_clock_does_not_hide_older_data(ahead: float) -> None:
     ],
 )
 def test_removing_a_member_that_had_newer_data_needs_override(
-    snapshot: ClusterState, had: int, asked: bool
+    state: ClusterState, had: int, asked: bool
 ) -> None:
-    row = snapshot.row_of_node("n3")
-    assert row is not None and check_removal(snapshot, row) == ()
+    row = state.row_of_node("n3")
+    assert row is not None and check_removal(state, row) == ()
     last_seen.accept("n3", full(3, had))
-    check = check_removal(snapshot, row)
+    check = check_removal(state, row)
     assert len(check) == asked
     if check:
-        verdict = evaluate(check[0], snapshot)
+        verdict = evaluate(check[0], state)
         assert (verdict.ok, verdict.overridable) == (False, True)
         assert "n3 was at revision 10, and the cluster is at 10 now: if the others" in verdict.reason
         # The cluster has caught up since planning.
-        assert evaluate(check[0], says(snapshot, raft_index=had)).ok
+        assert evaluate(check[0], says(state, raft_index=had)).ok
         assert not evaluate(check[0], ALL_DOWN).ok
 
 
@@ -276,7 +276,7 @@ OTHER = replace(full(1), cluster_id=7)
 
 
 @pytest.mark.parametrize(
-    ("verb", "held", "snapshot", "fields", "problem"),
+    ("verb", "held", "state", "fields", "problem"),
     [
         ("data.shelve", full(1), ALL_DOWN, {"clusters": (CLUSTER,)}, ""),
         (
@@ -299,8 +299,8 @@ OTHER = replace(full(1), cluster_id=7)
     ],
 )
 def test_data_of_another_cluster_or_member_is_not_moved(
-    verb: str, held: StoredData | None, snapshot: ClusterState, fields: dict[str, Any], problem: str
+    verb: str, held: StoredData | None, state: ClusterState, fields: dict[str, Any], problem: str
 ) -> None:
     plan = Plan("p1", "test", "test", "lab", CLUSTER, (), **fields)
-    result = foreign_data(Disks(n1=held), plan, Step(verb, {"node": "n1", "member": 1}, "", ""), snapshot)
+    result = foreign_data(Disks(n1=held), plan, Step(verb, {"node": "n1", "member": 1}, "", ""), state)
     assert result.startswith(problem) and bool(result) == bool(problem), result

@@ -17,8 +17,8 @@ NOBODY = ClusterState("lab", nodes=(node(1),))
 DENIED = silent(State.NOT_PERMITTED, "permission denied")
 
 
-def changed(snapshot: ClusterState, **fields: Any) -> ClusterState:
-    return replace(snapshot, **fields)
+def changed(state: ClusterState, **fields: Any) -> ClusterState:
+    return replace(state, **fields)
 
 
 def seen(readings: dict[int, Reading], states: dict[int, RunState] | None = None) -> ClusterState:
@@ -72,7 +72,7 @@ def test_review_lists_refusals_then_warnings_then_passes(monkeypatch: pytest.Mon
         "silent": Verdict(Check("silent"), True, ""),
     }
     monkeypatch.setattr(guards, "initial_checks", lambda plan: [Check(name) for name in verdicts])
-    monkeypatch.setattr(guards, "evaluate", lambda check, snapshot: verdicts[check.name])
+    monkeypatch.setattr(guards, "evaluate", lambda check, state: verdicts[check.name])
     assert [v.reason for v in guards.review(planned(), NOBODY)] == ["refused", "warned", "fine"]
 
 
@@ -101,7 +101,7 @@ STRANGER = picture(
 
 
 @pytest.mark.parametrize(
-    ("check", "snapshot", "ok", "overridable", "reason"),
+    ("check", "state", "ok", "overridable", "reason"),
     [
         (cluster_of(CLUSTER), simple(3), True, False, "cluster ID matches the plan: c1"),
         (cluster_of(7), simple(3), False, False, "cluster ID mismatch: the plan is for 7, the endpoints bel"),
@@ -146,9 +146,9 @@ STRANGER = picture(
     ],
 )  # fmt: skip
 def test_guard_boundary_cases(
-    check: Check, snapshot: ClusterState, ok: bool, overridable: bool, reason: str
+    check: Check, state: ClusterState, ok: bool, overridable: bool, reason: str
 ) -> None:
-    verdict = evaluate(check, snapshot)
+    verdict = evaluate(check, state)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
     assert verdict.reason.startswith(reason) and bool(verdict.reason) == bool(reason), verdict.reason
     if "may still vote" not in reason:
@@ -159,7 +159,7 @@ OFF, RUNS = RunState.STOPPED, RunState.RUNNING
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "down"),
+    ("state", "down"),
     [
         (simple(3), False),
         (simple(3, down=(3,)), True),
@@ -171,10 +171,10 @@ OFF, RUNS = RunState.STOPPED, RunState.RUNNING
         (seen({1: silent(), 2: silent(), 3: silent(State.UNKNOWN)}, {1: OFF, 2: OFF}), False),
     ],
 )
-def test_voter_is_down_only_if_it_certainly_cannot_vote(snapshot: ClusterState, down: bool) -> None:
-    row = snapshot.row_of_member(3)
+def test_voter_is_down_only_if_it_certainly_cannot_vote(state: ClusterState, down: bool) -> None:
+    row = state.row_of_member(3)
     assert row is not None
-    assert is_down(snapshot, row) is down
+    assert is_down(state, row) is down
 
 
 WITH_LEARNER = picture(
@@ -186,7 +186,7 @@ UNSTARTED = Member(3, "", ("http://10.0.0.3:2380",))
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "temporary"),
+    ("state", "temporary"),
     [
         (simple(3), False),
         (simple(3, down=(3,)), False),
@@ -211,5 +211,5 @@ UNSTARTED = Member(3, "", ("http://10.0.0.3:2380",))
         (seen({1: answer(1), 2: answer(2), 3: answer(7, 1, 4)}), False),
     ],
 )
-def test_temporary_refusals_are_recognized(snapshot: ClusterState, temporary: bool) -> None:
-    assert is_temporary(snapshot) is temporary
+def test_temporary_refusals_are_recognized(state: ClusterState, temporary: bool) -> None:
+    assert is_temporary(state) is temporary

@@ -33,14 +33,14 @@ from tests.ops.worlds import (
 BY_ID = {a.id: a for a in ACTIONS}
 
 
-def stopping(snapshot: ClusterState, *numbers: int) -> Verdict:
+def stopping(state: ClusterState, *numbers: int) -> Verdict:
     args = {"members": list(numbers), "nodes": [f"n{n}" for n in numbers], "doing": "stopping"}
-    return evaluate(Check("quorum-after-loss", args), snapshot)
+    return evaluate(Check("quorum-after-loss", args), state)
 
 
-def make(action: str, snapshot: ClusterState, node_name: str = "") -> Plan:
-    row = snapshot.row_of_node(node_name) if node_name else None
-    return BY_ID[action].plan(Request(snapshot, PlanningProvider(), row, {}, "p1"))
+def make(action: str, state: ClusterState, node_name: str = "") -> Plan:
+    row = state.row_of_node(node_name) if node_name else None
+    return BY_ID[action].plan(Request(state, PlanningProvider(), row, {}, "p1"))
 
 
 # -- properties ----------------------------------------------------------------------------
@@ -54,13 +54,13 @@ def make(action: str, snapshot: ClusterState, node_name: str = "") -> Plan:
 )
 def test_no_accepted_plan_breaks_quorum(world: World, action: Action, data: st.DataObject) -> None:
     """For any observed state, a plan that passes without an override keeps a working cluster working."""
-    row = data.draw(st.sampled_from(world.snapshot.rows)) if action.scope is Scope.NODE else None
+    row = data.draw(st.sampled_from(world.state.rows)) if action.scope is Scope.NODE else None
     try:
-        plan = action.plan(Request(world.snapshot, PlanningProvider(), row, {}, "p1"))
+        plan = action.plan(Request(world.state, PlanningProvider(), row, {}, "p1"))
     except UsageError:
         assume(False)
     assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
-    accepted = all(evaluate(check, world.snapshot).ok for check in initial_checks(plan))
+    accepted = all(evaluate(check, world.state).ok for check in initial_checks(plan))
     lost = {int(step.args["node"][1:]) for step in plan.steps if step.verb in ("node.stop", "node.kill")}
     if accepted and len(world.voting) >= world.quorum:
         assert len(world.voting - lost) >= world.quorum
@@ -131,62 +131,62 @@ def test_refusal_is_temporary_if_the_next_poll_may_differ() -> None:
 
 def test_no_member_is_stopped_during_an_election() -> None:
     """All three members briefly look unhealthy, and each running member is needed."""
-    snapshot = picture(
+    state = picture(
         tuple(member(n) for n in (1, 2, 3)),
         (node(1, RunState.STOPPED), node(2), node(3)),
         {url(1): silent(), url(2): answer(2, 0, 6), url(3): answer(3, 0, 6)},
     )
-    assert not stopping(snapshot, 2).ok
+    assert not stopping(state, 2).ok
 
 
 def test_no_member_is_stopped_if_the_console_is_cut_off() -> None:
-    snapshot = picture(
+    state = picture(
         tuple(member(n) for n in (1, 2, 3)),
         tuple(node(n) for n in (1, 2, 3)),
         {url(n): silent() for n in (1, 2, 3)},
     )
-    verdict = stopping(snapshot, 2)
+    verdict = stopping(state, 2)
     assert not verdict.ok
     assert "n2 is down but may still vote" in verdict.reason
 
 
 def test_unresponsive_running_member_may_still_vote() -> None:
-    snapshot = picture(
+    state = picture(
         tuple(member(n) for n in (1, 2, 3)),
         (node(1), node(2), node(3, RunState.STOPPED)),
         {url(1): answer(1, 0), url(2): silent(), url(3): silent()},
     )
-    verdict = stopping(snapshot, 2)
+    verdict = stopping(state, 2)
     assert (verdict.ok, verdict.overridable) == (False, True)
     assert "n2 is down but may still vote" in verdict.reason
 
 
 def test_first_member_waiting_for_its_peers_may_be_stopped() -> None:
-    snapshot = picture(
+    state = picture(
         tuple(member(n) for n in (1, 2, 3)),
         (node(1), node(2, RunState.STOPPED), node(3, RunState.STOPPED)),
         {url(n): silent() for n in (1, 2, 3)},
     )
-    assert stopping(snapshot, 1).ok
+    assert stopping(state, 1).ok
 
 
 def test_frozen_member_counts_as_down() -> None:
-    snapshot = picture(
+    state = picture(
         tuple(member(n) for n in (1, 2, 3)),
         (node(1), node(2, RunState.FROZEN), node(3, RunState.STOPPED)),
         {url(1): answer(1, 1), url(2): silent(), url(3): silent()},
     )
-    assert stopping(snapshot, 2).ok
-    assert not stopping(snapshot, 1).ok
+    assert stopping(state, 2).ok
+    assert not stopping(state, 1).ok
 
 
 def test_members_that_deny_access_are_not_counted_as_down() -> None:
-    snapshot = picture(
+    state = picture(
         tuple(member(n) for n in (1, 2, 3)),
         tuple(node(n) for n in (1, 2, 3)),
         {url(n): silent(State.NOT_PERMITTED) for n in (1, 2, 3)},
     )
-    assert not stopping(snapshot, 1).ok
+    assert not stopping(state, 1).ok
 
 
 def test_stopping_the_only_member_needs_override() -> None:
@@ -197,13 +197,13 @@ def test_stopping_the_only_member_needs_override() -> None:
 
 def test_stopping_a_learner_does_not_affect_quorum() -> None:
     listed = (member(1), member(2, learner=True))
-    snapshot = picture(listed, (node(1), node(2)), {url(1): answer(1), url(2): answer(2, learner=True)})
-    assert stopping(snapshot, 2).ok
+    state = picture(listed, (node(1), node(2)), {url(1): answer(1), url(2): answer(2, learner=True)})
+    assert stopping(state, 2).ok
 
 
 def test_without_a_member_list_nothing_is_allowed() -> None:
-    snapshot = picture((), (node(1),), {url(1): answer(1)}, known=False)
-    verdict = stopping(replace(snapshot, members_error="permission denied"), 1)
+    state = picture((), (node(1),), {url(1): answer(1)}, known=False)
+    verdict = stopping(replace(state, members_error="permission denied"), 1)
     assert (verdict.ok, verdict.overridable) == (False, True)
     assert "quorum unknown: the member list could not be read" in verdict.reason
     assert "permission denied" in verdict.reason
@@ -220,8 +220,8 @@ def test_stale_statuses_are_refused(paused: bool) -> None:
 def test_running_node_with_unknown_member_may_be_a_voter() -> None:
     stranger = replace(node(9), peer_urls=(), client_urls=(), member_name="?")
     listed = tuple(member(n) for n in (1, 2, 3))
-    snapshot = picture(listed, (node(1), node(2), stranger), {url(n): answer(n) for n in (1, 2, 3)})
-    assert not evaluate(Check("quorum-after-loss", {"members": [], "nodes": ["n9"]}), snapshot).ok
+    state = picture(listed, (node(1), node(2), stranger), {url(n): answer(n) for n in (1, 2, 3)})
+    assert not evaluate(Check("quorum-after-loss", {"members": [], "nodes": ["n9"]}), state).ok
     complete = picture(listed, (node(1), node(2), node(3), stranger), {url(n): answer(n) for n in (1, 2, 3)})
     assert evaluate(Check("quorum-after-loss", {"members": [], "nodes": ["n9"]}), complete).ok
 
@@ -261,8 +261,8 @@ def test_node_guards(name: str, state: RunState, ok: bool) -> None:
 
 
 def test_node_listing_error_is_quoted_and_sanitized() -> None:
-    snapshot = ClusterState("lab", provider_error="no route\x1b[0m to host")
-    verdict = evaluate(Check("node-running", {"node": "n1"}), snapshot)
+    state = ClusterState("lab", provider_error="no route\x1b[0m to host")
+    verdict = evaluate(Check("node-running", {"node": "n1"}), state)
     assert "no route" in verdict.reason
     assert "\x1b" not in verdict.reason
 
@@ -281,18 +281,18 @@ def test_member_name_is_sanitized_in_the_reason() -> None:
 def test_responding_member_is_not_down_even_if_its_node_is_listed_as_stopped() -> None:
     listed = tuple(member(n) for n in (1, 2, 3))
     nodes = tuple(node(n, RunState.STOPPED) for n in (1, 2, 3))
-    snapshot = picture(listed, nodes, {url(1): answer(1), url(2): answer(2), url(3): silent()})
-    assert not stopping(snapshot, 2).ok
+    state = picture(listed, nodes, {url(1): answer(1), url(2): answer(2), url(3): silent()})
+    assert not stopping(state, 2).ok
 
 
 def test_node_states_are_not_trusted_after_a_provider_error() -> None:
-    snapshot = picture(
+    state = picture(
         tuple(member(n) for n in (1, 2, 3)),
         tuple(node(n, RunState.STOPPED) for n in (1, 2, 3)),
         {url(n): silent() for n in (1, 2, 3)},
     )
-    assert stopping(snapshot, 1).ok
-    assert not stopping(replace(snapshot, provider_error="no route to host"), 1).ok
+    assert stopping(state, 1).ok
+    assert not stopping(replace(state, provider_error="no route to host"), 1).ok
 
 
 def test_outdated_member_list_is_not_trusted() -> None:
@@ -355,12 +355,12 @@ def test_bootstrap_is_not_undone_if_its_cluster_may_be_serving(
     states: tuple[State | None, ...], listed: bool, ok: bool, leader: int
 ) -> None:
     """A member that responds (None) has joined its cluster, even during an election (no leader)."""
-    snapshot = picture(
+    state = picture(
         tuple(member(n) for n in (1, 2, 3)) if listed else (),
         tuple(node(n) for n in (1, 2, 3)),
         {url(n): silent(s) if s else answer(n, leader) for n, s in enumerate(states, 1)},
         known=listed,
     )
-    verdict = evaluate(Check("serves-nobody"), snapshot)
+    verdict = evaluate(Check("serves-nobody"), state)
     assert verdict.ok is ok, verdict.reason
     assert ok or verdict.overridable

@@ -262,7 +262,7 @@ def test_review_shows_the_lock_holder(cluster: Cluster, script: Script, ok: bool
 
 def test_lock_restored_from_a_snapshot_is_ignored(cluster: Cluster) -> None:
     """In a cluster that the plan itself creates, no valid lock can be older than the plan."""
-    plan = replace(planned(cluster), founds=cluster.snapshot().cluster_id)
+    plan = replace(planned(cluster), founds=cluster.state().cluster_id)
     taken(cluster, since=cluster.clock.time() - 60)
     assert run(plan, cluster, lock=LOCK).outcome is DONE
     taken(cluster, since=cluster.clock.time() + 60)

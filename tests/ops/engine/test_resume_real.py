@@ -140,7 +140,7 @@ def test_undo_of_a_stale_restore_does_not_touch_a_later_restore(tmp_path: Path) 
             assert "n1 now holds the data of another cluster" in refused.message
             # An old plan must not decommission the node either, because it holds another member's data.
             step = Step("node.retire", {"node": "n1", "member": 1}, "decommission n1", "")
-            assert "n1 now holds the data of member" in foreign_data(provider, plan, step, session.snapshot())
+            assert "n1 now holds the data of member" in foreign_data(provider, plan, step, session.state())
             done(do(session, "start-node", "n1"))
             assert etcdctl([node(provider, "n1").client_urls[0]], "get", "later").split() == ["later", "x"]
 
@@ -148,7 +148,7 @@ def test_undo_of_a_stale_restore_does_not_touch_a_later_restore(tmp_path: Path) 
 @pytest.mark.timeout(90)
 def test_resumed_restore_is_replanned_if_the_old_cluster_is_serving(tmp_path: Path) -> None:
     with lab(tmp_path, 1) as session:
-        url = session.snapshot().nodes[0].client_urls[0]
+        url = session.state().nodes[0].client_urls[0]
         etcdctl([url], "snapshot", "save", str(tmp_path / "snapshot.db"))
         plan = prepare(session, "restore", options={"snapshot": str(tmp_path / "snapshot.db")})
         cut_off(session, plan, 2, override="demo")
@@ -157,7 +157,7 @@ def test_resumed_restore_is_replanned_if_the_old_cluster_is_serving(tmp_path: Pa
         ready(session, 1)
         (left,) = session.interrupted()
         # The review shows the data loss as of now.
-        now = max(status.revision for status in session.snapshot().answers)
+        now = max(status.revision for status in session.state().answers)
         assert any(f"the cluster is at {now}" in text for text in session.resume(left).consequences)
         assert not any(f"the cluster is at {now}" in text for text in plan.consequences)
 
@@ -190,9 +190,9 @@ def test_stale_recovery_does_not_roll_back_a_serving_cluster(tmp_path: Path) -> 
         cut_off(session, plan, verbs.index("wait"), override="demo")
         (left,) = session.interrupted()
         wait_until(
-            lambda: len(session.fresh(5).members) == 1 and bool(session.snapshot().leader_id), "it serves"
+            lambda: len(session.fresh(5).members) == 1 and bool(session.state().leader_id), "it serves"
         )
-        etcdctl([session.snapshot().rows[0].endpoint], "put", "later", "x")
+        etcdctl([session.state().rows[0].endpoint], "put", "later", "x")
         refused = session.execute(session.undo(left), override="demo")
         assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
         assert "undo archives its data" in refused.message

@@ -48,12 +48,12 @@ def left(marks: str, *steps: Step, before: tuple[Step, ...] = (), **fields: Any)
     return InterruptedPlan(StoredPlan(plan, states, "lab", "paper", ENDED, {}, "", before), "why")
 
 
-def rest(found: InterruptedPlan, snapshot: ClusterState) -> list[str]:
-    return [step.title for step in resume.finish_plan(found, snapshot, "p2").steps]
+def rest(found: InterruptedPlan, state: ClusterState) -> list[str]:
+    return [step.title for step in resume.finish_plan(found, state, "p2").steps]
 
 
-def undone(found: InterruptedPlan, snapshot: ClusterState) -> list[str]:
-    return [step.title for step in resume.undo_plan(found, snapshot, "p2").steps]
+def undone(found: InterruptedPlan, state: ClusterState) -> list[str]:
+    return [step.title for step in resume.undo_plan(found, state, "p2").steps]
 
 
 START = node("start", undo=node("stop"))
@@ -64,7 +64,7 @@ ASIDE, PREPARE = node("set-aside"), node("prepare", member=3, peer_urls=[peer(3)
 
 
 @pytest.mark.parametrize(
-    ("found", "snapshot", "titles"),
+    ("found", "state", "titles"),
     [
         (left("--", STOP, START), UP, ["stop n3", "start n3"]),
         (left("r-", STOP, START), UP, ["stop n3", "start n3"]),
@@ -89,9 +89,9 @@ ASIDE, PREPARE = node("set-aside"), node("prepare", member=3, peer_urls=[peer(3)
     ],
 )  # fmt: skip
 def test_resume_runs_the_remaining_steps(
-    found: InterruptedPlan, snapshot: ClusterState, titles: list[str]
+    found: InterruptedPlan, state: ClusterState, titles: list[str]
 ) -> None:
-    assert rest(found, snapshot) == titles
+    assert rest(found, state) == titles
 
 
 def test_resumed_plan_records_its_origin_and_adjusts_guards() -> None:
@@ -116,7 +116,7 @@ def test_resumed_plan_records_its_origin_and_adjusts_guards() -> None:
 
 
 @pytest.mark.parametrize(
-    ("found", "snapshot", "problem"),
+    ("found", "state", "problem"),
     [
         (left("d--", member("add", 7), node("start", 7, member=7), START), UP, "member 7, which was added a"),
         (left("d-", member("add", 7), START), UP, ""),
@@ -127,13 +127,13 @@ def test_resumed_plan_records_its_origin_and_adjusts_guards() -> None:
     ],
 )  # fmt: skip
 def test_resume_is_refused_if_others_changed_the_added_member(
-    found: InterruptedPlan, snapshot: ClusterState, problem: str
+    found: InterruptedPlan, state: ClusterState, problem: str
 ) -> None:
     if not problem:
-        assert rest(found, snapshot)[-1] == "start n3"
+        assert rest(found, state)[-1] == "start n3"
         return
     with pytest.raises(UsageError, match=problem):
-        resume.finish_plan(found, snapshot, "p2")
+        resume.finish_plan(found, state, "p2")
 
 
 @pytest.mark.parametrize(
@@ -156,7 +156,7 @@ ADD = member("add", 3, undo=member("remove", 3))
 
 
 @pytest.mark.parametrize(
-    ("found", "snapshot", "titles"),
+    ("found", "state", "titles"),
     [
         (left("dd", STOP, node("start", 2, undo=node("stop", 2))), UP, ["stop n2", "start n3"]),
         (left("dr-", STOP, START, START), UP, ["stop n3", "start n3"]),
@@ -180,9 +180,9 @@ ADD = member("add", 3, undo=member("remove", 3))
     ],
 )  # fmt: skip
 def test_undo_reverts_the_completed_steps(
-    found: InterruptedPlan, snapshot: ClusterState, titles: list[str]
+    found: InterruptedPlan, state: ClusterState, titles: list[str]
 ) -> None:
-    assert undone(found, snapshot) == titles
+    assert undone(found, state) == titles
 
 
 def test_undo_verifies_an_already_removed_member_by_its_id() -> None:
@@ -229,7 +229,7 @@ def stored(tmp_path: Path, **fields: Any) -> PlanStore:
 
 
 @pytest.mark.parametrize(
-    ("fields", "snapshot", "offered"),
+    ("fields", "state", "offered"),
     [
         ({}, UP, True),
         ({"cluster_id": 7}, UP, False),
@@ -246,13 +246,13 @@ def test_only_plans_of_this_cluster_are_listed(
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     fields: dict[str, Any],
-    snapshot: ClusterState,
+    state: ClusterState,
     offered: bool,
 ) -> None:
     kept = stored(tmp_path, **fields)
-    assert interrupted_plans(kept, snapshot) == ()
+    assert interrupted_plans(kept, state) == ()
     monkeypatch.setattr(store, "_start_time", lambda pid: None)
-    plans = interrupted_plans(kept, snapshot)
+    plans = interrupted_plans(kept, state)
     assert [each.why for each in plans] == ["its console exited during step 2 of 2 (start n3)"] * offered
 
 
@@ -302,7 +302,7 @@ ALONE = Check("alone", {"node": "n1"})
 
 
 @pytest.mark.parametrize(
-    ("plan", "snapshot", "serves"),
+    ("plan", "state", "serves"),
     [
         ({"clusters": (CLUSTER,)}, UP, True),
         ({"clusters": (CLUSTER,)}, replace(UP, members_known=False), False),
@@ -315,15 +315,15 @@ ALONE = Check("alone", {"node": "n1"})
     ],
 )  # fmt: skip
 def test_serves_again_detects_the_old_cluster(
-    plan: dict[str, Any], snapshot: ClusterState, serves: bool
+    plan: dict[str, Any], state: ClusterState, serves: bool
 ) -> None:
     interrupted = left("dd", STOP, FORCE, **plan)
-    assert resume.serves_again(interrupted, snapshot) == serves
-    if len(snapshot.members) == 1:
-        assert resume.serves_again(left("d", STOP, **plan), snapshot)
+    assert resume.serves_again(interrupted, state) == serves
+    if len(state.members) == 1:
+        assert resume.serves_again(left("d", STOP, **plan), state)
         # After a second interruption, the recovery is among the steps of the first plan.
         again = replace(left("d", STOP, **plan).entry, before=(FORCE,))
-        assert not resume.serves_again(replace(interrupted, entry=again), snapshot)
+        assert not resume.serves_again(replace(interrupted, entry=again), state)
 
 
 def test_undo_does_not_replace_newer_data_with_its_old_copy() -> None:

@@ -36,9 +36,9 @@ class Lab:
     context: DirectContext
 
     def plan(self, action: str, name: str = "") -> Plan:
-        snapshot = self.context.fresh(5)
-        row = snapshot.row_of_node(name) if name else None
-        return BY_ID[action].plan(Request(snapshot, self.context.provider, row, {}, f"{action}-{name}"))
+        state = self.context.fresh(5)
+        row = state.row_of_node(name) if name else None
+        return BY_ID[action].plan(Request(state, self.context.provider, row, {}, f"{action}-{name}"))
 
     def do(self, action: str, name: str = "", override: str | None = None) -> Result:
         return run(self.plan(action, name), self.context, override=override)
@@ -135,7 +135,7 @@ def test_stop_all_and_start_all(lab: Lab) -> None:
     assert (refused.outcome, refused.overridable) == (Outcome.REFUSED, True)
     assert all(p.alive() for p in lab.cluster.procs)
     plan = lab.plan("stop-all")
-    leader = lab.context.snapshot().leader_row
+    leader = lab.context.state().leader_row
     assert leader is not None and plan.steps[-1].args["node"] == leader.name
     assert run(plan, lab.context, override="lab").outcome is Outcome.DONE
     assert not any(p.alive() for p in lab.cluster.procs)

@@ -31,9 +31,9 @@ WAIT = Step("wait", {}, "wait", "wait")
 
 def planned(cluster: Cluster, action: str = "restart-node", node: str = "n2") -> Plan:
     """Plan an action. The default, a restart of n2, has two steps: stop and start."""
-    row = cluster.snapshot().row_of_node(node)
+    row = cluster.state().row_of_node(node)
     chosen = next(a for a in ACTIONS if a.id == action)
-    return chosen.plan(Request(cluster.snapshot(), cluster, row, {}, "p1"))
+    return chosen.plan(Request(cluster.state(), cluster, row, {}, "p1"))
 
 
 class Cancel(Signal):
@@ -71,7 +71,7 @@ MOMENTS: dict[str, tuple[Script, Outcome, str, list[str], str]] = {
         REFUSED, "", [], "the member list is outdated",
     ),
     "the statuses are stale": (
-        lambda c, stop: c.fields.update(rows=c.wait(1).snapshot().rows),
+        lambda c, stop: c.fields.update(rows=c.wait(1).state().rows),
         REFUSED, "", [], "would leave 0 of 3 voters",
     ),
     "polls fail before the plan": (
@@ -120,7 +120,7 @@ MOMENTS: dict[str, tuple[Script, Outcome, str, list[str], str]] = {
 
 def other_cluster(cluster: Cluster) -> None:
     rows = []
-    for row in cluster.world.snapshot().rows:
+    for row in cluster.world.state().rows:
         status = row.reading.status
         assert status is not None or not row.reading.answered
         changed = replace(status, cluster_id=0xF0) if status else None
@@ -158,7 +158,7 @@ def test_audit_log_records_each_step_with_its_duration(cluster: Cluster) -> None
         ("plan", 0, "restart n2", None), ("begin", 1, STOP, None), ("end", 1, STOP, 2.0),
         ("begin", 2, START, None), ("end", 2, START, 3.0),
     ]  # fmt: skip
-    assert {r["cluster_id"] for r in cluster.audit.read()} == {f"{cluster.snapshot().cluster_id:x}"}
+    assert {r["cluster_id"] for r in cluster.audit.read()} == {f"{cluster.state().cluster_id:x}"}
 
 
 def test_successful_resume_retires_the_interrupted_plan(cluster: Cluster, tmp_path: Path) -> None:
@@ -212,7 +212,7 @@ def test_undo_only_covers_changes_that_the_plan_made_itself(
 
 
 def test_data_of_another_cluster_aborts_the_plan(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
-    def foreign(_provider: Any, _plan: Any, step: Step, _snapshot: Any) -> str:
+    def foreign(_provider: Any, _plan: Any, step: Step, _state: Any) -> str:
         return "the data is another cluster's" if step.title == START else ""
 
     monkeypatch.setattr("etcdtui.ops.engine.runner.foreign_data", foreign)
@@ -305,7 +305,7 @@ def test_verification_result_must_be_stable(
 ) -> None:
     began = clock.now
 
-    def look(_args: Any, _snapshot: Any) -> CheckResult:
+    def look(_args: Any, _state: Any) -> CheckResult:
         _, done, lost, hold = [request for request in seen if request[0] <= clock.now - began + 0.001][-1]
         return CheckResult(done, "", lost, hold)
 

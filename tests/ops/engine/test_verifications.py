@@ -14,8 +14,8 @@ from etcdtui.ops.engine.verifications import CheckResult, run_check
 from tests.ops.worlds import answer, member, node, picture, silent, simple, url
 
 
-def see(name: str, snapshot: ClusterState, **args: Any) -> CheckResult:
-    return run_check(Check(name, args), snapshot)
+def see(name: str, state: ClusterState, **args: Any) -> CheckResult:
+    return run_check(Check(name, args), state)
 
 
 def three(states: tuple[RunState, RunState, RunState], answers: dict[int, int]) -> ClusterState:
@@ -45,8 +45,8 @@ def test_first_started_node_only_has_to_stay_running() -> None:
 
 
 def test_first_started_node_is_judged_by_node_states_without_a_member_list() -> None:
-    snapshot = picture((), (node(1), node(2, OFF), node(3, OFF)), {url(1): silent()}, known=False)
-    assert see("member-healthy", snapshot, node="n1", member=None).done
+    state = picture((), (node(1), node(2, OFF), node(3, OFF)), {url(1): silent()}, known=False)
+    assert see("member-healthy", state, node="n1", member=None).done
     both = picture((), (node(1), node(2), node(3, OFF)), {url(1): silent(), url(2): silent()}, known=False)
     assert not see("member-healthy", both, node="n1", member=None).done
 
@@ -69,8 +69,8 @@ def test_verification_gives_up_if_the_process_has_exited(state: RunState) -> Non
 def test_learner_is_healthy_when_it_knows_the_leader() -> None:
     listed = (member(1), member(2, learner=True))
     readings = {url(1): answer(1), url(2): answer(2, 1, learner=True)}
-    snapshot = picture(listed, (node(1), node(2)), readings)
-    assert see("member-healthy", snapshot, node="n2", member=2).done
+    state = picture(listed, (node(1), node(2)), readings)
+    assert see("member-healthy", state, node="n2", member=2).done
 
 
 def test_member_down_requires_a_stopped_and_unresponsive_member() -> None:
@@ -87,9 +87,9 @@ def test_member_down_requires_a_stopped_and_unresponsive_member() -> None:
 def test_stop_verification_gives_up_if_another_controller_reverts_it() -> None:
     up = simple(3)
     nodes = tuple(replace(n, set_back="set to 3 by Argo" if n.name == "n2" else "") for n in up.nodes)
-    for snapshot in (replace(up, nodes=nodes), replace(simple(3, down=(2,)), nodes=nodes)):
+    for state in (replace(up, nodes=nodes), replace(simple(3, down=(2,)), nodes=nodes)):
         for name, args in (("member-down", {"node": "n2", "member": 2, "pid": None}), ("nodes-down", {})):
-            progress = see(name, snapshot, **args)
+            progress = see(name, state, **args)
             assert (progress.done, progress.lost) == (False, True) and "n2: set to 3 by Argo" in progress.text
     # After a kill, a restart by the controller is expected.
     killed = see("member-down", replace(up, nodes=nodes), node="n2", member=2, pid=None, run="a")
@@ -97,8 +97,8 @@ def test_stop_verification_gives_up_if_another_controller_reverts_it() -> None:
 
 
 def test_kill_is_verified_if_the_service_manager_restarted_the_process() -> None:
-    snapshot = simple(3)
-    again = replace(snapshot, nodes=tuple(replace(n, pid=9999) for n in snapshot.nodes))
+    state = simple(3)
+    again = replace(state, nodes=tuple(replace(n, pid=9999) for n in state.nodes))
     progress = see("member-down", again, node="n2", member=2, pid=4702)
     assert progress.done
     assert "service manager has restarted it" in progress.text
@@ -114,10 +114,8 @@ def test_kill_is_verified_while_the_kubelet_backs_off_but_a_stop_is_not() -> Non
 
 def test_member_that_denies_access_is_not_down() -> None:
     readings = {url(1): answer(1), url(2): silent(State.NOT_PERMITTED)}
-    snapshot = picture(
-        (member(1), member(2)), (node(1), replace(node(2), run_state=RunState.UNKNOWN)), readings
-    )
-    assert not see("member-down", snapshot, node="n2", member=2, pid=None).done
+    state = picture((member(1), member(2)), (node(1), replace(node(2), run_state=RunState.UNKNOWN)), readings)
+    assert not see("member-down", state, node="n2", member=2, pid=None).done
 
 
 def test_node_run_state_matches_the_expected_states() -> None:

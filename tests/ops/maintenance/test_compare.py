@@ -42,10 +42,10 @@ class Member:
         return SimpleNamespace(count=entries)
 
 
-def do(snapshot: ClusterState, step: Any, *members: Member) -> str:
+def do(state: ClusterState, step: Any, *members: Member) -> str:
     apis = {url(number): member for number, member in enumerate(members, 1)}
     context = SimpleNamespace(
-        fresh=lambda _timeout: snapshot, snapshot=lambda: snapshot, reader=lambda endpoint: apis[endpoint]
+        fresh=lambda _timeout: state, state=lambda: state, reader=lambda endpoint: apis[endpoint]
     )
     return EXECUTORS[step.verb](step.args, cast("Context", context))
 

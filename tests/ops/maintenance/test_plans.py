@@ -53,23 +53,21 @@ def test_defrag_runs_one_at_a_time_with_the_leader_last(world: World) -> None:
     """Each responding voter is defragmented once, learners are skipped, and the leader hands over first."""
     options = {"min_free_percent": 0, "min_free_bytes": 0}
     try:
-        plan = actions.plan_defrag(Request(world.snapshot, PlanningProvider(), options=options, plan_id="p"))
+        plan = actions.plan_defrag(Request(world.state, PlanningProvider(), options=options, plan_id="p"))
     except EtcdtuiError:
         return
     assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
     order = [step.args["member"] for step in plan.steps if step.verb == "member.defrag"]
-    voters = {r.member_id for r in world.snapshot.voters if r.reading.answered}
+    voters = {r.member_id for r in world.state.voters if r.reading.answered}
     assert len(order) == len(set(order))
     assert set(order) == voters
-    leader = world.snapshot.leader_id
+    leader = world.state.leader_id
     for number, step in enumerate(plan.steps):
         if step.args.get("member") != leader or leader is None:
             continue
         assert order[-1] == leader
         before = plan.steps[number - 1]
-        others = [
-            r for r in world.snapshot.voters if is_healthy_voter(world.snapshot, r) and r.member_id != leader
-        ]
+        others = [r for r in world.state.voters if is_healthy_voter(world.state, r) and r.member_id != leader]
         assert (before.verb == "leader.move" and before.args["target"] != leader) == bool(others)
 
 

@@ -80,7 +80,7 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
             target = plan.steps[2].args["target"]
             assert target in [step.args["member"] for step in plan.steps[:2]]
             leader = plan.steps[3].args["member"]
-            assert leader == session.snapshot().leader_id
+            assert leader == session.state().leader_id
             result = session.execute(plan, progress=lambda report: messages.append(report.text))
             assert result.outcome is Outcome.DONE, result.message
             assert result.message.count("MB reclaimed") >= 4, result.message
@@ -89,7 +89,7 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
         assert max(s.db_size for s in session.fresh(3).answers) < 8_000_000
         lines = {(line["phase"], line["step"]): line for line in session.audit.read()}
         # An election may have moved leadership before the step ran.
-        called, moved = session.snapshot().label, lines["end", 3]["result"]
+        called, moved = session.state().label, lines["end", 3]["result"]
         words = f"leadership moved from {called(leader)} to {called(target)};"
         assert moved.startswith(words) or "leads already" in moved, moved
         assert {m["id"]: m["state"] for m in lines["begin", 4]["members_before"]}[f"{leader:x}"] != "leader"
@@ -135,7 +135,7 @@ def test_physical_compaction_waits_for_every_member(tmp_path: Path, version: str
         ready(session)
         fill(provider, 16)
         plan = prepare(session, "compact", options={"keep": 1, "physical": True})
-        late = next(row.node for row in session.snapshot().rows if row.state is State.FOLLOWER)
+        late = next(row.node for row in session.state().rows if row.state is State.FOLLOWER)
         assert late is not None and late.pid is not None
 
         lags, resumable = threading.Event(), threading.Event()
@@ -165,7 +165,7 @@ def test_compaction_succeeds_if_followers_are_unreachable(
         ready(session)
         fill(provider, 4)
         plan = prepare(session, "compact", options={"keep": 1, "physical": True})
-        usual, leader = session.writer, session.snapshot().leader_id
+        usual, leader = session.writer, session.state().leader_id
 
         def writer(member: int) -> EtcdWriter:
             if member != leader:
@@ -195,7 +195,7 @@ def test_compact_validates_revision_keep_and_time_options(tmp_path: Path) -> Non
         ):
             prepare(session, "compact", options={"last": 3600.0})
         recent = prepare(session, "compact", options={"last": 0.0})
-        assert recent.steps[0].args["revision"] in [revision for _, revision in session.snapshot().history]
+        assert recent.steps[0].args["revision"] in [revision for _, revision in session.state().history]
         assert "writes of the last 0s are kept" in recent.consequences[0]
         stale = [prepare(session, "compact", options={"revision": revision}) for revision in (3, 5)]
         assert do(session, "compact", revision=5).outcome is Outcome.DONE
@@ -209,7 +209,7 @@ def test_compact_validates_revision_keep_and_time_options(tmp_path: Path) -> Non
 def test_compaction_review_counts_deleted_keys_and_space(tmp_path, monkeypatch, version):
     with cluster(tmp_path / "c", 1, version=version) as provider, console(provider, tmp_path) as session:
         url = ready(session, 1).rows[0].endpoint
-        api = session.writer(session.snapshot().leader_id)
+        api = session.writer(session.state().leader_id)
         fill(provider, 6)
         for key in (
             b"/registry/secrets/a/1",
@@ -239,13 +239,13 @@ def test_compaction_review_counts_deleted_keys_and_space(tmp_path, monkeypatch, 
             patch.setattr(history, "MAX_SCANNED_BYTES", 0)
             assert re.search("at least [34] deleted keys", review("compact", keep=0))
 
-        raise_alarm(url, session.snapshot().leader_id, "NOSPACE")
+        raise_alarm(url, session.state().leader_id, "NOSPACE")
         wait_until(lambda: session.fresh(5).alarms, "the alarm")
         text = review("free-space")
         assert "3 deleted keys" in text
         # The estimate is the history plus the free pages, whose number depends on when etcd committed.
         estimate = float(re.search(r"space to reclaim: n1 about ([\d.]+) MB", text)[1])
-        assert 5.6 <= estimate <= session.snapshot().answers[0].db_size / 1e6 + 0.1
+        assert 5.6 <= estimate <= session.state().answers[0].db_size / 1e6 + 0.1
         plan = prepare(session, "free-space", options={"snapshot": True, "pause": 0})
         assert session.execute(plan).outcome is Outcome.REFUSED
         assert session.execute(plan, override=plan.cluster_name).outcome is Outcome.DONE
@@ -260,7 +260,7 @@ def test_single_member_defrag_requires_an_override(tmp_path: Path) -> None:
         assert refused.outcome is Outcome.REFUSED
         assert refused.overridable
         assert "n1 is the only voter: no reads or writes" in refused.message
-        done = do(session, "defrag-member", "n1", override=session.snapshot().name, pause=0.0)
+        done = do(session, "defrag-member", "n1", override=session.state().name, pause=0.0)
         assert done.outcome is Outcome.DONE, done.message
 
 
@@ -268,7 +268,7 @@ def test_member_that_became_leader_transfers_leadership_before_defrag(tmp_path: 
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
         plan = prepare(session, "defrag", options={"min_free_percent": 0, "min_free_bytes": 0, "pause": 0.0})
-        first = session.snapshot().label(plan.steps[0].args["member"])
+        first = session.state().label(plan.steps[0].args["member"])
         assert do(session, "move-leader", first).outcome is Outcome.DONE
         messages: list[str] = []
         done = session.execute(plan, progress=lambda report: messages.append(report.text))
@@ -291,7 +291,7 @@ def test_free_space_recovers_a_cluster_from_nospace(tmp_path: Path, version: str
         assert hasty.outcome is Outcome.REFUSED
         assert "etcd raises the alarm again" in hasty.message
         plan = prepare(session, "free-space", options={"pause": 0.5})
-        name = session.snapshot().name
+        name = session.state().name
         assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
         if nodes == 1:
             assert session.execute(plan).overridable
@@ -317,7 +317,7 @@ def test_free_space_disarms_an_alarm_that_was_raised_after_planning(tmp_path: Pa
         session.fresh(3)
         plan = prepare(session, "free-space", options={"before_alarm": True, "pause": 0.0})
         wait_until(lambda: fill(provider, 1, until_full=True) or session.fresh(3).alarms, "the alarm", 40)
-        result = session.execute(plan, override=session.snapshot().name)
+        result = session.execute(plan, override=session.state().name)
         assert result.outcome is Outcome.DONE, result.message
         assert session.fresh(3).alarms == ()
 

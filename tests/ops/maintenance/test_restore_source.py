@@ -45,17 +45,17 @@ def no_tool(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(snapshots, "find", lambda: None)
 
 
-def at(path: Path, snapshot: ClusterState) -> ClusterState:
+def at(path: Path, state: ClusterState) -> ClusterState:
     """Return a cluster with the peer URLs of the snapshot's members but different member IDs."""
     database = snapshot_status(path).database
     assert database is not None
     ((_, urls),) = database.peers
-    first = replace(snapshot.members[0], peer_urls=urls)
-    return replace(snapshot, members=(first, *snapshot.members[1:]))
+    first = replace(state.members[0], peer_urls=urls)
+    return replace(state, members=(first, *state.members[1:]))
 
 
-def planned(path: Path, snapshot: ClusterState, provider: PlanningProvider) -> RestoreSource:
-    return restore_source(Request(snapshot, provider, plan_id="p"), path, NODES, {})
+def planned(path: Path, state: ClusterState, provider: PlanningProvider) -> RestoreSource:
+    return restore_source(Request(state, provider, plan_id="p"), path, NODES, {})
 
 
 def test_snapshot_of_another_cluster_requires_an_override(saved: Path) -> None:
@@ -79,7 +79,7 @@ def test_snapshot_lineage_is_determined_from_ids_and_peer_urls(saved: Path, tmp_
     theirs = replace(ours, cluster_id="77")
     stopped = {"n1": StoredData("/data", 0x77, 5, peers=((5, ("http://10.0.0.9:2380",)),))}
     nothing = replace(here, members=(), nodes=(), rows=())
-    for origin, snapshot, held, related in (
+    for origin, state, held, related in (
         (None, here, {}, Lineage.OTHER),
         (theirs, here, {}, Lineage.OTHER),
         # A member was replaced and has a different address.
@@ -95,7 +95,7 @@ def test_snapshot_lineage_is_determined_from_ids_and_peer_urls(saved: Path, tmp_
         # Only the snapshot has a known cluster ID, so there is nothing to compare it with.
         (theirs, nothing, {}, Lineage.UNKNOWN),
     ):
-        assert lineage(status, origin, snapshot, held) is related, (origin, held, related)
+        assert lineage(status, origin, state, held) is related, (origin, held, related)
     # The members in the snapshot cannot be read.
     unread = replace(status, database=None)
     for origin, related in (

@@ -49,7 +49,7 @@ LEARNER = seen(3, learner="answers")
 
 
 @pytest.mark.parametrize(
-    ("check", "snapshot", "ok", "overridable", "reason"),
+    ("check", "state", "ok", "overridable", "reason"),
     [
         (allows("add", new()), seen(3), True, False, "etcd will add n51"),
         (allows("add", new()), NOBODY, False, False, "the member list is not known: no answer"),
@@ -105,28 +105,28 @@ LEARNER = seen(3, learner="answers")
         (Check("holds-no-vote", ref(20)), seen(3, unstarted=1), True, False, "n20 does not count for quorum"),
     ],
 )  # fmt: skip
-def test_guards(check: Check, snapshot: ClusterState, ok: bool, overridable: bool, reason: str) -> None:
-    verdict = evaluate(check, snapshot)
+def test_guards(check: Check, state: ClusterState, ok: bool, overridable: bool, reason: str) -> None:
+    verdict = evaluate(check, state)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
     assert verdict.reason.startswith(reason), verdict.reason
 
 
-def with_node(snapshot: ClusterState, number: int, **fields: Any) -> ClusterState:
+def with_node(state: ClusterState, number: int, **fields: Any) -> ClusterState:
     """Return the snapshot with one member's node fields changed."""
-    nodes = tuple(replace(n, **fields) if n.name == f"n{number}" else n for n in snapshot.nodes)
+    nodes = tuple(replace(n, **fields) if n.name == f"n{number}" else n for n in state.nodes)
     by_name = {node.name: node for node in nodes}
-    rows = tuple(replace(row, node=by_name[row.node.name]) if row.node else row for row in snapshot.rows)
-    return replace(snapshot, nodes=nodes, rows=rows)
+    rows = tuple(replace(row, node=by_name[row.node.name]) if row.node else row for row in state.rows)
+    return replace(state, nodes=nodes, rows=rows)
 
 
-def follows(snapshot: ClusterState, number: int, leader: int) -> ClusterState:
+def follows(state: ClusterState, number: int, leader: int) -> ClusterState:
     rows = []
-    for row in snapshot.rows:
+    for row in state.rows:
         status = row.reading.status
         if status is not None and row.member_id == number:
             row = replace(row, reading=replace(row.reading, status=replace(status, leader=leader)))
         rows.append(row)
-    return replace(snapshot, rows=tuple(rows))
+    return replace(state, rows=tuple(rows))
 
 
 FAILED = RunState.FAILED
@@ -136,7 +136,7 @@ BEHIND = 100_000
 
 
 @pytest.mark.parametrize(
-    ("check", "snapshot", "found", "text"),
+    ("check", "state", "found", "text"),
     [
         # (done, lost, hold)
         (Check("etcd-allows", new(change="add", learner=True)), seen(3), (True, False, 0), "all members are"),
@@ -205,10 +205,8 @@ BEHIND = 100_000
         (Check("peer-urls-set", ref(7)), seen(3), (False, True, RESTART_GRACE), "7 is not a member"),
     ],
 )  # fmt: skip
-def test_verifications(
-    check: Check, snapshot: ClusterState, found: tuple[bool, bool, float], text: str
-) -> None:
-    result = run_check(check, snapshot)
+def test_verifications(check: Check, state: ClusterState, found: tuple[bool, bool, float], text: str) -> None:
+    result = run_check(check, state)
     assert (result.done, result.lost, result.stable_for) == found, result.text
     assert result.text.startswith(text), result.text
 

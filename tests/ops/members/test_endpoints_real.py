@@ -61,7 +61,7 @@ def test_review_predicts_etcds_refusal_with_its_error_message(tmp_path: Path, ve
         leader = cluster.leader()
         follower = next(p for p in cluster.procs if p is not leader)
         follower.kill()
-        wait_until(lambda: len(session.snapshot().answers) == 2, "it is missed")
+        wait_until(lambda: len(session.state().answers) == 2, "it is missed")
         url = f"http://127.0.0.1:{free_ports(1)[0]}"
         plan = prepare(session, "add-member", options={"peer_urls": url})
         (verdict,) = refusals(session, plan)
@@ -102,7 +102,7 @@ def test_flags_shown_in_the_plan_start_the_added_member(tmp_path: Path, version:
             # etcd 3.6 may allow more learners (--max-learners). Endpoints do not reveal that, so etcd
             # decides.
             assert not refusals(session, other)
-        (learner,) = (m.hex_id for m in session.snapshot().members if m.is_learner)
+        (learner,) = (m.hex_id for m in session.state().members if m.is_learner)
         early = prepare(session, "promote", learner)
         agree(refusals(session, early)[0], said_by_etcd(cluster, version, "promote", learner))
 

@@ -53,8 +53,8 @@ def test_learner_peer_url_update_is_allowed_on_fixed_versions(version: str) -> N
     [("", "3.6.17", False), ("--max-learners=2", "3.6.17", True), ("--max-learners=2", "3.5.36", False)],
 )
 def test_learner_limit_follows_max_learners(flag: str, version: str, allowed: bool) -> None:
-    provider, snapshot = ReleasesProvider(), world(3, version=version, learner=4)
+    provider, state = ReleasesProvider(), world(3, version=version, learner=4)
     provider.settings = of_command(["etcd", flag], "x")
-    plan = make("add-member", snapshot, provider=provider, peer_urls="http://h:2380")
-    verdicts = [evaluate(guard, snapshot).ok for step in plan.steps for guard in step.guards[:1]]
+    plan = make("add-member", state, provider=provider, peer_urls="http://h:2380")
+    verdicts = [evaluate(guard, state).ok for step in plan.steps for guard in step.guards[:1]]
     assert verdicts == [allowed] * 2

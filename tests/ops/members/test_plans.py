@@ -41,14 +41,14 @@ def world(count: int, *down: int, leader: int = 1, version: str = "3.5.1", learn
         seats[n - 1].up, seats[n - 1].seen, seats[n - 1].run = False, "silent", RunState.STOPPED
     if learner:
         seats.append(Seat(learner, learner, learner=True))
-    return World(seats, version, leader).snapshot()
+    return World(seats, version, leader).state()
 
 
 def make(
-    action: str, snapshot: ClusterState, name: str = "", provider: Provider | None = None, **given: Any
+    action: str, state: ClusterState, name: str = "", provider: Provider | None = None, **given: Any
 ) -> Plan:
-    row = snapshot.find(name) if name else None
-    return BY_ID[action].plan(Request(snapshot, provider or GrowingProvider(), row, given, "p1"))
+    row = state.find(name) if name else None
+    return BY_ID[action].plan(Request(state, provider or GrowingProvider(), row, given, "p1"))
 
 
 def verbs(plan: Plan) -> list[str]:
@@ -201,7 +201,7 @@ def test_resume_restarts_a_node_that_has_exited() -> None:
     states = (*[StepState(StepStatus.DONE)] * 4, StepState(StepStatus.FAILED), *[StepState()] * 3)
     left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
     seats = [*(Seat(n, n) for n in (1, 2, 3)), Seat(9, 51, True, True, False, "silent", RunState.FAILED)]
-    rest = resume.finish_plan(left, World(seats, "3.5.1", 1).snapshot(), "p2")
+    rest = resume.finish_plan(left, World(seats, "3.5.1", 1).state(), "p2")
     assert [s.verb for s in rest.steps] == ["node.start", "wait", "member.promote", "wait", COMPARE]
 
 
@@ -284,11 +284,11 @@ def test_learner_sync_check_passes_when_caught_up_and_fails_if_its_node_exits() 
         == "n9 is in sync with the leader (raft index 1000 of 1000)"
     )
     seats = [Seat(1, 1), Seat(9, 9, learner=True, up=False)]
-    behind = run_check(check, World(seats, "3.5.1", 1).snapshot())
+    behind = run_check(check, World(seats, "3.5.1", 1).state())
     assert (behind.done, behind.lost, behind.text) == (False, False, "n9 is at raft index 500 of 1000 (50 %)")
     for run in (RunState.FAILED, RunState.FROZEN):
         seats[1].run, seats[1].seen = run, "silent"
-        ended = run_check(check, World(seats, "3.5.1", 1).snapshot())
+        ended = run_check(check, World(seats, "3.5.1", 1).state())
         assert (ended.done, ended.lost, ended.stable_for) == (False, True, 3.0)
 
 
@@ -297,7 +297,7 @@ def test_promote_requires_a_responding_learner() -> None:
     assert verbs(plan) == ["wait", "member.promote n9", "wait"]
     assert all(v.ok for v in review(plan, world(3, learner=9)))
     seats = [Seat(1, 1), Seat(9, 9, True, up=False, seen="silent", run=RunState.STOPPED)]
-    down = World(seats, "3.5.1", 1).snapshot()
+    down = World(seats, "3.5.1", 1).state()
     refused = [v.reason for v in review(make("promote", down, "n9"), down) if not v.ok]
     assert any("can only promote a learner member which is in sync with leader" in r for r in refused)
     with pytest.raises(UsageError, match="n2 is already a voter"):
@@ -337,7 +337,7 @@ def test_removal_that_costs_quorum_is_refused() -> None:
 
 def test_unreachable_node_is_not_stopped_on_removal() -> None:
     seats = [Seat(1, 1), Seat(2, 2), Seat(3, 3, up=False, seen="silent", run=RunState.UNKNOWN)]
-    shot = World(seats, "3.5.1", 1).snapshot()
+    shot = World(seats, "3.5.1", 1).state()
     plan = make("remove-member", shot, "n3")
     assert verbs(plan) == ["member.remove n3"]
     assert "the state of n3 is unknown: its etcd is not stopped" in said(plan)
@@ -346,13 +346,13 @@ def test_unreachable_node_is_not_stopped_on_removal() -> None:
 
 
 def test_node_without_a_member_is_only_decommissioned() -> None:
-    shot = World([Seat(1, 1)], "3.5.1", 1, idle={4: RunState.STOPPED}).snapshot()
+    shot = World([Seat(1, 1)], "3.5.1", 1, idle={4: RunState.STOPPED}).state()
     row = shot.row_of_node("n4")
     plan = BY_ID["remove-member"].plan(Request(shot, GrowingProvider(), row, {}, "p1"))
     assert (verbs(plan), plan.title) == (["node.retire n4"], "decommission n4")
     assert all(v.ok for v in review(plan, shot))
     # If the node has joined in the meantime, it is a voter and the guard refuses.
-    joined = World([Seat(1, 1), Seat(4, 4)], "3.5.1", 1).snapshot()
+    joined = World([Seat(1, 1), Seat(4, 4)], "3.5.1", 1).state()
     assert not evaluate(plan.steps[0].guards[0], joined).ok
 
 
@@ -392,12 +392,12 @@ def test_scale_down_removes_unhealthy_then_newest_members() -> None:
     assert [v for v in verbs(plan) if v.startswith("member")] == ["member.remove n2", "member.remove n4"]
     assert "removed: n2 (down), n4 (newest)" in said(plan)
     seats = [Seat(n, n, run=None) for n in (1, 9, 10)]
-    named_only = World(seats, "3.5.1", 9).snapshot()
+    named_only = World(seats, "3.5.1", 9).state()
     assert [row.name for row, _ in steps.select_for_removal(named_only, 2)] == ["n10", "n1"]
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "voters", "text"),
+    ("state", "voters", "text"),
     [
         (world(3), 3, "lab has 3 voters already"),
         (world(3), 0, "--voters: expected a number from 1 to 9"),
@@ -407,11 +407,9 @@ def test_scale_down_removes_unhealthy_then_newest_members() -> None:
         (world(3, 2, 3, leader=0), 1, "the membership cannot change without a quorum"),
     ],
 )
-def test_invalid_scale_request_is_refused_with_a_reason(
-    snapshot: ClusterState, voters: Any, text: str
-) -> None:
+def test_invalid_scale_request_is_refused_with_a_reason(state: ClusterState, voters: Any, text: str) -> None:
     with pytest.raises((UsageError, GuardRefused)) as caught:
-        make("scale", snapshot, voters=voters)
+        make("scale", state, voters=voters)
     assert text in str(caught.value)
 
 

@@ -63,7 +63,7 @@ def nothing_lost(tally: Tally) -> None:
 @pytest.mark.slow
 def test_cluster_grows_and_shrinks_to_one(tmp_path: Path, version: str, sizes: tuple[int, ...]) -> None:
     with lab(tmp_path, 1, version) as (provider, session, writer):
-        term = session.snapshot().raft_term
+        term = session.state().raft_term
         for voters in sizes:
             plan = prepare(session, "scale", options={"voters": voters})
             assert all(v.ok for v in session.verdicts(plan)), session.verdicts(plan)
@@ -305,7 +305,7 @@ def test_adding_a_second_voter_directly_needs_override(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_peer_url_can_be_changed_and_reverted(tmp_path: Path) -> None:
     with lab(tmp_path, 3) as (provider, session, writer):
-        (old,) = (m.peer_urls[0] for m in session.snapshot().members if m.name == "n2")
+        (old,) = (m.peer_urls[0] for m in session.state().members if m.name == "n2")
         new = old.replace("127.0.0.1", "localhost")
         plan = prepare(session, "update-peer-urls", "n2", {"peer_urls": new})
         cut_off(session, plan, 1)

@@ -30,9 +30,9 @@ BUSY = Refused("unhealthy cluster", details=UNHEALTHY)
 
 
 def planned(cluster: Cluster, action: str, node: str = "", **options: Any) -> Plan:
-    snapshot = cluster.fresh(1)
-    row = snapshot.row_of_node(node) if node else None
-    return next(a for a in ACTIONS if a.id == action).plan(Request(snapshot, cluster, row, options, "p1"))
+    state = cluster.fresh(1)
+    row = state.row_of_node(node) if node else None
+    return next(a for a in ACTIONS if a.id == action).plan(Request(state, cluster, row, options, "p1"))
 
 
 def stranger(cluster: Cluster, number: int = 51) -> None:
@@ -175,7 +175,7 @@ MOMENTS: dict[str, tuple[str, str, Script, Outcome, list[str], str]] = {
 
 def lagging(cluster: Cluster) -> Cluster:
     """Make n2 keep responding with the current member list."""
-    cluster.lists[2] = cluster.snapshot().members
+    cluster.lists[2] = cluster.state().members
     return cluster
 
 

@@ -188,7 +188,7 @@ def test_restore_proposes_no_snapshot_of_another_cluster_with_the_same_name(
         (file,) = (tmp_path / "data").rglob("*.db")
         assert proposed(session) == str(file)
         with cluster(tmp_path / "theirs", 1) as theirs, console(theirs, tmp_path) as other:
-            assert ready(other, 1).name == session.snapshot().name
+            assert ready(other, 1).name == session.state().name
             assert proposed(other) == ""
 
 
@@ -275,7 +275,7 @@ def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, versi
         assert ready(session, 1).cluster_id == old
         # The revision is bumped, so watchers that saw a later revision still receive new events.
         jumps = restore_supports_flag(restore_tool(provider._cluster.binary_for("n3")), "--bump-revision")
-        assert (session.snapshot().answers[0].revision > REVISION_BUMP) == jumps
+        assert (session.state().answers[0].revision > REVISION_BUMP) == jumps
         result = do(session, "scale", voters=3)
         assert "3 members hold the same data" in done(result).message
         for name in provider.node_names():

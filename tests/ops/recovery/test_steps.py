@@ -36,11 +36,11 @@ ALONE = seen(1)
 GONE = Check("quorum-gone")
 
 
-def hidden(snapshot: ClusterState, *numbers: int) -> ClusterState:
+def hidden(state: ClusterState, *numbers: int) -> ClusterState:
     """Mark the hosts of these nodes as unreachable."""
     for number in numbers:
-        snapshot = with_node(snapshot, number, run_state=UNKNOWN, unreachable=True)
-    return snapshot
+        state = with_node(state, number, run_state=UNKNOWN, unreachable=True)
+    return state
 
 
 def new(members: int, cluster_id: int = CLUSTER) -> Check:
@@ -52,7 +52,7 @@ def running(*names: str) -> Check:
 
 
 @pytest.mark.parametrize(
-    ("check", "snapshot", "found", "text"),
+    ("check", "state", "found", "text"),
     [
         (Check("nodes-stopped"), DOWN, (True, False, 0), "3 nodes are stopped"),
         (Check("nodes-stopped"), with_node(DOWN, 2, run_state=FAILED), (False, False, 0), "n2 is failed"),
@@ -79,15 +79,15 @@ def running(*names: str) -> Check:
     ],
 )  # fmt: skip
 def test_recovery_verification_results(
-    check: Check, snapshot: ClusterState, found: tuple[bool, bool, float], text: str
+    check: Check, state: ClusterState, found: tuple[bool, bool, float], text: str
 ) -> None:
-    result = run_check(check, snapshot)
+    result = run_check(check, state)
     assert (result.done, result.lost, result.stable_for) == found, result.text
     assert result.text.startswith(text), result.text
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "ok", "overridable", "reason"),
+    ("state", "ok", "overridable", "reason"),
     [
         (seen(3), False, False, "the cluster has its quorum"),
         (replace(DOWN, members_known=False), False, True, "the member list is unknown"),
@@ -100,9 +100,9 @@ def test_recovery_verification_results(
     ],
 )
 def test_quorum_gone_guard_passes_only_for_a_permanent_loss(
-    snapshot: ClusterState, ok: bool, overridable: bool, reason: str
+    state: ClusterState, ok: bool, overridable: bool, reason: str
 ) -> None:
-    verdict = evaluate(GONE, snapshot)
+    verdict = evaluate(GONE, state)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
     assert verdict.reason.startswith(reason), verdict.reason
 
@@ -114,13 +114,13 @@ def test_quorum_gone_guard_ignores_nodes_with_rolled_back_data() -> None:
     assert evaluate(Check("quorum-gone", {"old": ["n2", "n3"]}), one).ok
 
 
-def asked(snapshot: ClusterState) -> Request:
-    return Request(snapshot, PlanningProvider(), plan_id="p1")
+def asked(state: ClusterState) -> Request:
+    return Request(state, PlanningProvider(), plan_id="p1")
 
 
 def test_recovery_includes_only_reachable_member_nodes() -> None:
-    def names(snapshot: ClusterState) -> list[str]:
-        return [node.name for _, node in steps.pairs_of(asked(snapshot))]
+    def names(state: ClusterState) -> list[str]:
+        return [node.name for _, node in steps.pairs_of(asked(state))]
 
     assert names(seen(3)) == ["n1", "n2", "n3"]
     assert names(hidden(DOWN, 2)) == ["n1", "n3"]
@@ -134,8 +134,8 @@ def test_recovery_includes_only_reachable_member_nodes() -> None:
 
 
 def test_review_warns_about_unreachable_members() -> None:
-    def said(snapshot: ClusterState, survivor: str = "") -> str:
-        return " / ".join(steps.absent_sentences(asked(snapshot), survivor))
+    def said(state: ClusterState, survivor: str = "") -> str:
+        return " / ".join(steps.absent_sentences(asked(state), survivor))
 
     assert said(seen(3)) == ""
     assert "n3 alone cannot elect a leader" in said(hidden(seen(3, down=(3,)), 3))

@@ -32,7 +32,7 @@ UNUSED = "new-cluster-unused"
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "args", "reason"),
+    ("state", "args", "reason"),
     [
         (UP, {"changes": 5}, "has accepted 5 changes"),
         (UP, {"changes": 0}, ""),
@@ -47,10 +47,10 @@ UNUSED = "new-cluster-unused"
     ],
 )
 def test_guard_refuses_if_the_new_cluster_has_accepted_writes(
-    snapshot: ClusterState, args: dict[str, object], reason: str
+    state: ClusterState, args: dict[str, object], reason: str
 ) -> None:
     asked = {"cluster_id": CLUSTER, "nodes": ["n1", "n2", "n3"], "revision": NOW, **args}
-    verdict = guards.evaluate(Check(UNUSED, asked), snapshot)
+    verdict = guards.evaluate(Check(UNUSED, asked), state)
     assert (verdict.ok, verdict.loses_data) == (not reason, bool(reason))
     assert reason in verdict.reason
 
@@ -81,7 +81,7 @@ START = Step("node.start", {"node": "n1"}, "start n1", "")
 
 
 @pytest.mark.parametrize(
-    ("marks", "steps", "snapshot", "guarded"),
+    ("marks", "steps", "state", "guarded"),
     [
         ("dd", (RESTORE, START), DOWN, True),
         ("dd", (RESTORE, START), UP, True),
@@ -92,14 +92,14 @@ START = Step("node.start", {"node": "n1"}, "start n1", "")
     ],
 )
 def test_undo_is_guarded_only_if_the_new_cluster_has_run(
-    marks: str, steps: tuple[Step, ...], snapshot: ClusterState, guarded: bool
+    marks: str, steps: tuple[Step, ...], state: ClusterState, guarded: bool
 ) -> None:
     interrupted = left(marks, *steps, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
-    found = resume_guards.guard_undo(plan, interrupted, snapshot, PlanningProvider(), "lock")
+    found = resume_guards.guard_undo(plan, interrupted, state, PlanningProvider(), "lock")
     assert [guard.name for guard in found.steps[0].guards] == [UNUSED] * guarded
     other = replace(plan, steps=(replace(BACK, verb="node.stop"),))
-    assert resume_guards.guard_undo(other, interrupted, snapshot, PlanningProvider(), "lock") is other
+    assert resume_guards.guard_undo(other, interrupted, state, PlanningProvider(), "lock") is other
 
 
 class Served(PlanningProvider):
@@ -144,7 +144,7 @@ CHANGES = (
 
 
 @pytest.mark.parametrize(
-    ("provider", "begins", "snapshot", "revision", "changes"),
+    ("provider", "begins", "state", "revision", "changes"),
     [
         (Served(*CHANGES), 5, UP, 10, 3),
         (Served(*CHANGES), 7, UP, 10, 2),
@@ -164,7 +164,7 @@ CHANGES = (
 def test_client_writes_are_counted(
     provider: PlanningProvider,
     begins: int,
-    snapshot: ClusterState,
+    state: ClusterState,
     revision: int,
     changes: int | None,
     monkeypatch: pytest.MonkeyPatch,
@@ -173,7 +173,7 @@ def test_client_writes_are_counted(
     restored = [replace(RESTORE, args={"node": name, "revision": begins}) for name in ("n1", "n2")]
     interrupted = left("ddd", *restored, START, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
-    (guard,) = resume_guards.guard_undo(plan, interrupted, snapshot, provider, "lock").steps[0].guards
+    (guard,) = resume_guards.guard_undo(plan, interrupted, state, provider, "lock").steps[0].guards
     assert guard.args == {
         "cluster_id": CLUSTER, "nodes": ["n1", "n2"], "changes": changes, "revision": revision,
     }  # fmt: skip

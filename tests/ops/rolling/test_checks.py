@@ -27,22 +27,22 @@ LEARNER = seen(3, learner="answers")
 FAR = 10 * TRANSFER_LAG
 
 
-def says(snapshot: ClusterState, *numbers: int, **fields: Any) -> ClusterState:
+def says(state: ClusterState, *numbers: int, **fields: Any) -> ClusterState:
     """Override status fields of the given members, or of all members."""
     rows = []
-    for row in snapshot.rows:
+    for row in state.rows:
         status = row.reading.status
         if status is not None and (not numbers or row.member_id in numbers):
             row = replace(row, reading=replace(row.reading, status=replace(status, **fields)))
         rows.append(row)
-    return replace(snapshot, rows=tuple(rows))
+    return replace(state, rows=tuple(rows))
 
 
-def lost(snapshot: ClusterState) -> ClusterState:
+def lost(state: ClusterState) -> ClusterState:
     """Mark the last member as down while keeping its previous status."""
-    row = snapshot.rows[-1]
+    row = state.rows[-1]
     row = replace(row, reading=replace(row.reading, outcome=State.DOWN))
-    return replace(snapshot, rows=(*snapshot.rows[:-1], row))
+    return replace(state, rows=(*state.rows[:-1], row))
 
 
 def target(member: int, source: int | None = None, name: str = "leader-target") -> Check:
@@ -50,7 +50,7 @@ def target(member: int, source: int | None = None, name: str = "leader-target") 
 
 
 @pytest.mark.parametrize(
-    ("check", "snapshot", "ok", "overridable", "reason"),
+    ("check", "state", "ok", "overridable", "reason"),
     [
         (target(2), seen(3), True, False, "n2 is a healthy voter and up to date"),
         (target(1), seen(3), True, False, "n1 leads already"),
@@ -72,9 +72,9 @@ def target(member: int, source: int | None = None, name: str = "leader-target") 
     ],
 )  # fmt: skip
 def test_rolling_guard_verdicts(
-    check: Check, snapshot: ClusterState, ok: bool, overridable: bool, reason: str
+    check: Check, state: ClusterState, ok: bool, overridable: bool, reason: str
 ) -> None:
-    verdict = evaluate(check, snapshot)
+    verdict = evaluate(check, state)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
     assert verdict.reason.startswith(reason), verdict.reason
 
@@ -103,7 +103,7 @@ ONE_UP = seen(3, down=(1, 2, 3))
 
 
 @pytest.mark.parametrize(
-    ("check", "snapshot", "found", "text"),
+    ("check", "state", "found", "text"),
     [
         # The expected result is (done, lost, required stable time).
         (target(1, None, "leader-moved"), seen(3), (True, False, 0), "n1 leads in term 5"),
@@ -164,9 +164,9 @@ ONE_UP = seen(3, down=(1, 2, 3))
     ],
 )  # fmt: skip
 def test_rolling_verification_results(
-    check: Check, snapshot: ClusterState, found: tuple[bool, bool, float], text: str
+    check: Check, state: ClusterState, found: tuple[bool, bool, float], text: str
 ) -> None:
-    result = run_check(check, snapshot)
+    result = run_check(check, state)
     assert (result.done, result.lost, result.stable_for) == found, result.text
     assert result.text.startswith(text), result.text
 
@@ -226,7 +226,7 @@ def test_leadership_transfer_handles_lost_responses_and_elections(
 def test_downgrade_executors_are_idempotent(
     cluster: Cluster, verb: str, under_way: str, sent: list[str], said: str
 ) -> None:
-    shot = says(cluster.snapshot(), downgrade_enabled=bool(under_way), downgrade_target_version=under_way)
+    shot = says(cluster.state(), downgrade_enabled=bool(under_way), downgrade_target_version=under_way)
     cluster.fields["rows"] = shot.rows
     try:
         result = EXECUTORS[f"downgrade.{verb}"]({"version": "3.5"}, cluster)
@@ -239,11 +239,11 @@ def test_downgrade_executors_are_idempotent(
 def test_downgrade_is_refused_if_its_status_is_not_reported(cluster: Cluster) -> None:
     """etcdctl before 3.6 omits the field. etcd before 3.6 does not have it, which is fine."""
 
-    def cancel(snapshot: ClusterState) -> str:
-        cluster.fields["rows"] = snapshot.rows
+    def cancel(state: ClusterState) -> str:
+        cluster.fields["rows"] = state.rows
         return EXECUTORS["downgrade.cancel"]({}, cluster)
 
-    silent = says(cluster.snapshot(), 3, downgrade_enabled=None)
+    silent = says(cluster.state(), 3, downgrade_enabled=None)
     told = says(silent, 1, 2, downgrade_enabled=False)
     with pytest.raises(Refused, match="n3: its etcdctl does not report whether a downgrade is enabled"):
         cancel(told)
@@ -262,7 +262,7 @@ SPARE = replace(NEWER, rows=(*NEWER.rows, EndpointRow("", Reading(reason="no mem
 
 
 @pytest.mark.parametrize(
-    ("snapshot", "version", "ok", "reason"),
+    ("state", "version", "ok", "reason"),
     [
         (NEWER, "3.5.9", False, "every member runs etcd 3.6"),
         (NEWER, "3.6.1", True, "the cluster still accepts members with etcd 3.6.1"),
@@ -286,9 +286,9 @@ SPARE = replace(NEWER, rows=(*NEWER.rows, EndpointRow("", Reading(reason="no mem
     ],
 )
 def test_switching_back_requires_that_the_cluster_accepts_the_version(
-    snapshot: ClusterState, version: str, ok: bool, reason: str
+    state: ClusterState, version: str, ok: bool, reason: str
 ) -> None:
-    verdict = evaluate(Check("way-back", {"version": version}), snapshot)
+    verdict = evaluate(Check("way-back", {"version": version}), state)
     assert verdict.ok == ok
     assert verdict.reason.startswith(reason)
 
@@ -307,10 +307,10 @@ def test_executor_raises_not_offered_without_the_capability(cluster: Cluster, ve
 
 
 def test_learner_is_healthy_once_it_knows_the_leader() -> None:
-    def well(snapshot: ClusterState) -> bool:
-        row = snapshot.row_of_member(9)
+    def well(state: ClusterState) -> bool:
+        row = state.row_of_member(9)
         assert row is not None
-        return is_healthy(snapshot, row)
+        return is_healthy(state, row)
 
     knows = seen(3, learner="answers")
     assert well(knows)

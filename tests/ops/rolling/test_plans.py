@@ -47,7 +47,7 @@ def test_followers_first_and_the_leader_last_after_moving_leadership() -> None:
 
 def test_unhealthy_members_and_learners_come_before_healthy_voters() -> None:
     numbers = (1, 2, 3, 4, 5)
-    snapshot = picture(
+    state = picture(
         (*(member(n) for n in numbers), member(6, learner=True)),
         (*(node(n, {4: RunState.FROZEN, 5: RunState.FAILED}.get(n, RunState.RUNNING)) for n in range(1, 7)),),
         {
@@ -57,7 +57,7 @@ def test_unhealthy_members_and_learners_come_before_healthy_voters() -> None:
             url(6): answer(6, 2, learner=True),
         },
     )
-    plan = ROLLING_RESTART.plan(Request(snapshot, PlanningProvider()))
+    plan = ROLLING_RESTART.plan(Request(state, PlanningProvider()))
     assert verbs(plan) == [
         "stop n4", "start n4", "start n5", "stop n6", "start n6", "stop n1", "start n1", "stop n3",
         "start n3", "move 1", "stop n2", "start n2",
@@ -134,12 +134,12 @@ def test_leadership_moves_only_to_a_healthy_voter_that_is_up_to_date() -> None:
 def test_no_planned_stop_breaks_the_quorum(world: World) -> None:
     """The guards of each stop must refuse it if it would break the quorum."""
     try:
-        plan = ROLLING_RESTART.plan(Request(world.snapshot, PlanningProvider()))
+        plan = ROLLING_RESTART.plan(Request(world.state, PlanningProvider()))
     except EtcdtuiError:
         return
     seen = [step.args["node"] for step in plan.steps if step.verb == "node.start"]
     assert len(seen) == len(set(seen))
-    wells = [is_healthy(world.snapshot, r) for r, _ in steps.plan_order(world.snapshot).pairs]
+    wells = [is_healthy(world.state, r) for r, _ in steps.plan_order(world.state).pairs]
     assert wells == sorted(wells)
     for number, step in enumerate(plan.steps):
         if step.verb != "node.stop":
@@ -148,7 +148,7 @@ def test_no_planned_stop_breaks_the_quorum(world: World) -> None:
         stopped = [s.args["node"] for s in plan.steps[:number] if s.verb == "node.stop"]
         started = [s.args["node"] for s in plan.steps[:number] if s.verb == "node.start"]
         assert set(stopped) <= set(started)
-        if all(evaluate(check, world.snapshot).ok for check in step.guards):
-            lost = {r.member_id for r in world.snapshot.rows if r.node and r.node.name == step.args["node"]}
+        if all(evaluate(check, world.state).ok for check in step.guards):
+            lost = {r.member_id for r in world.state.rows if r.node and r.node.name == step.args["node"]}
             left = len(world.voting - lost)
             assert left >= world.quorum or not world.voting & lost or len(world.voting) < world.quorum

@@ -38,7 +38,7 @@ def test_rolling_restart_loses_no_writes(tmp_path: Path, count: int, version: st
         before = {n.name: n.pid for n in provider.nodes()}
         with Writer(provider.seeds()) as writer:
             plan = ROLLING_RESTART.plan(Request(context.fresh(5), provider, plan_id="p1"))
-            leader = context.snapshot().leader_id
+            leader = context.state().leader_id
             result = run(plan, context)
             assert result.outcome is Outcome.DONE, result.message
             tally = writer.verify()

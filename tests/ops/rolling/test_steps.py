@@ -57,14 +57,14 @@ class Hosts(Releases, PlanningProvider):
     """A fake provider that stops and starts nodes separately."""
 
 
-def made(snapshot: ClusterState, provider: Provider, version: str = "") -> tuple[Step, ...]:
-    return steps(provider, plan_order(snapshot), version)
+def made(state: ClusterState, provider: Provider, version: str = "") -> tuple[Step, ...]:
+    return steps(provider, plan_order(state), version)
 
 
-def runs(snapshot: ClusterState) -> ClusterState:
+def runs(state: ClusterState) -> ClusterState:
     for number in (1, 2, 3):
-        snapshot = with_node(snapshot, number, run=f"run {number}")
-    return snapshot
+        state = with_node(state, number, run=f"run {number}")
+    return state
 
 
 def verbs(found: tuple[Step, ...]) -> list[str]:

@@ -56,13 +56,13 @@ class ReleasesProvider(PlanningProvider):
 
 def versions(*texts: str, leader: int = 1, **fields: Any) -> ClusterState:
     """Return a healthy cluster whose members n1, n2, ... run these versions."""
-    snapshot = simple(len(texts), leader=leader)
+    state = simple(len(texts), leader=leader)
     rows = []
-    for row, version in zip(snapshot.rows, texts, strict=True):
+    for row, version in zip(state.rows, texts, strict=True):
         assert row.reading.status is not None
         status = replace(row.reading.status, version=version, **fields)
         rows.append(replace(row, reading=replace(row.reading, status=status)))
-    return replace(snapshot, rows=tuple(rows))
+    return replace(state, rows=tuple(rows))
 
 
 def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> None:
@@ -297,7 +297,7 @@ class OneEndpoint:
     audit: AuditLog = field(default_factory=lambda: AuditLog(Path("/nonexistent")))
     profile: str = "lab"
 
-    def snapshot(self) -> ClusterState:
+    def state(self) -> ClusterState:
         return self.state
 
     def fresh(self, timeout: float) -> ClusterState:

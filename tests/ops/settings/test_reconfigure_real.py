@@ -24,7 +24,7 @@ def _not_n2(node, _args, _context):
 
 
 def _request(session):
-    return Request(session.snapshot(), session.provider, plan_id=uuid.uuid4().hex[:12])
+    return Request(session.state(), session.provider, plan_id=uuid.uuid4().hex[:12])
 
 
 @pytest.mark.slow

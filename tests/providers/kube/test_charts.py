@@ -404,6 +404,6 @@ def test_member_that_advertises_an_ip_address_is_matched_to_its_pod() -> None:
     }
     made["spec"]["replicas"] = 1
     urls = (("http://10.0.0.7:32380",), ("http://10.0.0.7:32379",))
-    snapshot = ClusterState("t", members=(Member(1, "cilium-etcd-10.0.0.7", *urls),), members_known=True)
-    results = drift(StatefulSetState(read_set(made), {"etcd-cilium-0": pod}), snapshot)
+    state = ClusterState("t", members=(Member(1, "cilium-etcd-10.0.0.7", *urls),), members_known=True)
+    results = drift(StatefulSetState(read_set(made), {"etcd-cilium-0": pod}), state)
     assert not [finding for finding in results if "member" in finding.message]

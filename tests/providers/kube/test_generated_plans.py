@@ -170,10 +170,10 @@ DELETE = re.compile(r"DELETE \S+/(pods|persistentvolumeclaims)/([^\s;,]+)")
 class Controller:
     """Simulates the calls in a plan's review and collects the unsafe effects in `wrong`."""
 
-    def __init__(self, found: Objects, snapshot: ClusterState, plan: Plan) -> None:
+    def __init__(self, found: Objects, state: ClusterState, plan: Plan) -> None:
         self.shape = found.shape
         self.wrong: list[str] = []
-        self.members = {member.name for member in snapshot.members}
+        self.members = {member.name for member in state.members}
         self.joining: set[str] = set()
         """The members that the plan added. Only they may start without data, and never on old data."""
         self.replicas = {
@@ -183,7 +183,7 @@ class Controller:
         self.data = set(self.members)
         if self.shape.volume or deletes(self.shape):
             self.data = {pod for name in self.shape.sets for pod in self.pods(name)}
-        self.refused = any(not verdict.ok for verdict in review(plan, snapshot))
+        self.refused = any(not verdict.ok for verdict in review(plan, state))
         for step in plan.steps:
             self.play(step)
 
@@ -250,23 +250,23 @@ ASKED: tuple[tuple[str, Mapping[str, Any]], ...] = (
 BY_ID = {action.id: action for action in ACTIONS}
 
 
-def plans(provider: KubeProvider, snapshot: ClusterState) -> Iterator[tuple[str, Plan | str]]:
+def plans(provider: KubeProvider, state: ClusterState) -> Iterator[tuple[str, Plan | str]]:
     """Yield a description of each requested action, with its plan or refusal."""
     for name, options in ASKED:
         action = BY_ID[name]
-        for row in snapshot.rows if action.scope.value == "node" else (None,):
+        for row in state.rows if action.scope.value == "node" else (None,):
             what = " ".join((name, row.name if row else "", *map(str, options.values())))
             try:
-                yield what, action.plan(Request(snapshot, provider, row, options, "p"))
+                yield what, action.plan(Request(state, provider, row, options, "p"))
             except EtcdtuiError as error:
                 yield what, str(error)
 
 
-def said(plan: Plan | str, snapshot: ClusterState) -> str:
+def said(plan: Plan | str, state: ClusterState) -> str:
     """Return the reason for a refusal during planning or by a guard; empty if there is none."""
     if isinstance(plan, str):
         return plan
-    refused = [verdict.reason for verdict in review(plan, snapshot) if not verdict.ok]
+    refused = [verdict.reason for verdict in review(plan, state) if not verdict.ok]
     return "; ".join(reason for reason in refused if "voters healthy, quorum is" not in reason)
 
 

@@ -60,7 +60,7 @@ def seen(session: Session, answering: int = 4) -> None:
     provider = session.provider
     assert isinstance(provider, Bootstrappable)
     wait_until(lambda: provider.additional_nodes() == ("n3",), "the further host is known", 30)
-    wait_until(lambda: len(session.snapshot().answers) == answering, f"{answering} answer", 30)
+    wait_until(lambda: len(session.state().answers) == answering, f"{answering} answer", 30)
 
 
 @pytest.mark.long
@@ -69,7 +69,7 @@ def test_teardown_includes_an_added_member_or_is_refused(stage: Stage) -> None:
     session = stage.session(stage.boot)
     run_to_its_end(session)
     with grown(stage, session) as later:
-        wait_until(lambda: "m3" in {m.name for m in session.snapshot().members}, "it has joined", 30)
+        wait_until(lambda: "m3" in {m.name for m in session.state().members}, "it has joined", 30)
         # This profile lacks the added host. Its member would be left running, so the teardown is refused.
         with pytest.raises(GuardRefused, match=r"m3 \(.*not managed by.*without a quorum: remove it"):
             session.prepare("destroy")

@@ -49,12 +49,12 @@ def test_member_that_has_lost_its_data_does_not_start(stage: Stage) -> None:
     session = stage.session(stage.boot)
     run_to_its_end(session)
     ready(session, 3)
-    done(session.execute(session.prepare("stop-node", session.snapshot().find("m2"))))
+    done(session.execute(session.prepare("stop-node", session.state().find("m2"))))
     shutil.rmtree(stage.root / "data/m2/member")
     argv = [str(stage.root / "opt/current/etcd"), f"--config-file={stage.root}/etc/m2.yaml"]
     ended = subprocess.run(argv, capture_output=True, text=True, timeout=60, check=False)
     assert ended.returncode
     assert "could not retrieve cluster information from the given URLs" in ended.stderr
-    done(session.execute(session.prepare("replace-member", session.snapshot().find("m2"))))
+    done(session.execute(session.prepare("replace-member", session.state().find("m2"))))
     ready(session, 3)
     session.close()

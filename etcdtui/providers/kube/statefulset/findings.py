@@ -40,8 +40,8 @@ CONFIG_ERRORS = frozenset({"CreateContainerConfigError", "CreateContainerError",
 
 
 def drift(
-    state: StatefulSetState,
-    snapshot: ClusterState,
+    workload: StatefulSetState,
+    state: ClusterState,
     reasons: Mapping[str, str] = MappingProxyType({}),
     *,
     now: float = 0.0,
@@ -54,23 +54,23 @@ def drift(
         now: current Unix time.
         alone: whether all members run in this StatefulSet.
     """
-    if state.ending:
-        text = f"{state.ending}, with all pods, PVCs and data: save a snapshot while etcd runs"
+    if workload.ending:
+        text = f"{workload.ending}, with all pods, PVCs and data: save a snapshot while etcd runs"
         return (Finding(CHECK, Severity.CRITICAL, text, "snapshot-save"),)
     findings = (
-        *_members_without_pod(state, snapshot),
-        *_pods_without_member(state, snapshot),
-        *_crash_loops(state, reasons),
-        *_stuck_pods(state, now),
-        *_pvc_problems(state),
-        *_new_pvcs(state, snapshot, now),
-        *_missing_pods(state, reasons),
-        *_ephemeral_storage(state),
-        *_stale_pvcs(state, snapshot),
-        *_stopped_pods(state, snapshot),
-        *_autoscaler(state),
-        *_outdated_pods(state),
-        *(_budgets(state) if alone else ()),
+        *_members_without_pod(workload, state),
+        *_pods_without_member(workload, state),
+        *_crash_loops(workload, reasons),
+        *_stuck_pods(workload, now),
+        *_pvc_problems(workload),
+        *_new_pvcs(workload, state, now),
+        *_missing_pods(workload, reasons),
+        *_ephemeral_storage(workload),
+        *_stale_pvcs(workload, state),
+        *_stopped_pods(workload, state),
+        *_autoscaler(workload),
+        *_outdated_pods(workload),
+        *(_budgets(workload) if alone else ()),
     )
     return findings or (Finding(CHECK, Severity.OK, "replicas, pods, PVCs and members agree"),)
 
@@ -81,7 +81,7 @@ def _warning(message: str, remedy: str = "", pod: str = "", *, voters: int | Non
     return warning(CHECK, message, *([Remedy(remedy, pod, options)] if remedy else []))
 
 
-def pod_of(state: StatefulSetState, member: Member, snapshot: ClusterState) -> str:
+def pod_of(workload: StatefulSetState, member: Member, state: ClusterState) -> str:
     """Return the name of a member's pod, matched by URL, responding endpoint or name.
 
     Empty if none matches.
@@ -90,32 +90,32 @@ def pod_of(state: StatefulSetState, member: Member, snapshot: ClusterState) -> s
         url.partition("://")[2].rpartition(":")[0].strip("[]")
         for url in (*member.peer_urls, *member.client_urls)
     ]
-    if pod_name := next(filter(None, map(state.etcd.pod_at, hosts)), ""):
+    if pod_name := next(filter(None, map(workload.etcd.pod_at, hosts)), ""):
         return pod_name
-    addresses = {(pod.get("status") or {}).get("podIP"): name for name, pod in state.pods.items()}
+    addresses = {(pod.get("status") or {}).get("podIP"): name for name, pod in workload.pods.items()}
     if pod_name := next((addresses[host] for host in hosts if host in addresses), ""):
         return pod_name
-    for row in snapshot.rows:
+    for row in state.rows:
         if row.member is not None and row.member.id == member.id and row.node is not None:
-            return row.node.name if state.etcd.ordinal(row.node.name) is not None else ""
+            return row.node.name if workload.etcd.ordinal(row.node.name) is not None else ""
     # A pod of another StatefulSet or namespace may have the same name.
     elsewhere = any("svc" in host.split(".") for host in hosts)
-    return member.name if not elsewhere and state.etcd.ordinal(member.name) is not None else ""
+    return member.name if not elsewhere and workload.etcd.ordinal(member.name) is not None else ""
 
 
-def _members_without_pod(state: StatefulSetState, snapshot: ClusterState) -> Iterator[Finding]:
+def _members_without_pod(workload: StatefulSetState, state: ClusterState) -> Iterator[Finding]:
     """Report members that the StatefulSet has no replica for, and members that never started."""
-    if not snapshot.members_known:
+    if not state.members_known:
         return
-    for member in snapshot.members:
-        pod = pod_of(state, member, snapshot)
+    for member in state.members:
+        pod = pod_of(workload, member, state)
         label = f"member {sanitize(member.label)} ({member.hex_id})"
-        remaining = sum(not other.is_learner and other is not member for other in snapshot.members)
-        if pod and pod not in (*state.etcd.wanted, *state.etcd.stopped, *state.pods):
+        remaining = sum(not other.is_learner and other is not member for other in state.members)
+        if pod and pod not in (*workload.etcd.wanted, *workload.etcd.stopped, *workload.pods):
             yield _warning(
                 f"{label} has no pod and no StatefulSet replica: remove the member", "scale", voters=remaining
             )
-        elif not member.started and pod and pod in state.pods:
+        elif not member.started and pod and pod in workload.pods:
             yield _warning(f"{label} was added and has not started in {pod}: check its log")
         elif not member.started and not pod:
             yield _warning(
@@ -123,41 +123,41 @@ def _members_without_pod(state: StatefulSetState, snapshot: ClusterState) -> Ite
             )
 
 
-def _pods_without_member(state: StatefulSetState, snapshot: ClusterState) -> Iterator[Finding]:
+def _pods_without_member(workload: StatefulSetState, state: ClusterState) -> Iterator[Finding]:
     """Report running pods that are not cluster members."""
-    if not snapshot.members_known:
+    if not state.members_known:
         return
-    taken = {pod_of(state, member, snapshot) for member in snapshot.members}
-    for name, pod in state.pods.items():
+    taken = {pod_of(workload, member, state) for member in state.members}
+    for name, pod in workload.pods.items():
         if name in taken or pod["metadata"].get("deletionTimestamp"):
             continue
-        if pod_state(pod, state.etcd.container).run_state is RunState.RUNNING:
+        if pod_state(pod, workload.etcd.container).run_state is RunState.RUNNING:
             yield _warning(f"pod {name} is running but is not a member: scale down to remove it", "scale")
 
 
-def _crash_loops(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterator[Finding]:
-    for name, pod in state.pods.items():
-        status = pod_state(pod, state.etcd.container)
+def _crash_loops(workload: StatefulSetState, reasons: Mapping[str, str]) -> Iterator[Finding]:
+    for name, pod in workload.pods.items():
+        status = pod_state(pod, workload.etcd.container)
         lost = any(phrase in reasons.get(name, "") for phrase in DATA_LOST_MESSAGES)
         if status.run_state is RunState.FAILED and (lost or status.restarts >= CRASH_LOOP_RESTARTS):
-            ordinal, size = state.etcd.ordinal(name), state.etcd.initial_size
+            ordinal, size = workload.etcd.ordinal(name), workload.etcd.initial_size
             why = reasons.get(name) or sanitize(status.summary, 80)
             text = f"{name} keeps failing ({status.restarts} restarts, {why})"
-            if state.etcd.scripted and size is not None and ordinal is not None and ordinal >= size:
-                left = state.etcd.count_with(name) - 1
+            if workload.etcd.scripted and size is not None and ordinal is not None and ordinal >= size:
+                left = workload.etcd.count_with(name) - 1
                 yield _warning(
                     f"{text}: scale to {left}, which cleans up after its scripts", "scale", voters=left
                 )
             else:
-                yield _failed_pod(state, name, text, why)
+                yield _failed_pod(workload, name, text, why)
 
 
-def _failed_pod(state: StatefulSetState, name: str, text: str, why: str) -> Finding:
+def _failed_pod(workload: StatefulSetState, name: str, text: str, why: str) -> Finding:
     """Return a finding whose remedy depends on etcd's last log message."""
     if any(phrase in why for phrase in DATA_LOST_MESSAGES):
         return _warning(f"{text}: replace the member", "replace-member", name)
-    if MEMBER_REMOVED_MESSAGE in why and state.etcd.wanted[-1:] == (name,):
-        left = state.etcd.replicas - 1
+    if MEMBER_REMOVED_MESSAGE in why and workload.etcd.wanted[-1:] == (name,):
+        left = workload.etcd.replicas - 1
         return _warning(
             f"{text}: scale to {left} and up again, which gives it a new volume", "scale", voters=left
         )
@@ -166,11 +166,11 @@ def _failed_pod(state: StatefulSetState, name: str, text: str, why: str) -> Find
     return _warning(f"{text}: check its log")
 
 
-def _stuck_pods(state: StatefulSetState, now: float) -> Iterator[Finding]:
+def _stuck_pods(workload: StatefulSetState, now: float) -> Iterator[Finding]:
     """Report pods that Kubernetes cannot start or terminate."""
-    for name, pod in state.pods.items():
-        status = pod_state(pod, state.etcd.container)
-        reason, summary = waiting_reason(pod, state.etcd.container), sanitize(status.summary, 160)
+    for name, pod in workload.pods.items():
+        status = pod_state(pod, workload.etcd.container)
+        reason, summary = waiting_reason(pod, workload.etcd.container), sanitize(status.summary, 160)
         if (deadline := timestamp_of(pod["metadata"].get("deletionTimestamp"))) is not None:
             if now - deadline > KUBELET_WAIT:
                 machine = sanitize(pod["spec"].get("nodeName") or "its machine", 80)
@@ -186,28 +186,28 @@ def _stuck_pods(state: StatefulSetState, now: float) -> Iterator[Finding]:
             yield _warning(f"{name} does not start, {summary}: correct that in the StatefulSet's template")
 
 
-def _ephemeral_storage(state: StatefulSetState) -> Iterator[Finding]:
+def _ephemeral_storage(workload: StatefulSetState) -> Iterator[Finding]:
     """Report a data directory that would be lost when its pod is deleted."""
-    for name in state.etcd.wanted[:1]:
-        if why := state.loss_with_pod(name):
+    for name in workload.etcd.wanted[:1]:
+        if why := workload.loss_with_pod(name):
             yield _warning(f"{name}: {why}; a node drain or an update would delete it")
 
 
-def _missing_pods(state: StatefulSetState, reasons: Mapping[str, str]) -> Iterator[Finding]:
+def _missing_pods(workload: StatefulSetState, reasons: Mapping[str, str]) -> Iterator[Finding]:
     """Report replicas that have no pod."""
-    for name in state.etcd.wanted:
-        if name not in state.pods:
+    for name in workload.etcd.wanted:
+        if name not in workload.pods:
             why = f" ({reasons[name]})" if reasons.get(name) else ""
             yield _warning(f"{name} has no pod{why}: Kubernetes creates it once the cause is fixed")
 
 
-def _pvc_problems(state: StatefulSetState) -> Iterator[Finding]:
+def _pvc_problems(workload: StatefulSetState) -> Iterator[Finding]:
     """Report pods whose PVC is missing, terminating, pending or lost."""
-    if state.pvcs is None:
+    if workload.pvcs is None:
         return
-    for pod in state.pods:
-        for pvc in state.etcd.pvc_names(pod):
-            claim = state.pvcs.get(pvc)
+    for pod in workload.pods:
+        for pvc in workload.etcd.pvc_names(pod):
+            claim = workload.pvcs.get(pvc)
             phase = ((claim or {}).get("status") or {}).get("phase", "")
             if claim is None:
                 yield _warning(f"{pod} runs without PVC {pvc}: replace the member", "replace-member", pod)
@@ -222,19 +222,19 @@ def _pvc_problems(state: StatefulSetState) -> Iterator[Finding]:
                 yield _warning(f"PVC {pvc} is not bound: check its events and StorageClass")
 
 
-def _new_pvcs(state: StatefulSetState, snapshot: ClusterState, now: float) -> Iterator[Finding]:
+def _new_pvcs(workload: StatefulSetState, state: ClusterState, now: float) -> Iterator[Finding]:
     """Report unhealthy voters whose PVC was recreated. They have lost their data but may still vote."""
     created = {
         name: when
-        for name, pvc in (state.pvcs or {}).items()
+        for name, pvc in (workload.pvcs or {}).items()
         if (when := timestamp_of(pvc.get("metadata", {}).get("creationTimestamp"))) is not None
     }
     first = min(created.values(), default=0.0)
-    for row in snapshot.voters:
-        pod = pod_of(state, row.member, snapshot) if row.member is not None and row.member.started else ""
-        if not pod or is_healthy_voter(snapshot, row):
+    for row in state.voters:
+        pod = pod_of(workload, row.member, state) if row.member is not None and row.member.started else ""
+        if not pod or is_healthy_voter(state, row):
             continue
-        for pvc in state.etcd.pvc_names(pod):
+        for pvc in workload.etcd.pvc_names(pod):
             when = created.get(pvc, first)
             if when - first > INITIAL_PVC_WINDOW and now - when < NEW_PVC_MAX_AGE:
                 text = f"PVC {pvc} was created {duration(max(0.0, now - when))} ago, and {pod} is not healthy"
@@ -242,18 +242,18 @@ def _new_pvcs(state: StatefulSetState, snapshot: ClusterState, now: float) -> It
                 yield critical(CHECK, f"{text}; {advice}", Remedy("replace-member", row.key))
 
 
-def _autoscaler(state: StatefulSetState) -> Iterator[Finding]:
-    if (scaler := state.autoscaler) is not None:
+def _autoscaler(workload: StatefulSetState) -> Iterator[Finding]:
+    if (scaler := workload.autoscaler) is not None:
         text = f"{scaler.sentence()}, but ignores etcd membership: it stops voters and adds idle pods"
         yield _warning(f"{text}: {scaler.way}")
 
 
-def _outdated_pods(state: StatefulSetState) -> Iterator[Finding]:
+def _outdated_pods(workload: StatefulSetState) -> Iterator[Finding]:
     """Report pods with an outdated template that Kubernetes will not update automatically."""
-    etcd = state.etcd
+    etcd = workload.etcd
     # Pods below the partition are recreated from the old template.
-    kept = [name for name in state.outdated if name in etcd.wanted[: etcd.partition]]
-    for names in (kept, [name for name in state.outdated if name not in kept]):
+    kept = [name for name in workload.outdated if name in etcd.wanted[: etcd.partition]]
+    for names in (kept, [name for name in workload.outdated if name not in kept]):
         if not names:
             continue
         run = "runs" if len(names) == 1 else "run"
@@ -268,24 +268,24 @@ def _outdated_pods(state: StatefulSetState) -> Iterator[Finding]:
             yield _warning(f"{text}: a rolling restart updates them", "rolling-restart")
 
 
-def _stale_pvcs(state: StatefulSetState, snapshot: ClusterState) -> Iterator[Finding]:
+def _stale_pvcs(workload: StatefulSetState, state: ClusterState) -> Iterator[Finding]:
     """Report PVCs of removed members. A new pod with the same name would reuse their data."""
-    if state.pvcs is None or not snapshot.members_known:
+    if workload.pvcs is None or not state.members_known:
         return
-    taken = {pod_of(state, member, snapshot) for member in snapshot.members}
-    for template in state.etcd.pvcs:
-        for pvc in state.pvcs:
+    taken = {pod_of(workload, member, state) for member in state.members}
+    for template in workload.etcd.pvcs:
+        for pvc in workload.pvcs:
             pod = pvc.removeprefix(f"{template}-")
-            if pod == pvc or state.etcd.ordinal(pod) is None:
+            if pod == pvc or workload.etcd.ordinal(pod) is None:
                 continue
-            if pod not in taken and pod not in state.pods and pod not in state.etcd.stopped:
+            if pod not in taken and pod not in workload.pods and pod not in workload.etcd.stopped:
                 yield _warning(f"PVC {pvc} holds the data of a removed member: scaling up deletes it first")
 
 
-def _stopped_pods(state: StatefulSetState, snapshot: ClusterState) -> Iterator[Finding]:
-    taken = {pod_of(state, member, snapshot) for member in snapshot.members}
-    for left, name in enumerate(state.etcd.stopped, state.etcd.replicas):
-        if snapshot.members_known and name not in taken:
+def _stopped_pods(workload: StatefulSetState, state: ClusterState) -> Iterator[Finding]:
+    taken = {pod_of(workload, member, state) for member in state.members}
+    for left, name in enumerate(workload.etcd.stopped, workload.etcd.replicas):
+        if state.members_known and name not in taken:
             yield _warning(
                 f"{name} is stopped and its member was removed: scale to {left} to decommission it",
                 "scale",
@@ -295,20 +295,20 @@ def _stopped_pods(state: StatefulSetState, snapshot: ClusterState) -> Iterator[F
             yield _warning(f"{name} is stopped: start it", "start-all")
 
 
-def shared_budgets(states: Sequence[StatefulSetState], voters: int) -> Iterator[Finding]:
+def shared_budgets(workloads: Sequence[StatefulSetState], voters: int) -> Iterator[Finding]:
     """Report if a node drain could break the quorum of a cluster that spans several StatefulSets."""
-    if voters < 3 or any(state.budgets is None for state in states):
+    if voters < 3 or any(workload.budgets is None for workload in workloads):
         return
     lost, seen = 0, set()
-    for state in states:
-        name = state.budgets[0]["metadata"]["name"] if state.budgets else ""
-        if not state.budgets:
-            lost += state.etcd.size
+    for workload in workloads:
+        name = workload.budgets[0]["metadata"]["name"] if workload.budgets else ""
+        if not workload.budgets:
+            lost += workload.etcd.size
         elif name not in seen:
             seen.add(name)
-            covered = [s.etcd for s in states if name in (b["metadata"]["name"] for b in s.budgets or ())]
+            covered = [s.etcd for s in workloads if name in (b["metadata"]["name"] for b in s.budgets or ())]
             size, replicas = sum(etcd.size for etcd in covered), sum(etcd.replicas for etcd in covered)
-            lost += max(0, size - min_pods_kept_by(state.budgets[0], size, replicas))
+            lost += max(0, size - min_pods_kept_by(workload.budgets[0], size, replicas))
     if voters - lost < (quorum := quorum_of(voters)):
         text = f"a drain may evict {lost} of {voters} voters in all StatefulSets, and quorum is {quorum}"
         yield _warning(
@@ -316,22 +316,25 @@ def shared_budgets(states: Sequence[StatefulSetState], voters: int) -> Iterator[
         )
 
 
-def _budgets(state: StatefulSetState) -> Iterator[Finding]:
+def _budgets(workload: StatefulSetState) -> Iterator[Finding]:
     """Report PodDisruptionBudgets that allow a node drain to break quorum."""
-    size = state.etcd.size
-    if state.budgets is None or size < 3:
+    size = workload.etcd.size
+    if workload.budgets is None or size < 3:
         return
-    if not state.budgets:
+    if not workload.budgets:
         yield _warning("no PodDisruptionBudget covers the pods: a drain may break quorum")
         return
-    if len(state.budgets) > 1:
-        names = ", ".join(sanitize(budget["metadata"]["name"]) for budget in state.budgets)
+    if len(workload.budgets) > 1:
+        names = ", ".join(sanitize(budget["metadata"]["name"]) for budget in workload.budgets)
         yield _warning(f"PodDisruptionBudgets {names} cover the same pods: Kubernetes then evicts none")
-    for budget in state.budgets:
-        name, kept = sanitize(budget["metadata"]["name"]), min_pods_kept_by(budget, size, state.etcd.replicas)
+    for budget in workload.budgets:
+        name, kept = (
+            sanitize(budget["metadata"]["name"]),
+            min_pods_kept_by(budget, size, workload.etcd.replicas),
+        )
         if kept < (quorum := quorum_of(size)):
             text = f"PodDisruptionBudget {name} keeps {kept} of {size} pods, quorum is {quorum}"
-            if count_other_pods(budget, state.etcd.replicas):
+            if count_other_pods(budget, workload.etcd.replicas):
                 yield _warning(f"{text}: it covers other pods too, so create a separate budget for etcd")
             else:
                 yield _warning(f"{text}: set minAvailable to {quorum}", "scale" if is_ours(budget) else "")

@@ -19,7 +19,7 @@ from etcdtui.providers.ssh.host.supervision import Action
 CHECK = "drift"
 
 
-def drift(hosts: Mapping[str, EtcdHost], snapshot: ClusterState) -> tuple[Finding, ...]:
+def drift(hosts: Mapping[str, EtcdHost], state: ClusterState) -> tuple[Finding, ...]:
     """Return a finding for each mismatch, or a single OK finding if there are none."""
     reported = [
         warning(CHECK, f"{sanitize(host.name)}: {text}")
@@ -27,7 +27,7 @@ def drift(hosts: Mapping[str, EtcdHost], snapshot: ClusterState) -> tuple[Findin
         if not host.available
         for text in host.mismatches
     ]
-    mismatches = (*_without_etcd(hosts, snapshot), *reported)
+    mismatches = (*_without_etcd(hosts, state), *reported)
     agree = Finding(CHECK, Severity.OK, "members, units, processes and data agree")
     return (*(mismatches or (agree,)), *_bootstrapping(hosts))
 
@@ -54,9 +54,9 @@ def _starts_empty(host: EtcdHost) -> bool:
     return state == "new" or (not state and host.shell.root in (Root.IS, Root.SUDO))
 
 
-def _without_etcd(hosts: Mapping[str, EtcdHost], snapshot: ClusterState) -> Iterator[Finding]:
+def _without_etcd(hosts: Mapping[str, EtcdHost], state: ClusterState) -> Iterator[Finding]:
     """Yield the members that are down and whose host has no etcd service."""
-    for row in snapshot.rows:
+    for row in state.rows:
         if row.member is None or row.reading.answered:
             continue
         host = host_of(hosts, row.member)
