@@ -65,11 +65,11 @@ def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Di
     report = session.diagnose(compare_data=args.data)
     findings, state = list(report.findings), session.state()
     if args.writes:
-        from etcdtui.runtime.keys.writers import find_most_written
+        from etcdtui.runtime.diagnosis.writers import find_most_written
 
         findings.append(find_most_written(session, args.writes))
     if args.clients:
-        from etcdtui.runtime.diagnosis import find_slow_clients
+        from etcdtui.runtime.diagnosis.sources import find_slow_clients
 
         findings += find_slow_clients(session)
     problems, skipped = ranked(findings), unchecked(findings)

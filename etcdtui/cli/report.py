@@ -22,7 +22,7 @@ from etcdtui.model.quorum import is_settled, quorum_status
 from etcdtui.model.text import duration, sanitize
 from etcdtui.model.views.charts import CHARTS, Values, sparkline
 from etcdtui.model.views.tables import status_columns, status_objects
-from etcdtui.runtime.diagnosis import gather
+from etcdtui.runtime.diagnosis.sources import gather
 from etcdtui.runtime.history import History, history_file
 
 SAMPLE_DURATION = 2.0

@@ -9,7 +9,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.base import HasLogs
-from etcdtui.runtime.data_loss import Depth
+from etcdtui.runtime.diagnosis.data_loss import Depth
 
 
 class OpenCluster(Context, Protocol):

@@ -34,12 +34,12 @@ if TYPE_CHECKING:
     from etcdtui.runtime.actions import ActionService
     from etcdtui.runtime.alerts import Alerts
     from etcdtui.runtime.backups import Backups
-    from etcdtui.runtime.data_loss import DataLossWatcher, Depth
-    from etcdtui.runtime.facts import FactsWatcher
+    from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher, Depth
+    from etcdtui.runtime.diagnosis.facts import FactsWatcher
+    from etcdtui.runtime.diagnosis.remedies import RemedyPlanner, RemedyWatcher
     from etcdtui.runtime.history import History
     from etcdtui.runtime.planned_work import PlannedWork
     from etcdtui.runtime.poller import Poller
-    from etcdtui.runtime.remedies import RemedyPlanner, RemedyWatcher
 
 MAX_EVENTS = 2000
 """The number of events that the timeline retains."""
@@ -286,7 +286,7 @@ class Session:
 
     @property
     def _facts(self) -> FactsWatcher:
-        from etcdtui.runtime.facts import FactsWatcher
+        from etcdtui.runtime.diagnosis.facts import FactsWatcher
 
         def publish(facts: ClusterFacts) -> None:
             self._poller.facts = facts
@@ -300,7 +300,7 @@ class Session:
 
     @property
     def _data(self) -> DataLossWatcher:
-        from etcdtui.runtime.data_loss import DataLossWatcher
+        from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher
 
         def publish(loss: DataLoss | None) -> None:
             if loss != self._poller.data_loss:
@@ -523,7 +523,7 @@ class Session:
             timeout: seconds that an endpoint has to respond; by default etcdctl's timeouts, up to 7 s.
             on_result: called from another thread with each endpoint's result as soon as it is available.
         """
-        from etcdtui.runtime import health
+        from etcdtui.runtime.diagnosis import health
 
         state = state or self.fresh(self._poller.timeout * 2)
         limits = {} if timeout is None else {"dial_timeout": min(timeout, 2.0), "timeout": timeout}
@@ -539,7 +539,7 @@ class Session:
             on_result: see `check_health`.
             compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
         """
-        from etcdtui.runtime.diagnosis import DIAGNOSIS_TIMEOUT, complete
+        from etcdtui.runtime.diagnosis.sources import DIAGNOSIS_TIMEOUT, complete
 
         timeout = self._poller.patience
         deadline = time.monotonic() + timeout
@@ -557,7 +557,7 @@ class Session:
 
     def compare_data(self) -> Finding:
         """Compare the data of all voters. This reads their whole databases."""
-        from etcdtui.runtime.diagnosis import compare_data
+        from etcdtui.runtime.diagnosis.sources import compare_data
 
         return self.plan_remedies([compare_data(self)], self.state())[0]
 
@@ -577,7 +577,7 @@ class Session:
         def update(state: ClusterState) -> None:
             if self._remedies is None:
                 # Imported here, in the poller's thread, so that the first frame does not wait for it.
-                from etcdtui.runtime.remedies import RemedyWatcher
+                from etcdtui.runtime.diagnosis.remedies import RemedyWatcher
 
                 self._remedies = RemedyWatcher(self._remedy_planner, publish)
             self._remedies.update(state)
@@ -585,7 +585,7 @@ class Session:
         self.subscribe(update)
 
     def _remedy_planner(self, state: ClusterState) -> RemedyPlanner:
-        from etcdtui.runtime.remedies import RemedyPlanner
+        from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 
         return RemedyPlanner(state, self.whole_provider, self.snapshots, read_only=self.changes_forbidden)
 

@@ -16,7 +16,7 @@ from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.local.cluster_file import bootstrap_spec, save_spec
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.tls import load_tls
-from etcdtui.runtime import facts
+from etcdtui.runtime.diagnosis import facts
 from etcdtui.runtime.session import Session
 from tests.cli.incidents import problems, resolve_incident
 from tests.providers.local.support import wait_until

@@ -11,8 +11,8 @@ import pytest
 from etcdtui.etcd.rpc import dial
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member
 from etcdtui.providers.endpoints import EndpointsProvider, target
-from etcdtui.runtime import floods, slow_clients
-from etcdtui.runtime.log_findings import log_findings
+from etcdtui.runtime.diagnosis import floods, slow_clients
+from etcdtui.runtime.diagnosis.log_findings import log_findings
 from tests.cli.test_purge import put_all, secret
 from tests.support.consoles import ready, session_on
 from tests.support.etcd import raise_alarm, running

@@ -56,7 +56,7 @@ print(api_implementation.Type(), request.SerializeToString(), etcdrpc.AlarmType.
 def test_higher_layers_do_not_import_grpc() -> None:
     code = """
 import sys
-import etcdtui.etcd.api, etcdtui.etcd.errors, etcdtui.runtime.health
+import etcdtui.etcd.api, etcdtui.etcd.errors, etcdtui.runtime.diagnosis.health
 print([m for m in ("grpc", "etcd3", "google.protobuf") if m in sys.modules])
 """
     assert run(code).stdout.strip() == "[]"

@@ -17,7 +17,7 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.registry import actions_for
-from etcdtui.runtime.remedies import RemedyPlanner
+from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from tests.ops.random_worlds import GrowingProvider, draw
 from tests.ops.worlds import PlanningProvider
 

@@ -20,7 +20,7 @@ from etcdtui.model.cluster import Alarm, ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.runtime import alerts
 from etcdtui.runtime.alerts import Alerts, failed_deliveries, record_file
-from etcdtui.runtime.diagnosis import SOURCES
+from etcdtui.runtime.diagnosis.sources import SOURCES
 from etcdtui.runtime.fleet import Fleet
 from tests.model.build import down, snapshot, up
 from tests.providers.local.support import wait_until

@@ -1,7 +1,7 @@
 """Findings: the checks that judge the polled state of a cluster, and the table of their rules.
 
 A check yields a finding for each problem, an OK finding if it passed, or `base.not_checked` if it had no
-data. Checks that need more than the polled state are listed in `etcdtui.runtime.diagnosis`.
+data. Checks that need more than the polled state are listed in `etcdtui.runtime.diagnosis.sources`.
 """
 
 from __future__ import annotations

@@ -3,7 +3,7 @@
 import pytest
 
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime import slow_clients
+from etcdtui.runtime.diagnosis import slow_clients
 from tests.labs.kube import settings
 from tests.support.consoles import session_on
 from tests.support.kube import image

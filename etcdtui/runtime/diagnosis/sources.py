@@ -24,10 +24,10 @@ from etcdtui.model.text import as_sentence, duration, sanitize
 from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.orchestrated import Orchestrated
-from etcdtui.runtime import slow_clients
 from etcdtui.runtime.alerts import failed_deliveries
-from etcdtui.runtime.floods import find_flood
-from etcdtui.runtime.log_findings import LINES, last_hour, log_findings
+from etcdtui.runtime.diagnosis import slow_clients
+from etcdtui.runtime.diagnosis.floods import find_flood
+from etcdtui.runtime.diagnosis.log_findings import LINES, last_hour, log_findings
 from etcdtui.runtime.readings import is_proxy_list
 from etcdtui.runtime.worker import run_all
 

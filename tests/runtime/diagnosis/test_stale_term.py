@@ -8,7 +8,7 @@ import pytest
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import ClusterFacts, MemberSettings
 from etcdtui.model.upgrade_settings import Setting
-from etcdtui.runtime import diagnosis
+from etcdtui.runtime.diagnosis import sources
 from tests.ops.worlds import answer, member, node, picture, url
 
 
@@ -29,9 +29,9 @@ def test_former_leader_gets_two_election_timeouts_to_step_down(
     state = replace(state, facts=ClusterFacts(settings={"n1": MemberSettings(values)}))
     reader = SimpleNamespace(status=lambda _timeout: readings[url(1)].status)
     slept = []
-    monkeypatch.setattr(diagnosis, "time", SimpleNamespace(sleep=slept.append))
+    monkeypatch.setattr(sources, "time", SimpleNamespace(sleep=slept.append))
 
-    (finding,) = diagnosis._stale_term(SimpleNamespace(reader=lambda _url: reader), state, state.find("n1"))
+    (finding,) = sources._stale_term(SimpleNamespace(reader=lambda _url: reader), state, state.find("n1"))
 
     assert (slept, finding.severity) == (waits, severity)
     assert finding.message.startswith(message)

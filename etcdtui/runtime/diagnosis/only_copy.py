@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, EndpointStatus
 from etcdtui.model.quorum import quorum_of
-from etcdtui.runtime.held_before import HeldBefore
+from etcdtui.runtime.diagnosis.held_before import HeldBefore
 
 if TYPE_CHECKING:
     from etcdtui.providers.data_dir import StoredData

@@ -13,9 +13,9 @@ from typing import TYPE_CHECKING, Literal
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, DataLoss, Route, RunState
-from etcdtui.runtime import held_before
-from etcdtui.runtime.held_before import HeldBefore
-from etcdtui.runtime.only_copy import Evidence, voting_rows
+from etcdtui.runtime.diagnosis import held_before
+from etcdtui.runtime.diagnosis.held_before import HeldBefore
+from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows
 from etcdtui.runtime.worker import Worker, run_all
 
 if TYPE_CHECKING:

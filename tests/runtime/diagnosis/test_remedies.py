@@ -8,7 +8,7 @@ from dataclasses import replace
 from etcdtui.config.profiles import Snapshots
 from etcdtui.model.cluster import Alarm
 from etcdtui.model.findings import findings
-from etcdtui.runtime.remedies import RemedyPlanner, RemedyWatcher
+from etcdtui.runtime.diagnosis.remedies import RemedyPlanner, RemedyWatcher
 from etcdtui.ui.finding_lines import finding_lines
 from etcdtui.ui.headline import headline
 from tests.ops.test_remedies import Endpoints

@@ -14,7 +14,7 @@ from etcdtui.model.findings.rules import RULES, ranked, rule_of
 from etcdtui.model.health import Finding
 from tests.ui.scripted import healthy
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 OWN = {"clients", "performance", "rights", "restore"}
 """Checks without a rule, because they only report success or permissions."""
 

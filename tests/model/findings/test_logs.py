@@ -10,7 +10,7 @@ import pytest
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import ClusterFacts
-from etcdtui.runtime.log_findings import HOUR, complaints, log_findings
+from etcdtui.runtime.diagnosis.log_findings import HOUR, complaints, log_findings
 
 NOW = 1_800_000_000.0
 

@@ -15,7 +15,7 @@ from etcdtui.model.findings import startup
 from etcdtui.model.health import Finding
 from etcdtui.model.log_line import read_line
 from etcdtui.model.text import plural, sanitize
-from etcdtui.runtime import slow_clients
+from etcdtui.runtime.diagnosis import slow_clients
 
 HOUR = 3600.0
 LINES = 2000

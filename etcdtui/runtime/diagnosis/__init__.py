@@ -1,0 +1,1 @@
+"""Collects the facts that a poll does not contain. `etcdtui.model.findings` judges them."""

@@ -1,0 +1,1 @@
+"""Tests of judging facts, without etcd."""

@@ -1,0 +1,1 @@
+"""Tests of collecting facts for a diagnosis."""
