@@ -258,7 +258,7 @@ def _kube(profile: KubeProfile, environ: Mapping[str, str], ask: AskPassword | N
 def _tls(files: TlsPaths | None) -> ClientTls | None:
     if files is None:
         return None
-    from etcdtui.providers.tls import load_tls
+    from etcdtui.providers.certs.client import load_tls
 
     ca, cert, key = (str(path) if path else "" for path in (files.ca, files.cert, files.key))
     return replace(load_tls(ca, cert, key, files.server_name), verify=files.verify)

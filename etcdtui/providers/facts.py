@@ -132,7 +132,7 @@ def _certificates(members: list[_Member]) -> tuple[CertificateFact, ...]:
     ):
         return ()
     # Imported late: a cluster without TLS does not need the cryptography package.
-    from etcdtui.providers.certificates import MemberTls, inspect
+    from etcdtui.providers.certs.parse import MemberTls, inspect
 
     return inspect(
         [

@@ -14,9 +14,9 @@ from etcdtui.model.setting_values import DEFAULT_QUOTA, QUOTA, TYPES, is_per_mem
 from etcdtui.model.text import sanitize
 from etcdtui.ops.settings import read_settings, running_quota
 from etcdtui.providers.base import Provider
+from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.facts import read_facts
 from etcdtui.providers.node_config import KEY_SETTINGS, HasNodeConfig, NodeConfig, TlsFile
-from etcdtui.providers.tls_files import TlsLayout
 
 if TYPE_CHECKING:
     from etcdtui.runtime.session import Session

@@ -12,10 +12,10 @@ import pytest
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.findings import findings, metrics
 from etcdtui.model.findings.rules import ranked
+from etcdtui.providers.certs.client import load_tls
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.local.cluster_file import bootstrap_spec, save_spec
 from etcdtui.providers.local.provider import LocalProvider
-from etcdtui.providers.tls import load_tls
 from etcdtui.runtime.diagnosis import facts
 from etcdtui.runtime.session import Session
 from tests.cli.incidents import problems, resolve_incident

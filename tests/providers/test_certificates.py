@@ -11,7 +11,7 @@ from etcdtui.etcd.access import ClientTls
 from etcdtui.model.facts import Role, shared_problems
 from etcdtui.model.settings import resolve
 from etcdtui.model.upgrade_settings import Setting
-from etcdtui.providers.certificates import MemberTls, inspect, public_key_of
+from etcdtui.providers.certs.parse import MemberTls, inspect, public_key_of
 from etcdtui.providers.node_config import NodeConfig, TlsFile
 from tests.support.authority import CLIENT, SERVER, Authority
 

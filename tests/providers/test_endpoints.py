@@ -9,8 +9,8 @@ import pytest
 from etcdtui.errors import EtcdError, ProviderError, UsageError
 from etcdtui.etcd.access import Credentials
 from etcdtui.providers.base import HasLogs, HasNodes, Killable, Provider, StartStop
+from etcdtui.providers.certs.client import load_tls
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.providers.tls import load_tls
 from tests.support.etcd import running
 from tests.support.pki import make_pki
 from tests.support.tools import OLD_TOO

@@ -11,7 +11,7 @@ import pytest
 from cryptography import x509
 
 from etcdtui.errors import ProviderError
-from etcdtui.providers.pki import Names, PkiStore, utc_now
+from etcdtui.providers.certs.store import Names, PkiStore, utc_now
 from tests.support.timeouts import scaled_timeout
 
 SERVER = Names("m1", ("10.0.0.1", "m1.example.net", "::1"), server=True)

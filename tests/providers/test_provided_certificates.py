@@ -8,9 +8,9 @@ from dataclasses import replace
 from pathlib import Path
 
 from etcdtui.model.bootstrap import Discovery, DiscoveryConfig, HostsBootstrap, MemberPlan, ProvidedTls, Tls
+from etcdtui.providers.certs.client import host_client_faults, host_faults
+from etcdtui.providers.certs.store import Names, Pair, issue, make_ca, utc_now
 from etcdtui.providers.kube.bootstrap.preflight import secret_faults
-from etcdtui.providers.pki import Names, Pair, issue, make_ca, utc_now
-from etcdtui.providers.tls import host_client_faults, host_faults
 
 MEMBER = MemberPlan("a", "m1", "10.0.0.1")
 

@@ -19,9 +19,9 @@ from etcdtui.errors import ProviderError
 from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap, MemberPlan, Tls
 from etcdtui.providers.bootstrap import check_unchanged
+from etcdtui.providers.certs.store import Names, PkiStore
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, probes
 from etcdtui.providers.kube.connection.kubeconfig import namespace_of
-from etcdtui.providers.pki import Names, PkiStore
 from tests.support.etcd import free_ports
 from tests.support.kube import wait_until
 from tests.support.timeouts import scaled_timeout

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import UsageError
-from etcdtui.providers.tls import load_tls
+from etcdtui.providers.certs.client import load_tls
 from tests.support.etcd import TlsFiles
 from tests.support.pki import make_pki
 from tests.support.tools import missing

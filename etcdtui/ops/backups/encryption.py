@@ -12,7 +12,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.storage import Write
 from etcdtui.paths import install_command
-from etcdtui.providers.tls import clean_pem
+from etcdtui.providers.certs.client import clean_pem
 from etcdtui.user_files import decode_text, read_user_file
 
 SUFFIX = ".age"

@@ -6,8 +6,8 @@ from etcdtui.ops.certs import checks, executors  # noqa: F401  # they register t
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
+from etcdtui.providers.certs.layout import HasTlsFiles
 from etcdtui.providers.node_files import HasNodeFiles
-from etcdtui.providers.tls_files import HasTlsFiles
 
 
 def _plan_renewal(request: Request) -> Plan:

@@ -18,14 +18,14 @@ from etcdtui.ops.certs.inventory import HERE, File, store_directory, tls_provide
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult
-from etcdtui.providers import pki
 from etcdtui.providers.base import Credentialed, Provider
-from etcdtui.providers.certificates import describe, load, public_key_of, trust_anchor
+from etcdtui.providers.certs import store as pki
+from etcdtui.providers.certs.client import clean_pem
+from etcdtui.providers.certs.issue import pem, public_pem, reissue, sign_with
+from etcdtui.providers.certs.layout import HasKubeadm, MountsTlsFiles
+from etcdtui.providers.certs.parse import describe, load, public_key_of, trust_anchor
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.node_files import HasNodeFiles, node_files
-from etcdtui.providers.reissue import pem, public_pem, reissue, sign_with
-from etcdtui.providers.tls import clean_pem
-from etcdtui.providers.tls_files import HasKubeadm, MountsTlsFiles
 
 MOUNT_REFRESH_INTERVAL = 1.0
 HANDSHAKE_TIMEOUT = 5.0

@@ -20,10 +20,10 @@ from etcdtui.model.facts import Role
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Request
 from etcdtui.providers.base import HasNodes, Provider
-from etcdtui.providers.certificates import describe, load, public_key_of, trust_anchor
-from etcdtui.providers.reissue import public_pem
-from etcdtui.providers.tls import clean_pem
-from etcdtui.providers.tls_files import HasTlsFiles, PublicFile, TlsLayout
+from etcdtui.providers.certs.client import clean_pem
+from etcdtui.providers.certs.issue import public_pem
+from etcdtui.providers.certs.layout import HasTlsFiles, PublicFile, TlsLayout
+from etcdtui.providers.certs.parse import describe, load, public_key_of, trust_anchor
 from etcdtui.user_files import read_user_file
 
 HERE = ""

@@ -20,10 +20,10 @@ from etcdtui.ops.certs.supplied import supplied_files
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step, wait_step
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
-from etcdtui.providers.certificates import alternative_names, covers, describe, trust_anchor
-from etcdtui.providers.pki import utc_now
-from etcdtui.providers.reissue import pem
-from etcdtui.providers.tls_files import MountsTlsFiles
+from etcdtui.providers.certs.issue import pem
+from etcdtui.providers.certs.layout import MountsTlsFiles
+from etcdtui.providers.certs.parse import alternative_names, covers, describe, trust_anchor
+from etcdtui.providers.certs.store import utc_now
 
 MAX_DAYS = 36_500
 HANDSHAKE_WAIT, MOUNT_WAIT, RECOVERY_WAIT = 15.0, 240.0, 90.0

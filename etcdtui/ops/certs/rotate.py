@@ -26,9 +26,9 @@ from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.reconfigure import VERB, NodeChange, Restart, change_steps
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling.steps import order_sentences, plan_order
-from etcdtui.providers.certificates import describe, load, trust_anchor
-from etcdtui.providers.pki import utc_now
-from etcdtui.providers.reissue import pem, public_pem
+from etcdtui.providers.certs.issue import pem, public_pem
+from etcdtui.providers.certs.parse import describe, load, trust_anchor
+from etcdtui.providers.certs.store import utc_now
 
 _AGAIN = "run `etcdtui certs rotate-ca` with"
 

@@ -16,10 +16,10 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.certs.inventory import File, InputRefused, Inventory, Leaf, hosts_of, read_public, tls_urls
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check
-from etcdtui.providers import certificates
-from etcdtui.providers.certificates import Chain, alternative_names, covers, describe, load, trust_anchor
-from etcdtui.providers.pki import utc_now
-from etcdtui.providers.reissue import public_pem
+from etcdtui.providers.certs import parse as certificates
+from etcdtui.providers.certs.issue import public_pem
+from etcdtui.providers.certs.parse import Chain, alternative_names, covers, describe, load, trust_anchor
+from etcdtui.providers.certs.store import utc_now
 
 MAX_FILES, MAX_FILE_BYTES = 2000, 1 << 20
 _ROLE_WORDS = {

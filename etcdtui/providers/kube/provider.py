@@ -40,6 +40,7 @@ from etcdtui.providers.kube.statefulset.state import StatefulSetState
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import TlsPaths
+    from etcdtui.providers.certs.layout import TlsLayout
     from etcdtui.providers.kube.statefulset.budgets import Budgets
     from etcdtui.providers.kube.statefulset.data_dir import DataDir
     from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
@@ -47,7 +48,6 @@ if TYPE_CHECKING:
     from etcdtui.providers.kube.statefulset.reconfigure import Reconfiguration
     from etcdtui.providers.kube.statefulset.scaling import Scaling
     from etcdtui.providers.node_config import NodeConfig
-    from etcdtui.providers.tls_files import TlsLayout
 
 FOLLOW_IDLE_TIMEOUT = 3600.0
 """A followed log stream is treated as broken after this many seconds without output."""
@@ -430,8 +430,8 @@ class KubeProvider(KubePods):
         return read_layout(self.siblings.of(node), node, self._client_secret())
 
     def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
+        from etcdtui.providers.certs.issue import sign_with
         from etcdtui.providers.node_files import node_files
-        from etcdtui.providers.reissue import sign_with
 
         return sign_with(node_files(self).read_file(node, key_path) or b"", data)
 

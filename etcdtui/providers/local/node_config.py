@@ -52,7 +52,7 @@ def _is_foreign(address: str) -> bool:
 
 
 def _read(path: Path, *, is_key: bool) -> TlsFile:
-    from etcdtui.providers.certificates import public_key_of
+    from etcdtui.providers.certs.parse import public_key_of
 
     try:
         content = read_user_file(path)

@@ -31,6 +31,7 @@ from etcdtui.providers.ssh.connection.hop import Hop, parse_host
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import TlsPaths
+    from etcdtui.providers.certs.layout import TlsLayout
     from etcdtui.providers.ssh.connection.connection import Connection, Status
     from etcdtui.providers.ssh.connection.route import Route
     from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -39,7 +40,6 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.node_lock import NodeLock
     from etcdtui.providers.ssh.host.provisioning import Provisioning
-    from etcdtui.providers.tls_files import TlsLayout
 
 CLIENT_PORT = 2379
 DISCOVERY_INTERVAL = 10.0

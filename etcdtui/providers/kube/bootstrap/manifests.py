@@ -17,8 +17,8 @@ from etcdtui.model.bootstrap import (
 )
 from etcdtui.model.etcd_config import KUBE_TLS, as_yaml, pod_settings
 from etcdtui.model.quorum import quorum_of
+from etcdtui.providers.certs.store import OPERATOR, Names, PkiStore
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
-from etcdtui.providers.pki import OPERATOR, Names, PkiStore
 
 Json = dict[str, Any]
 

@@ -9,10 +9,10 @@ from typing import Any
 from etcdtui.model.bootstrap import KubeBootstrap, PodAntiAffinity, Tls
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.bootstrap import PreflightResult
+from etcdtui.providers.certs.client import ProvidedCertificates, faults
+from etcdtui.providers.certs.store import utc_now
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.connection.api import Api, ApiError
-from etcdtui.providers.pki import utc_now
-from etcdtui.providers.tls import ProvidedCertificates, faults
 
 _FILES = ("ca.crt", "tls.crt", "tls.key")
 _DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class"

@@ -24,6 +24,7 @@ from etcdtui.providers.bootstrap import (
     is_bootstrapped,
     settings_in,
 )
+from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight, steps
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.bootstrap.steps import path_of
@@ -38,7 +39,6 @@ from etcdtui.providers.kube.statefulset.provider_base import (
 )
 from etcdtui.providers.kube.statefulset.resources import MANAGER
 from etcdtui.providers.kube.statefulset.state import has_started
-from etcdtui.providers.pki import PkiStore
 
 _CLUSTER = "initial-cluster"
 _FIRST_START = (_CLUSTER, "initial-cluster-token")

@@ -19,12 +19,12 @@ from etcdtui.model.bootstrap import Tls
 from etcdtui.model.etcd_config import is_token_of, token_of, unique_token
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.bootstrap import BootstrapStep, check_unchanged, is_bootstrapped, settings_in
+from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, tls_secrets
 from etcdtui.providers.kube.connection.api import Api, ApiError
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, short_call
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER, container_of
-from etcdtui.providers.pki import PkiStore
 
 Json = dict[str, Any]
 PVC_RELEASE_TIMEOUT = 30.0

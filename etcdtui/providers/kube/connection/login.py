@@ -16,10 +16,10 @@ from pathlib import Path
 
 from etcdtui.errors import ProviderError
 from etcdtui.paths import replace_file
+from etcdtui.providers.certs.client import clean_pem, client_context
 from etcdtui.providers.kube.connection.exec_plugin import Credential, run_plugin
 from etcdtui.providers.kube.connection.oidc import valid_token
 from etcdtui.providers.kube.connection.stanzas import Stanza
-from etcdtui.providers.tls import clean_pem, client_context
 from etcdtui.user_files import decode_text, read_user_file
 
 TOKEN_REREAD_INTERVAL = 50.0

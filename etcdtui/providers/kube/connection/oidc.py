@@ -17,9 +17,9 @@ from urllib.request import HTTPRedirectHandler, HTTPSHandler, Request, build_ope
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
+from etcdtui.providers.certs.client import clean_pem, client_context
 from etcdtui.providers.kube.connection.exec_plugin import Credential
 from etcdtui.providers.kube.connection.stanzas import Stanza, read_content, text_of, write_content
-from etcdtui.providers.tls import clean_pem, client_context
 from etcdtui.user_files import read_user_file
 
 RENEWAL_WINDOW = 10.0

@@ -15,7 +15,7 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.advertised import parse_ip
 from etcdtui.model.text import sanitize
 from etcdtui.paths import install_command
-from etcdtui.providers.tls import client_context
+from etcdtui.providers.certs.client import client_context
 
 SOCKS = ("socks5", "socks5h")
 

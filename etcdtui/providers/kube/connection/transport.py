@@ -12,7 +12,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from etcdtui.model.text import sanitize
-from etcdtui.providers.tls import client_context
+from etcdtui.providers.certs.client import client_context
 
 CONNECT_TIMEOUT = 3.0
 """Timeout in seconds for establishing a connection."""

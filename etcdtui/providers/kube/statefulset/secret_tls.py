@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.text import sanitize
-from etcdtui.providers.tls import clean_pem
+from etcdtui.providers.certs.client import clean_pem
 
 _CERT = ("tls.crt", "client.crt", "client.pem", "cert.pem", "etcd-client.crt")
 _KEY = ("tls.key", "client.key", "client-key.pem", "key.pem", "etcd-client.key")

@@ -11,14 +11,14 @@ from typing import Any
 
 from etcdtui.errors import GuardRefused, NodeError, ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.certificates import describe, load, public_key_of
+from etcdtui.providers.certs.issue import pem, public_pem
+from etcdtui.providers.certs.layout import PublicFile, TlsLayout
+from etcdtui.providers.certs.parse import describe, load, public_key_of
 from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import container_of
 from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret, without_backups
 from etcdtui.providers.node_config import tls_paths
-from etcdtui.providers.reissue import pem, public_pem
-from etcdtui.providers.tls_files import PublicFile, TlsLayout
 
 Json = Mapping[str, Any]
 REFRESH_INTERVAL = 2.0

@@ -15,9 +15,10 @@ from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import Discovery, HostsBootstrap, MemberPlan, Runner, Source, Tls
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.text import sanitize
-from etcdtui.providers import bootstrap, tls
+from etcdtui.providers import bootstrap
 from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.pki import Names, PkiStore
+from etcdtui.providers.certs import client as tls
+from etcdtui.providers.certs.store import Names, PkiStore
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.files import InstallRecord, Run
@@ -252,7 +253,7 @@ class MemberInstall:
 
     def _has_newer_certificates(self, planned: Sequence[HostFile]) -> bool:
         """Return whether the host's certificates must stay, because `certs` may have replaced them."""
-        from etcdtui.providers.certificates import describe, load, trust_anchor
+        from etcdtui.providers.certs.parse import describe, load, trust_anchor
 
         texts = {file.path: file.text.encode() for file in planned}
         if self.run(["ls", "--", *texts]).code:

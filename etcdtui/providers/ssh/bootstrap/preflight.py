@@ -23,9 +23,9 @@ from etcdtui.model.bootstrap import (
 )
 from etcdtui.model.etcd_config import Settings
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers import tls
 from etcdtui.providers.bootstrap import PreflightResult, changes, is_bootstrapped, settings_in
-from etcdtui.providers.pki import BACKDATE_PERIOD, utc_now
+from etcdtui.providers.certs import client as tls
+from etcdtui.providers.certs.store import BACKDATE_PERIOD, utc_now
 from etcdtui.providers.ssh.bootstrap import files
 from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked

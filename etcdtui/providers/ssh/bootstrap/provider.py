@@ -30,11 +30,11 @@ from etcdtui.model.bootstrap import (
     sentence,
 )
 from etcdtui.model.text import sanitize
-from etcdtui.providers import tls
 from etcdtui.providers.base import Prompter
 from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult, Progress
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.pki import PkiStore, utc_now
+from etcdtui.providers.certs import client as tls
+from etcdtui.providers.certs.store import PkiStore, utc_now
 from etcdtui.providers.ssh.bootstrap import files, steps
 from etcdtui.providers.ssh.bootstrap.discovery import (
     announce,

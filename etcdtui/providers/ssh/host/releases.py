@@ -22,6 +22,7 @@ from etcdtui.model.upgrade_settings import Setting, of_command, of_environment, 
 from etcdtui.model.versions import parse_version
 from etcdtui.providers import v2store
 from etcdtui.providers.bootstrap import settings_in
+from etcdtui.providers.certs.client import client_context
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files, InstallRecord, sha256
@@ -30,7 +31,6 @@ from etcdtui.providers.ssh.host.settings import read
 from etcdtui.providers.ssh.host.supervision import Action
 from etcdtui.providers.ssh.host.tools import PROGRAM
 from etcdtui.providers.ssh.host.unit import start_of
-from etcdtui.providers.tls import client_context
 
 FETCH_TIMEOUT = 30.0
 """A download fails after this many seconds without data."""

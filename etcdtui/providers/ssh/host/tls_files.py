@@ -7,12 +7,12 @@ import posixpath
 from etcdtui.config.remote import HostTls
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.certificates import load
+from etcdtui.providers.certs.layout import PublicFile, TlsLayout
+from etcdtui.providers.certs.parse import load
 from etcdtui.providers.node_config import KEY_SETTINGS, tls_paths
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.node_config import read_config
-from etcdtui.providers.tls_files import PublicFile, TlsLayout
 
 KUBEADM = "/etc/kubernetes/pki/etcd"
 KUBEADM_TIMEOUT = 120.0

@@ -89,7 +89,7 @@ def is_reusable(pair: Pair, ca: Pair, names: Names, now: datetime.datetime) -> b
     """Return whether a certificate was issued by this CA, has the same names and does not expire soon."""
     from cryptography import x509
 
-    from etcdtui.providers.certificates import load, trust_anchor
+    from etcdtui.providers.certs.parse import load, trust_anchor
 
     try:
         cert, key = _load_pair(pair)

@@ -157,7 +157,7 @@ def faults(
     """
     from cryptography import x509
 
-    from etcdtui.providers.certificates import alternative_names, covers, trust_anchor
+    from etcdtui.providers.certs.parse import alternative_names, covers, trust_anchor
 
     ca, cert = it.ca_name, it.cert_name
     try:
@@ -280,7 +280,7 @@ def host_client_faults(boot: HostsBootstrap, client: bytes, now: datetime.dateti
         return ()
     from cryptography import x509
 
-    from etcdtui.providers.certificates import trust_anchor
+    from etcdtui.providers.certs.parse import trust_anchor
 
     try:
         leaf, *intermediates = x509.load_pem_x509_certificates(client)

@@ -1,0 +1,1 @@
+"""Certificates: reading, validating and issuing them. `client` and `layout` do not import cryptography."""
