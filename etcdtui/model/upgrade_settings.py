@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from etcdtui.model.text import sanitize
+from etcdtui.model.tls_settings import flatten_tls
 from etcdtui.model.versions import Version, range_of
 
 _KNOWN: Mapping[str, str] = {
@@ -92,12 +93,7 @@ def of_environment(variables: Mapping[str, str], where: str) -> tuple[Setting, .
 
 def of_file(settings: Mapping[str, object], where: str) -> tuple[Setting, ...]:
     """Convert a config file's keys to settings that are named like the flags."""
-    flat = {str(key).lower(): value for key, value in settings.items()}
-    for section, prefix in (("client-transport-security", ""), ("peer-transport-security", "peer-")):
-        if isinstance(inner := flat.pop(section, None), Mapping):
-            flat |= {
-                f"{prefix}{key}".replace("allowed-", "cert-allowed-"): value for key, value in inner.items()
-            }
+    flat = flatten_tls(settings)
     return tuple(Setting(key, _as_text(value), where) for key, value in flat.items() if value is not None)
 
 

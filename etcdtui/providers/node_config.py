@@ -10,12 +10,9 @@ from typing import Protocol, runtime_checkable
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.settings import describe
 from etcdtui.model.text import sanitize
+from etcdtui.model.tls_settings import FILE_KINDS
 from etcdtui.model.upgrade_settings import Setting
 
-CERTIFICATE_SETTINGS = (
-    "cert-file", "trusted-ca-file", "peer-cert-file", "peer-client-cert-file", "peer-trusted-ca-file",
-)  # fmt: skip
-KEY_SETTINGS = ("key-file", "peer-key-file", "peer-client-key-file")
 _FLAG_ERROR = re.compile(
     r"flag provided but not defined: .*|invalid .*value .* for .*|'.*' is not a valid flag"
 )
@@ -52,7 +49,7 @@ class HasNodeConfig(Protocol):
 
 
 def tls_paths(settings: MemberSettings) -> dict[str, str]:
-    return {name: path for name in (*CERTIFICATE_SETTINGS, *KEY_SETTINGS) if (path := settings.get(name))}
+    return {name: path for name in FILE_KINDS if (path := settings.get(name))}
 
 
 def flag_problems(output: str, where: str) -> tuple[str, ...]:

@@ -16,7 +16,7 @@ from etcdtui.ops.settings import read_settings, running_quota
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.facts import read_facts
-from etcdtui.providers.node_config import KEY_SETTINGS, HasNodeConfig, NodeConfig, TlsFile
+from etcdtui.providers.node_config import HasNodeConfig, NodeConfig, TlsFile
 
 if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
@@ -151,13 +151,7 @@ def _with_secrets(provider: Provider) -> Provider:
             layout: TlsLayout = tls_layout(node)
         except EtcdtuiError as error:
             return replace(config, files=dict.fromkeys(config.files, TlsFile(unchecked=error.message)))
-        files = {}
-        for name, path in layout.paths.items():
-            content = (
-                layout.files[path].public_key if name in KEY_SETTINGS else layout.files[path].certificates
-            )
-            files[name] = TlsFile(content, "" if content else "is damaged, or not in PEM format")
-        return replace(config, files=files) if layout.is_shared else config
+        return layout.config if layout.is_shared else config
 
     extended = copy.copy(provider)
     vars(extended)["node_config"] = node_config

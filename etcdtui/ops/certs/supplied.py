@@ -139,7 +139,9 @@ def _problems(inventory: Inventory, leaf: Leaf, chain: Chain) -> Iterator[str]:
             hosts = [host for host in hosts if _is_named(leaf.chain[0], host)] or hosts[-1:]
         problems = [*certificates.usage_problems(new, usages), *certificates.name_problems(new, hosts)]
         if role.is_peer and "clientAuth" in usages:
-            problems += certificates.common_name_problems(new, (layout.settings for _, layout in layouts))
+            problems += certificates.common_name_problems(
+                new, (layout.config.settings for _, layout in layouts)
+            )
         yield from (problem.text for problem in problems)
         setting = "peer-trusted-ca-file" if role.is_peer else "trusted-ca-file"
         verifiers = [

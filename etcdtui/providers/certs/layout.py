@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, NamedTuple, Protocol, runtime_checkable
+from typing import NamedTuple, Protocol, runtime_checkable
 
+from etcdtui.config.profiles import TlsPaths
 from etcdtui.errors import GuardRefused
-from etcdtui.model.facts import MemberSettings
-
-if TYPE_CHECKING:
-    from etcdtui.config.profiles import TlsPaths
+from etcdtui.providers.node_config import NodeConfig, tls_paths
 
 
 class PublicFile(NamedTuple):
@@ -25,9 +23,9 @@ class PublicFile(NamedTuple):
 class TlsLayout:
     """The TLS files of one node. All paths are those of `HasNodeFiles`."""
 
-    settings: MemberSettings
+    config: NodeConfig
     paths: Mapping[str, str]
-    """By the name of the setting, such as ``peer-cert-file``."""
+    """The `own_paths` by the name of the setting, such as ``peer-cert-file``."""
     files: Mapping[str, PublicFile]
     """By path: the files that are in use, and their neighbors, among which the CA key may be."""
     clients: tuple[tuple[str, str], ...] = ()
@@ -40,6 +38,12 @@ class TlsLayout:
     """kubeadm's name for each certificate by its path, if kubeadm is installed and created them."""
     refusal: GuardRefused | None = None
     """Set if another tool must renew the files."""
+
+
+def own_paths(config: NodeConfig) -> dict[str, str]:
+    """Return the files that etcdtui may replace: all except CRLs and those for a discovery cluster."""
+    paths = tls_paths(config.settings)
+    return {name: path for name, path in paths.items() if "crl" not in name and "discovery" not in name}
 
 
 @runtime_checkable

@@ -11,14 +11,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from etcdtui.model.settings import listen_addresses, of_argv, resolve
-from etcdtui.providers.node_config import (
-    KEY_SETTINGS,
-    NodeConfig,
-    TlsFile,
-    flag_problems,
-    missing_address,
-    tls_paths,
-)
+from etcdtui.model.tls_settings import FILE_KINDS
+from etcdtui.providers.node_config import NodeConfig, TlsFile, flag_problems, missing_address, tls_paths
 from etcdtui.user_files import read_user_file
 
 FLAG_CHECK_TIMEOUT = 10.0
@@ -36,7 +30,7 @@ def read_config(argv: Sequence[str], cluster_file: Path, *, check_flags: bool) -
             result = subprocess.run(command, capture_output=True, check=False, timeout=FLAG_CHECK_TIMEOUT)
             problems += flag_problems(result.stderr.decode(errors="replace"), where)
     files = {
-        name: _read(cluster_file.parent / path, is_key=name in KEY_SETTINGS)
+        name: _read(cluster_file.parent / path, is_key=FILE_KINDS[name] == "key")
         for name, path in tls_paths(settings).items()
     }
     return NodeConfig(replace(settings, problems=tuple(problems), is_verified=True), files)

@@ -12,6 +12,7 @@ from etcdtui.errors import NodeError
 from etcdtui.model.setting_values import TYPES
 from etcdtui.model.settings import of_argv, resolve
 from etcdtui.model.text import sanitize
+from etcdtui.model.tls_settings import FILE_KINDS
 from etcdtui.model.upgrade_settings import Setting, of_command, of_environment, of_file
 from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.connection.api import ApiError
@@ -25,7 +26,7 @@ from etcdtui.providers.kube.statefulset.resources import (
     resolve_container,
 )
 from etcdtui.providers.kube.statefulset.scripts import script_maps
-from etcdtui.providers.node_config import CERTIFICATE_SETTINGS, KEY_SETTINGS, NodeConfig, TlsFile, tls_paths
+from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
 
 _UNREAD = TlsFile(
     unchecked="the TLS files of a pod are not read, because they are stored with its private keys"
@@ -86,7 +87,7 @@ def _in_scripts(provider: KubeProviderBase, owner: Any) -> Iterator[Setting]:
         with contextlib.suppress(ApiError):
             data = (reader.api.find(f"{reader.core}/configmaps/{config_map}") or {}).get("data") or {}
             for script in map(without_comments, data.values()):
-                for name in (*TYPES, *CERTIFICATE_SETTINGS, *KEY_SETTINGS):
+                for name in (*TYPES, *FILE_KINDS):
                     if match := setting_pattern(name).search(script):
                         is_flag = match["head"].startswith("-")
                         yield Setting(name, match["value"], f"ConfigMap {config_map}", is_flag)

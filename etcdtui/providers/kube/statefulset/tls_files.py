@@ -11,14 +11,15 @@ from typing import Any
 
 from etcdtui.errors import GuardRefused, NodeError, ProviderError
 from etcdtui.model.text import sanitize
+from etcdtui.model.tls_settings import FILE_KINDS
 from etcdtui.providers.certs.issue import pem, public_pem
-from etcdtui.providers.certs.layout import PublicFile, TlsLayout
+from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
 from etcdtui.providers.certs.parse import describe, load, public_key_of
 from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import container_of
 from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret, without_backups
-from etcdtui.providers.node_config import tls_paths
+from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
 
 Json = Mapping[str, Any]
 REFRESH_INTERVAL = 2.0
@@ -26,7 +27,7 @@ REFRESH_INTERVAL = 2.0
 
 def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> TlsLayout:
     """See `HasTlsFiles.tls_layout`. The paths are ``secret/NAME/KEY`` and ``configmap/NAME/KEY``."""
-    reader, settings = provider.reader(), read_config(provider, node).settings
+    reader, config = provider.reader(), read_config(provider, node)
     statefulset, objects = reader.api.get(reader.set_path), dict[str, Json]()
 
     def data_of(source: str) -> Json:
@@ -35,15 +36,20 @@ def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> Tl
             objects[source] = reader.api.get(f"{reader.core}/{kind}s/{name}")
         return without_backups(objects[source].get("data") or {})
 
-    paths = {}
-    for setting, path in tls_paths(settings).items():
+    def content_of(source: str, key: str) -> bytes:
+        text = data_of(source)[key]
+        return base64.b64decode(text) if source.startswith("secret/") else text.encode()
+
+    def locate(setting: str, path: str) -> tuple[str, str]:
         sources = _sources(statefulset, posixpath.normpath(path))
         source, key = next(((source, key) for source, key in sources if key in data_of(source)), ("", ""))
         if not source:
             raise NodeError(
                 f"{node}: {setting} {sanitize(path, 200)} is not mounted from a Secret or ConfigMap"
             )
-        paths[setting] = f"{source}/{key}"
+        return source, key
+
+    paths = {setting: "/".join(locate(setting, path)) for setting, path in own_paths(config).items()}
     client_data = data_of(f"secret/{client_secret}") if client_secret else {}
     files, refusal = {}, None
     for source, content in objects.items():
@@ -52,8 +58,8 @@ def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> Tl
         ):
             command = f"cmctl renew -n {reader.namespace} {sanitize(certificate)}"
             refusal = GuardRefused(f"cert-manager manages {source}", f"run `{command}`")
-        for key, text in data_of(source).items():
-            data = base64.b64decode(text) if source.startswith("secret/") else text.encode()
+        for key in data_of(source):
+            data = content_of(source, key)
             files[f"{source}/{key}"] = PublicFile(pem(*load(data)), public_key_of(data).pem)
     own = {path: file for path, file in files.items() if path.startswith(f"secret/{client_secret}/")}
     chain = load(tls_in_secret(client_data, f"Secret {client_secret}").cert) if client_data else []
@@ -62,15 +68,13 @@ def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> Tl
     cas = [
         path for path, file in own.items() if any(describe(ca).is_ca for ca in load(file.certificates)[:1])
     ]
-    return TlsLayout(
-        settings,
-        paths,
-        files,
-        tuple(zip(certs, keys, strict=False)),
-        tuple(cas),
-        is_shared=True,
-        refusal=refusal,
-    )
+    mounted = dict(config.files)
+    for setting, path in tls_paths(config.settings).items():
+        with contextlib.suppress(GuardRefused, ProviderError):
+            data = content_of(*locate(setting, path))
+            mounted[setting] = public_key_of(data) if FILE_KINDS[setting] == "key" else TlsFile(data)
+    config, clients = NodeConfig(config.settings, mounted), tuple(zip(certs, keys, strict=False))
+    return TlsLayout(config, paths, files, clients, tuple(cas), is_shared=True, refusal=refusal)
 
 
 def _sources(statefulset: Json, path: str) -> list[tuple[str, str]]:

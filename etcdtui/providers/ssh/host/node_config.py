@@ -10,15 +10,9 @@ from etcdtui.errors import NodeError
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.settings import describe, listen_addresses, of_argv, resolve
 from etcdtui.model.text import sanitize
+from etcdtui.model.tls_settings import FILE_KINDS
 from etcdtui.model.upgrade_settings import Setting, of_environment, of_file
-from etcdtui.providers.node_config import (
-    KEY_SETTINGS,
-    NodeConfig,
-    TlsFile,
-    flag_problems,
-    missing_address,
-    tls_paths,
-)
+from etcdtui.providers.node_config import NodeConfig, flag_problems, missing_address, tls_paths
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host import detect
 from etcdtui.providers.ssh.host.config_file import load
@@ -29,6 +23,7 @@ from etcdtui.providers.ssh.host.manifest import command_in, read_pod
 from etcdtui.providers.ssh.host.probe import ProbeResult
 from etcdtui.providers.ssh.host.settings import closest_address
 from etcdtui.providers.ssh.host.shell_command import is_server
+from etcdtui.providers.ssh.host.tls_content import TLS_CONTENT, tls_file
 from etcdtui.providers.ssh.host.unit import environment_files, start_of, working_directory
 
 # Arguments: etcd's pid (may be empty), its working directory, then pairs of a kind and a value. The output
@@ -87,17 +82,7 @@ while [ $# -gt 1 ]; do
     elif [ "$kind" = data ]; then if denied -w "$value"; then echo '@ denied'; else echo '@ ok'; fi
     elif [ ! -f "$file" ] || [ ! -r "$file" ]; then echo '@ hidden'
     elif denied -r "$value"; then echo '@ denied'
-    elif [ "$kind" = certificate ]; then
-        # A certificate file may contain the private key too.
-        echo '@ ok'
-        head -c 1000000 -- "$file" | tr -d @ | awk '
-            /-----BEGIN/ { on = /BEGIN CERTIFICATE-----/ && !/KEY-----/ }
-            on
-            /-----END/ && !/BEGIN/ { on = 0 }'
-    elif ! command -v openssl >/dev/null; then echo '@ no-openssl'
-    elif public=$(openssl pkey -pubout -passin pass: -in "$file" 2>/dev/null </dev/null); then
-        printf '@ ok\n%s\n' "$public"
-    else echo '@ invalid'; fi
+    else tls_content "$kind" "$file"; fi
 done
 """
 
@@ -116,7 +101,7 @@ def read_config(host: Host) -> NodeConfig:
     settings, argv = _read_settings(host, probe, cwd, texts)
     is_contained = service.contained or service.manager is ServiceManager.STATIC_POD
     paths = tls_paths(settings)
-    items = [("key" if name in KEY_SETTINGS else "certificate", path) for name, path in paths.items()]
+    items = [(FILE_KINDS[name], path) for name, path in paths.items()]
     # A static pod that listens on a fixed address uses the host's network.
     addresses = {} if is_contained and not service.manifest else listen_addresses(settings)
     items += [("address", address) for address in addresses]
@@ -131,14 +116,16 @@ def read_config(host: Host) -> NodeConfig:
         return NodeConfig(settings)
     arguments = [str(process.pid) if process else "", cwd, *(word for item in items for word in item)]
     flags = "".join(f"{word}\n" for word in argv[1:]).encode()
-    result = host.shell.run_privileged(["sh", "-c", SAFELY + _INSPECT, "sh", *arguments], stdin=flags)
+    result = host.shell.run_privileged(
+        ["sh", "-c", SAFELY + TLS_CONTENT + _INSPECT, "sh", *arguments], stdin=flags
+    )
     sections = [text.partition("\n") for text in f"\n{checked(result, host.name).text}".split("\n@ ")[1:]]
     if len(sections) != len(items):
         raise NodeError(f"{host.name}: unexpected output while reading etcd's files")
     # Without a process, the paths of a container cannot be resolved on the host.
     paths_are_known = not is_contained or (process is not None and host.shell.has_passwordless_root())
     files = {
-        name: _tls_file(path, status, text, paths_are_known)
+        name: tls_file(path, status, text, paths_are_known)
         for (name, path), (status, _, text) in zip(paths.items(), sections, strict=False)
     }
     problems = list(settings.problems)
@@ -174,22 +161,6 @@ def host_addresses(host: Host) -> tuple[str, ...]:
     """Return the host's IP addresses, without loopback and link-local ones."""
     script = "PATH=$PATH:/sbin; ip -o addr show scope global | awk '{ print $4 }' | grep . || hostname -I"
     return tuple(word.partition("/")[0] for word in host.shell.run(["sh", "-c", script]).text.split())
-
-
-def _tls_file(path: str, status: str, text: str, paths_are_known: bool) -> TlsFile:
-    if status == "ok":
-        return TlsFile(text.encode())
-    if status == "missing" and paths_are_known:
-        return TlsFile(error="does not exist")
-    if status == "denied":
-        return TlsFile(error="is not readable for etcd's account")
-    if status == "invalid":
-        return TlsFile(error="is damaged, encrypted, or not a private key")
-    if status == "no-openssl":
-        return TlsFile(unchecked="openssl is not installed, so keys were not compared with certificates")
-    if status == "missing":
-        return TlsFile(unchecked="the TLS files are inside a container")
-    return TlsFile(unchecked=f"{path} is not readable without sudo")
 
 
 def _read_settings(

@@ -7,12 +7,13 @@ import posixpath
 from etcdtui.config.remote import HostTls
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.certs.layout import PublicFile, TlsLayout
+from etcdtui.model.tls_settings import FILE_KINDS
+from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
 from etcdtui.providers.certs.parse import load
-from etcdtui.providers.node_config import KEY_SETTINGS, tls_paths
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.node_config import read_config
+from etcdtui.providers.ssh.host.tls_content import TLS_CONTENT
 
 KUBEADM = "/etc/kubernetes/pki/etcd"
 KUBEADM_TIMEOUT = 120.0
@@ -39,12 +40,9 @@ for given; do for file in "$given" "$given"/*; do
     case $file in *.before-* | *.undone-* | *[!\ -~]*) continue;; esac
     [ -f "$file" ] && [ -r "$file" ] && [ "$(wc -c < "$file")" -lt 1000000 ] || continue
     printf '\n@ %s\n' "$file"
-    tr -d '@%' < "$file" | awk '
-        /-----BEGIN/ { on = /BEGIN CERTIFICATE-----/ && !/KEY-----/ }
-        on
-        /-----END/ && !/BEGIN/ { on = 0 }'
+    certificates "$file"
     printf %%
-    ! grep -q 'PRIVATE KEY' "$file" || openssl pkey -pubout -passin pass: -in "$file" 2>/dev/null </dev/null
+    ! grep -q 'PRIVATE KEY' "$file" || public_key "$file"
 done; done
 exit 0
 """
@@ -58,15 +56,15 @@ def read_layout(host: EtcdHost, client: HostTls) -> TlsLayout:
         )
     host.shell.unlock()
     config = read_config(host)
-    paths = {name: posixpath.join(host.etcd.cwd, path) for name, path in tls_paths(config.settings).items()}
+    paths = {name: posixpath.join(host.etcd.cwd, path) for name, path in own_paths(config).items()}
     clients = [(client.cert, client.key)] if client.cert and client.key else []
     is_kubeadm = paths.get("cert-file") == f"{KUBEADM}/server.crt"
     if is_kubeadm:
         clients += [(path, path.removesuffix("crt") + "key") for path in _KUBEADM_NAMES if "client" in path]
     used = [*paths.values(), *(path for pair in clients for path in pair), *filter(None, [client.ca])]
     places = dict.fromkeys([*used, *filter(None, map(posixpath.dirname, paths.values()))])
-    result = checked(host.shell.run_privileged(["sh", "-c", _SURVEY, "sh", *places], timeout=30.0), host.name)
-    tools, *sections = result.text.split("\n@ ")
+    result = host.shell.run_privileged(["sh", "-c", TLS_CONTENT + _SURVEY, "sh", *places], timeout=30.0)
+    tools, *sections = checked(result, host.name).text.split("\n@ ")
     files = {}
     for section in sections:
         path, _, content = section.partition("\n")
@@ -76,12 +74,12 @@ def read_layout(host: EtcdHost, client: HostTls) -> TlsLayout:
         # `config` has the files as etcd sees them, which in a container may be other ones.
         seen = config.files[name]
         if path not in files or (
-            name not in KEY_SETTINGS and seen.pem and load(seen.pem) != load(files[path][0])
+            FILE_KINDS[name] != "key" and seen.pem and load(seen.pem) != load(files[path][0])
         ):
             reason = seen.error or seen.unchecked or "is only inside etcd's container"
             raise NodeError(f"{host.name}: {name} {sanitize(path, 200)}: {reason}", "nothing was changed")
     return TlsLayout(
-        config.settings,
+        config,
         paths,
         files,
         tuple(pair for pair in dict.fromkeys(clients) if set(pair) <= files.keys()),
