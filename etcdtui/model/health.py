@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from etcdtui.model.events import Severity
@@ -17,7 +17,7 @@ class EndpointHealth:
     endpoint: str
     name: str
     health: bool | None
-    """None if it was not checked: a learner serves no linearizable reads, or a load balancer hides it."""
+    """None if it was not checked, such as a learner or a member behind a load balancer. `note` says why."""
     took: float | None = None
     """Duration of the linearizable read in seconds."""
     error: str = ""
@@ -77,6 +77,10 @@ class Finding:
     @property
     def is_problem(self) -> bool:
         return self.severity in (Severity.WARNING, Severity.CRITICAL)
+
+    def caused_by(self, check: str) -> Finding:
+        """Return it as a consequence of another check's finding, without advice of its own."""
+        return replace(self, follows=check, remedy="", candidates=(), manual="")
 
 
 @dataclass(frozen=True, slots=True)

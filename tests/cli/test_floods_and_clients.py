@@ -10,9 +10,10 @@ import pytest
 
 from etcdtui.etcd.rpc import dial
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member
+from etcdtui.model.findings.logs import log_findings
 from etcdtui.providers.endpoints import EndpointsProvider, target
 from etcdtui.runtime.diagnosis import floods, slow_clients
-from etcdtui.runtime.diagnosis.log_findings import log_findings
+from etcdtui.runtime.diagnosis.logs import read_log
 from tests.cli.test_purge import put_all, secret
 from tests.support.consoles import ready, session_on
 from tests.support.etcd import raise_alarm, running
@@ -26,7 +27,7 @@ def flood_findings(cli, url):
 
 @pytest.mark.slow
 def test_only_a_large_dominating_kind_is_a_flood(tmp_path, cli, monkeypatch):
-    monkeypatch.setattr(floods, "MIN_OBJECTS", 1500)
+    monkeypatch.setattr("etcdtui.model.findings.floods.MIN_OBJECTS", 1500)
     value = secret("a", managedFields=[{"manager": "runner"}], annotations={"a": "x" * 5000})
     with running(tmp_path / "etcd", 1) as cluster, contextlib.closing(dial(target(cluster.urls[0]))) as api:
 
@@ -122,7 +123,8 @@ def test_requests_are_grouped_by_client_and_range_and_counted_once():
 def test_finding_names_the_host_of_the_top_client():
     lines = [applied(PODS % "")] * 200 + [stats("10.0.0.7:1", PODS % "")]
     member = Member(1, "n2", ("http://10.0.0.7:2380",), ())
-    (finding,) = log_findings(ClusterState("c", members=(member,)), EndpointRow("http://n1:2379"), lines)
+    state, row = ClusterState("c", members=(member,)), EndpointRow("http://n1:2379")
+    (finding,) = log_findings(state, row, read_log(state, row, lines))
     assert "10.0.0.7 (host of n2): /registry/pods/*" in finding.message
 
 

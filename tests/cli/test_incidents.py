@@ -328,7 +328,7 @@ def test_alarm_outlives_its_member(demo):
 @pytest.mark.slow
 def test_flood_of_writes(cli, tmp_path, monkeypatch):
     # The write rate depends on the machine.
-    monkeypatch.setattr("etcdtui.runtime.diagnosis.writers.HIGH_WRITE_RATE", 1)
+    monkeypatch.setattr("etcdtui.model.findings.floods.HIGH_WRITE_RATE", 1)
     with running(tmp_path / "c", 1) as cluster, contextlib.ExitStack() as writer:
         writer.enter_context(Writer(cluster.urls, pause=0))
         resolve_incident(

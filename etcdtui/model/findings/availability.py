@@ -9,7 +9,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunS
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, warning
 from etcdtui.model.findings.metrics import peers_see
-from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.health import Finding, HealthReport, Remedy
 from etcdtui.model.membership import predict_promote
 from etcdtui.model.quorum import quorum_of, quorum_status, runs, views, waits_for_peers
 from etcdtui.model.text import as_sentence, plural, sanitize
@@ -280,3 +280,15 @@ def advertised(state: ClusterState) -> Iterator[Finding]:
         f"{labels} run on different machines and advertise {urls}, so clients connect to themselves",
         manual="set --advertise-client-urls to an address that other machines can reach",
     )
+
+
+def failed_reads(state: ClusterState, report: HealthReport, findings: list[Finding]) -> Iterator[Finding]:
+    """Report endpoints that fail a linearizable read, unless another finding explains it."""
+    causes = [finding for finding in findings if finding.is_problem and finding.check != "known issues"]
+    if state.alarms or any(f.check == "quorum" and f.severity is Severity.CRITICAL for f in causes):
+        return
+    explained = " ".join(finding.message for finding in causes)
+    for endpoint in report.endpoints:
+        name = sanitize(endpoint.name or endpoint.endpoint, 60)
+        if endpoint.health is False and name not in explained:
+            yield critical("members", f"{name}: {sanitize(endpoint.error)}")

@@ -44,5 +44,10 @@ def not_checked(check: str, reason: str, row: str = "") -> Finding:
     return Finding(check, Severity.NOT_CHECKED, sanitize(reason, 300), row=row)
 
 
+def failed_check(check: str, reason: object) -> Finding:
+    """Like `not_checked`, but a warning: the user asked for this check, so the exit code must show it."""
+    return warning(check, f"not checked: {reason}", cause="The requested check could not run.")
+
+
 def names(rows: Iterable[EndpointRow]) -> str:
     return ", ".join(sanitize(row.name, 60) for row in rows)

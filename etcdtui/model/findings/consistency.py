@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
+from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route
+from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
@@ -125,6 +127,14 @@ def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]
         members = sanitize(", ".join(hashes), 200)
         return _diverged(f"the data of {members} differs at revision {revision}: no majority agrees", None)
     return _diverged(f"{names(odd)} has different data than the majority at revision {revision}", odd[0])
+
+
+def add_hashes(findings: list[Finding], hashes: Finding, *, is_requested: bool) -> list[Finding]:
+    """Add the result of `compare_hashes`. Unlike a CORRUPT alarm, it always names the right member."""
+    if hashes.severity is not Severity.CRITICAL:
+        return [*findings, hashes] if is_requested else findings
+    alarms = [f for f in findings if f.check == "alarms" and f.message.startswith("CORRUPT")]
+    return [*(replace(f.caused_by("data"), row="") if f in alarms else f for f in findings), hashes]
 
 
 def _diverged(message: str, row: EndpointRow | None) -> Finding:

@@ -1,14 +1,16 @@
-"""Reports a cluster that has lost its data, and withdraws the advice that would destroy the last copy."""
+"""Reports lost data of a cluster or a member, and withdraws the advice that would destroy the last copy."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
-from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings.base import critical
+from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
+from etcdtui.model.events import Severity
+from etcdtui.model.facts import DAY
+from etcdtui.model.findings.base import critical, warning
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.text import sanitize
+from etcdtui.model.quorum import quorum_status
+from etcdtui.model.text import as_sentence, duration, sanitize
 
 CHECK = "data loss"
 _CONSEQUENCES = frozenset({
@@ -44,6 +46,41 @@ def subordinate(findings: Iterable[Finding]) -> Iterator[Finding]:
     """Mark the findings that take the majority's side as consequences of the loss, without a remedy."""
     for finding in findings:
         if finding.is_problem and finding.check in _CONSEQUENCES:
-            yield replace(finding, follows=CHECK, remedy="", candidates=(), manual="")
+            yield finding.caused_by(CHECK)
         elif finding.check != "restored data":
             yield finding
+
+
+def lost_data(state: ClusterState, row: EndpointRow, problem: str, hint: str, has_files: bool) -> Finding:
+    """Report a stopped member whose data is gone or older than before."""
+    serves = quorum_status(state).has_quorum
+    severity, remedy = (Severity.WARNING, "replace-member") if serves else (Severity.CRITICAL, "")
+    if len(state.nodes) == 1 and has_files:
+        remedy, hint = "salvage", "no other member has a copy: salvage the data, or restore a backup"
+    return Finding("lost data", severity, problem, remedy, row.key, as_sentence(hint))
+
+
+def unread_volume(state: ClusterState, row: EndpointRow) -> Iterator[Finding]:
+    """Warn about a pod that missed the founding of the cluster, because its volume may be older."""
+    is_down = row.node is not None and row.node.run_state.has_ended and row.activity is None
+    is_absent = row.member is not None and row.member.never_joined and state.leader_id is not None
+    if is_down and is_absent and state.data_loss is None:
+        yield warning(
+            "lost data",
+            f"{sanitize(row.name, 60)} has never joined this cluster: its volume may have the only copy of "
+            "earlier data",
+            row=row.key,
+            cause="If the other pods lost their volumes, they have founded an empty cluster.",
+            manual="if keys are missing, run `stop-all`, then `recover-quorum`, which compares the volumes",
+        )
+
+
+def restored_data(leader: EndpointStatus, revision: int, raft_index: int, ago: float) -> Iterator[Finding]:
+    """Report a leader whose revision is lower than the cluster's was `ago` seconds before.
+
+    A restore also lowers the raft index. That tells it from a new leader that has not applied everything.
+    """
+    if leader.revision < revision and leader.raft_index < raft_index and ago < DAY:
+        before = f"{duration(ago)} ago" if ago >= 0 else "before"
+        text = f"the revision is {leader.revision}, and was {revision} {before}"
+        yield warning("restored data", f"{text}: an older snapshot was restored")

@@ -169,10 +169,11 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
 def _network(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     for peer, seconds in stats.round_trips.items():
         if seconds > MAX_ROUND_TRIP:
-            text = f"{_name(row)}: a round trip to {_peer(state, peer)} takes {seconds * 1000:.0f} ms"
+            target = _name(other) if (other := state.row_by_key(peer)) else sanitize(peer, 20)
+            text = f"{_name(row)}: a round trip to {target} takes {seconds * 1000:.0f} ms"
             yield Finding("network", Severity.WARNING, text)
     for peer, rate in stats.lost_messages.items():
-        other = _peer_row(state, peer)
+        other = state.row_by_key(peer)
         connected = stats.active_peers is None or peer in stats.active_peers
         if (
             rate > MAX_LOST_MESSAGES
@@ -236,24 +237,4 @@ def _name(row: EndpointRow) -> str:
     return sanitize(row.name, 60)
 
 
-def _peer_row(state: ClusterState, peer: str) -> EndpointRow | None:
-    return next((row for row in state.rows if row.member and row.member.hex_id == peer), None)
-
-
-def _peer(state: ClusterState, peer: str) -> str:
-    row = _peer_row(state, peer)
-    return _name(row) if row is not None else sanitize(peer, 20)
-
-
-_CHECKS = (
-    _memory,
-    _disk,
-    _links,
-    _network,
-    _elections,
-    _restarts,
-    _requests,
-    _files,
-    _watchers,
-    _growth,
-)
+_CHECKS = (_memory, _disk, _links, _network, _elections, _restarts, _requests, _files, _watchers, _growth)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from etcdtui.model.events import Severity
 from etcdtui.model.health import Finding
@@ -220,7 +220,7 @@ def link_causes(findings: Iterable[Finding]) -> tuple[Finding, ...]:
         if finding.severity is Severity.CRITICAL or (finding.is_problem and finding.check == "lost data")
     }
     return tuple(
-        replace(finding, follows=causes[finding.row], remedy="", candidates=(), manual="")
+        finding.caused_by(causes[finding.row])
         if finding.check == "members" and finding.is_problem and finding.row in causes
         else finding
         for finding in findings

@@ -3,13 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.base import critical, names, ok, warning
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.upgrade import downgrade_target
-from etcdtui.model.versions import Version, first_fixed, known_issues, parse_version
+from etcdtui.model.versions import (
+    OLDEST_PATCHED,
+    Version,
+    first_fixed,
+    known_defect,
+    known_issues,
+    parse_version,
+)
 
 
 def versions(state: ClusterState) -> Iterator[Finding]:
@@ -51,3 +59,27 @@ def _known_issues(rows_by_version: Mapping[Version, list[EndpointRow]]) -> Itera
     target = first_fixed(max(rows_by_version))
     text = f"etcd {listed} has {plural(len(details), 'known issue')}: upgrade to {target} or newer"
     yield warning("known issues", text, details=details)
+
+
+def binary_defect(running: str) -> str:
+    """Return the reason to upgrade a local etcd; empty if there is none."""
+    if (version := parse_version(running)) is None:
+        return ""
+    return "no longer receives patches" if version < OLDEST_PATCHED else known_defect(version)
+
+
+def outdated_binary(running: str, newer: list[str], how_to_get: str) -> Finding:
+    advice = f"{', '.join(newer)} can be installed with `upgrade` (U)" if newer else how_to_get
+    remedies = [Remedy("upgrade")] if newer else []
+    return warning("known issues", f"etcd {running} {binary_defect(running)}: {advice}", *remedies)
+
+
+def merge_known_issues(findings: tuple[Finding, ...]) -> tuple[Finding, ...]:
+    """Merge `outdated_binary`, which knows the installed versions, into the general finding."""
+    issues = [finding for finding in findings if finding.check == "known issues"]
+    if len(issues) < 2:
+        return findings
+    general, installed = issues[0], issues[-1]
+    details = (*general.details, installed.message)
+    merged = replace(general, remedy=installed.remedy, candidates=installed.remedies, details=details)
+    return (*(finding for finding in findings if finding not in issues), merged)

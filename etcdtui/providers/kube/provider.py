@@ -18,6 +18,7 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.events import Event, Severity
+from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
 from etcdtui.providers.endpoints import is_tls, target
@@ -35,6 +36,7 @@ from etcdtui.providers.kube.siblings import (
     discard_results,
     join_texts,
 )
+from etcdtui.providers.kube.statefulset.facts import collect_facts
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 
@@ -512,25 +514,15 @@ class KubeProvider(KubePods):
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between replicas, pods, PVCs and members."""
-        if self.siblings.found:
-            from etcdtui.providers.kube.statefulset.findings import shared_budgets
-
-            providers = self.siblings.all()
-            shared = tuple(shared_budgets([item.state() for item in providers], len(state.voters)))
-            merged = concat_unique([shared, *(item._findings(state) for item in providers)])
-            return tuple(item for item in merged if item.severity is not Severity.OK) or merged[:1]
-        return self._findings(state)
-
-    def _findings(self, state: ClusterState) -> tuple[Finding, ...]:
-        workload = self._state
-        if workload is None:
+        if self._state is None:
             return ()
-        absent = [name for name in workload.node_names if name not in workload.pods]
-        reasons = {node: why for node, (_, why) in self.failures.items()}
-        reasons |= {name: self.events.not_created_reason(name) for name in absent}
-        from etcdtui.providers.kube.statefulset.findings import drift
-
-        return drift(workload, state, reasons, now=time.time(), alone=not self.siblings.found)
+        providers = self.siblings.all() if self.siblings.found else [self]
+        workloads, failures = [provider.state() for provider in providers], dict[str, str]()
+        for provider, workload in zip(providers, workloads, strict=True):
+            absent = (name for name in workload.node_names if name not in workload.pods)
+            failures |= {node: why for node, (_, why) in provider.failures.items()}
+            failures |= {name: provider.events.not_created_reason(name) for name in absent}
+        return drift(list(collect_facts(workloads, state, failures)), state, time.time())
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         """Return a finding for each required permission, and one that shows whether a restore is possible."""

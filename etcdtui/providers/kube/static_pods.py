@@ -12,7 +12,7 @@ from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.events import Severity
+from etcdtui.model.findings.environment import unmanaged_nodes
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
@@ -170,7 +170,7 @@ class StaticPods(KubePods):
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return a finding that explains the limits of static pods and the alternative."""
         del state
-        return (Finding("nodes", Severity.OK, f"{REASON}; {HINT}"),)
+        return (unmanaged_nodes(REASON, HINT),)
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         del read_only

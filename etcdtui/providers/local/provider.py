@@ -16,9 +16,8 @@ from typing import TYPE_CHECKING
 from etcdtui.errors import NodeError, NodesLocked, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, Node
-from etcdtui.model.events import Severity
 from etcdtui.model.health import Finding
-from etcdtui.model.versions import OLDEST_PATCHED, known_defect, minor_version, parse_version, version_key
+from etcdtui.model.versions import minor_version, version_key
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.endpoints import target
@@ -101,20 +100,15 @@ class LocalReleases:
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return a warning if the oldest etcd version in use is unsupported or has a known defect."""
+        # Imported here, so that the first frame does not wait for the checks.
+        from etcdtui.model.findings.versions import binary_defect, outdated_binary
+
         del state
         running = min(map(self._cluster.next_version, self._cluster.nodes), key=version_key)
-        version = parse_version(running)
-        if version is None:
+        if not binary_defect(running):
             return ()
-        fault = "no longer receives patches" if version < OLDEST_PATCHED else known_defect(version)
-        if not fault:
-            return ()
-        newer = [
-            candidate for candidate in self._installed() if version_key(candidate) > version_key(running)
-        ]
-        remedy = f"{', '.join(newer)} can be installed with `upgrade` (U)" if newer else how_to_get_newer()
-        text = f"etcd {running} {fault}: {remedy}"
-        return (Finding("known issues", Severity.WARNING, text, "upgrade" if newer else ""),)
+        newer = [version for version in self._installed() if version_key(version) > version_key(running)]
+        return (outdated_binary(running, newer, how_to_get_newer()),)
 
     def node_release(self, node: str) -> str:
         self._cluster.refresh()

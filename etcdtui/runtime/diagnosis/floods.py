@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 import time
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -10,34 +9,25 @@ from dataclasses import replace
 from itertools import islice, pairwise
 from operator import attrgetter
 from string import ascii_lowercase
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from etcdtui.errors import NotPermitted
 from etcdtui.etcd.values import KeyValue, prefix_end, prefix_range
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
-from etcdtui.model.findings.base import warning
+from etcdtui.model.findings.floods import MIN_KEYS, MIN_SHARE, DominantPrefix, flood
 from etcdtui.model.health import Finding
 from etcdtui.model.kubernetes.keys import ROOTS, parse_key
 from etcdtui.model.kubernetes.objects import read_metadata
 from etcdtui.model.space import measured_quota
-from etcdtui.model.text import duration, sanitize, si_bytes
-from etcdtui.model.upgrade import DEFAULT_QUOTA
+from etcdtui.model.text import sanitize
 from etcdtui.model.views.key_tree import child_of
 from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.metrics import MetricsReader
+from etcdtui.runtime.open_cluster import OpenCluster
 
-if TYPE_CHECKING:
-    from etcdtui.runtime.open_cluster import OpenCluster
-
-MIN_SHARE = 0.7
-MIN_OBJECTS, MIN_OBJECT_BYTES = 20_000, 200_000_000
-"""The number or size of the Kubernetes objects of one kind that is a flood even if the store has room."""
-GROWTH_HORIZON = 86_400.0
-"""A prefix grows fast if its new keys would fill the quota within this many seconds."""
 _GROWTH_INTERVAL = 1.0
 _METRICS_TIMEOUT = 3.0
-_MIN_KEYS = 1000
 _MIN_DATABASE_BYTES = 5_000_000
 """`MIN_OBJECTS` objects do not fit into less, so the keys of a smaller database are not read."""
 _MAX_CHILDREN, _MAX_DEPTH = 300, 6
@@ -57,11 +47,7 @@ class _Prefix(NamedTuple):
 
 
 def find_flood(session: OpenCluster, state: ClusterState) -> Iterator[Finding]:
-    """Report a dominating prefix. Sizes are estimated from samples.
-
-    One application's store normally has one prefix, and pods normally dominate a large Kubernetes cluster.
-    Their size alone is not reported, unless the database is close to its quota.
-    """
+    """Measure the size and growth of the prefix that dominates the store, if there is one."""
     in_use = max((status.db_size_in_use or status.db_size for status in state.answers), default=0)
     is_filling = any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()) or any(
         finding.check == "database size" and finding.is_problem for finding in findings(state)
@@ -82,35 +68,16 @@ def find_flood(session: OpenCluster, state: ClusterState) -> Iterator[Finding]:
     if prefix.key in (b"", b"/", *ROOTS):
         return
     parts = parse_key(prefix.sample[0].key)
-    is_large = prefix.keys >= MIN_OBJECTS or prefix.size >= MIN_OBJECT_BYTES
-    is_large &= parts is not None and parts.resource != "pods"
-    # If old revisions take most of the space, compaction helps and deletion does not.
-    is_large |= is_filling and prefix.keys >= _MIN_KEYS and prefix.size * 4 >= in_use
-    if not is_large and prefix.keys < _MIN_KEYS:
-        return
-    quota = _read_quota(session, state)
-    room_in_keys = ((quota or DEFAULT_QUOTA) - in_use) * prefix.keys / prefix.size
-    fast_rate = max(1.0, room_in_keys / GROWTH_HORIZON)
-    intervals = _growth(reader, prefix, began)
-    rate, sample = next(intervals)
-    # One burst is no flood.
-    if not is_large and (rate < fast_rate or (rate := min(rate, next(intervals)[0])) < fast_rate):
-        return
-    name, writer = sanitize(prefix.key.decode(errors="replace"), 200), _main_writer(sample)
-    share = f"about {prefix.size / store.size:.0%} of the data ({si_bytes(min(prefix.size, in_use))})"
-    text = f"{name} has {prefix.keys:,} keys and {share}{f', written by {writer}' if writer else ''}"
-    if rate >= 1:
-        text += f"; it grows by {rate:,.0f} per second"
-    if rate >= fast_rate and room_in_keys > 0:
-        text += (
-            f", which fills the {'quota' if quota else 'default quota'} in {duration(room_in_keys / rate)}"
-        )
-    yield warning(
-        "flood",
-        text,
-        manual=f"if these keys are not wanted, stop {writer or 'their writer'} first. "
-        f"Then review their deletion with purge {shlex.quote(name)} --dry-run",
-    )
+    name, resource = prefix.key.decode(errors="replace"), parts.resource if parts else ""
+    share, quota = prefix.size / store.size, _read_quota(session, state)
+    facts = DominantPrefix(name, prefix.keys, prefix.size, share, resource, in_use, is_filling, quota)
+    if facts.is_large or prefix.keys >= MIN_KEYS:
+        intervals = _growth(reader, prefix, began)
+        rate, sample = next(intervals)
+        if not facts.is_large and facts.grows_fast(rate):
+            # One burst is no flood.
+            rate = min(rate, next(intervals)[0])
+        yield from flood(facts, rate, _main_writer(sample))
 
 
 def _read_quota(session: OpenCluster, state: ClusterState) -> int | None:

@@ -9,15 +9,15 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from dataclasses import replace
 from functools import partial
 
 from etcdtui.errors import DeadlineExceeded, EtcdError, EtcdtuiError, Unreachable
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_permission_denied, is_transient
-from etcdtui.model.cluster import Alarm, ClusterState, EndpointRow, Route
+from etcdtui.model.cluster import Alarm, ClusterState, EndpointRow, Route, State
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import not_checked
+from etcdtui.model.findings.versions import merge_known_issues
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import parse_version
@@ -26,6 +26,7 @@ from etcdtui.runtime.worker import run_all
 
 LEARNER_NOTE = "learner: cannot serve linearizable reads"
 HIDDEN_NOTE = "not checked: unreachable from here"
+_UNFINISHED = "etcdtui did not finish the read in time"
 _NO_LEARNER = "rpc not supported for learner"
 _REDIAL_INTERVAL = 0.1
 """Seconds between two attempts while the endpoint is not connected."""
@@ -61,11 +62,16 @@ def check(
         on_result(result)
 
     run_all((partial(run, row) for row in rows), "health", dial_timeout + timeout + 0.5)
-    endpoints = tuple(
-        results.get(row.endpoint) or EndpointHealth(row.endpoint, row.name, False, error=_DEADLINE)
-        for row in rows
-    )
-    return HealthReport(endpoints, findings(state), wall_time)
+    endpoints = tuple(results.get(row.endpoint) or _unfinished(row) for row in rows)
+    late = (not_checked("members", f"{e.name}: {_UNFINISHED}") for e in endpoints if _UNFINISHED in e.note)
+    return HealthReport(endpoints, (*findings(state), *late), wall_time)
+
+
+def _unfinished(row: EndpointRow) -> EndpointHealth:
+    """Fall back on the poll: a read that outlasts its own deadline was delayed on this machine."""
+    if row.state is State.DOWN:
+        return EndpointHealth(row.endpoint, row.name, False, error=_DEADLINE)
+    return EndpointHealth(row.endpoint, row.name, None, note=f"not checked: {_UNFINISHED}")
 
 
 def add_provider_findings(
@@ -76,14 +82,7 @@ def add_provider_findings(
         own = provider.findings(state) if isinstance(provider, HasFindings) else ()
     except EtcdtuiError as error:
         own = (not_checked("nodes", str(error)),)
-    issues = [finding for finding in (*polled, *own) if finding.check == "known issues"]
-    if len(issues) < 2:
-        return (*polled, *own)
-    # The provider knows which versions are installed.
-    general, installed = issues[0], issues[-1]
-    details = (*general.details, installed.message)
-    merged = replace(general, remedy=installed.remedy, candidates=installed.remedies, details=details)
-    return (*(finding for finding in (*polled, *own) if finding not in issues), merged)
+    return merge_known_issues((*polled, *own))
 
 
 def _check_row(

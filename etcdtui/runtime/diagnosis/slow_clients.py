@@ -6,7 +6,7 @@ import contextlib
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from etcdtui.errors import EtcdtuiError
@@ -17,14 +17,8 @@ from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.untrusted import read_json
 from etcdtui.ops.undelete.objects import body_of, field, items
 from etcdtui.runtime.keys.browser import KeyReader
+from etcdtui.runtime.open_cluster import OpenCluster
 
-if TYPE_CHECKING:
-    from etcdtui.runtime.open_cluster import OpenCluster
-
-LIMITS = (
-    "etcd logs only slow requests: from 100 ms without the client's address, and from 300 ms also with it. "
-    "etcd 3.4 logs no address."
-)
 _MAX_LOOKED_UP = 20_000
 """Objects of each kind that are read to resolve addresses."""
 _KEY = re.compile(r'\bkey:"((?:[^"\\]|\\.)*)"(?:\s+range_end:"((?:[^"\\]|\\.)*)")?')
@@ -32,19 +26,11 @@ _SIZE = re.compile(r"\bsize:(\d{1,15})")
 _OLD_FORMAT = re.compile(r'request "(.*?)" with result "(.*)" took too long \(')
 
 
-class SlowRequest(NamedTuple):
-    """A request from the log."""
-
-    address: str
-    """Without the port; empty if it is not logged."""
-    keys: str
-    response_size: int
-
-
 class Group(NamedTuple):
     """The slow requests of one client for one key range."""
 
     address: str
+    """Without the port; empty if it is not logged."""
     keys: str
     requests: int
     response_size: int
@@ -57,8 +43,8 @@ class Group(NamedTuple):
         return sanitize(f"{client}: {self.keys}: {amount}", 400)
 
 
-def parse(line: str) -> SlowRequest | None:
-    """Return the slow request of a log line; None for other lines."""
+def parse(line: str) -> Group | None:
+    """Return the slow request of a log line as a group of one; None for other lines."""
     if "took too long" not in line and '"request stats"' not in line:
         return None
     try:
@@ -74,7 +60,7 @@ def parse(line: str) -> SlowRequest | None:
     return None
 
 
-def _request(address: str, request: str, response: str) -> SlowRequest:
+def _request(address: str, request: str, response: str) -> Group:
     match, size = _KEY.search(request), _SIZE.search(response)
     key, end = match.groups("") if match else ("", "")
     if key == end == "\\000" or key == end == "\\x00":
@@ -84,13 +70,13 @@ def _request(address: str, request: str, response: str) -> SlowRequest:
         keys = f"{end[:-1]}/*"
     else:
         keys = f"{key} to {end}" if end else key or "no key"
-    return SlowRequest(address, keys, int(size[1]) if size else 0)
+    return Group(address, keys, 1, int(size[1]) if size else 0)
 
 
 def top_groups(lines: Iterable[str], count: int) -> list[Group]:
     """Return the groups with the largest responses, then with the most requests."""
     requests, sizes = Counter[tuple[str, str]](), Counter[tuple[str, str]]()
-    for address, keys, size in filter(None, map(parse, lines)):
+    for address, keys, _, size in filter(None, map(parse, lines)):
         requests[address, keys] += 1
         sizes[address, keys] += size
     # A request of over 300 ms is usually logged twice, with and without its address.

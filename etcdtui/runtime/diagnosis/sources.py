@@ -1,4 +1,4 @@
-"""The checks that need more than a poll: logs, data directories, member lists, earlier revisions."""
+"""The sources of facts beyond a poll: logs, data directories, member lists, earlier revisions."""
 
 from __future__ import annotations
 
@@ -6,50 +6,40 @@ import contextlib
 import json
 import time
 from collections.abc import Callable, Iterable
-from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from etcdtui import paths
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import COMPARED_SETTINGS
-from etcdtui.model.findings import combine, startup
-from etcdtui.model.findings.base import critical, not_checked, ok, warning
-from etcdtui.model.findings.consistency import compare_hashes, compare_member_lists
+from etcdtui.model.findings import availability, combine, consistency, data_loss, environment, startup, stuck
+from etcdtui.model.findings.base import failed_check, not_checked
+from etcdtui.model.findings.logs import LINES, log_findings, slow_requests
 from etcdtui.model.health import Finding, HealthReport
-from etcdtui.model.quorum import cut_off, quorum_status
-from etcdtui.model.text import as_sentence, duration, sanitize
+from etcdtui.model.quorum import cut_off
 from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.alerts import failed_deliveries
 from etcdtui.runtime.diagnosis import slow_clients
 from etcdtui.runtime.diagnosis.floods import find_flood
-from etcdtui.runtime.diagnosis.log_findings import LINES, last_hour, log_findings
+from etcdtui.runtime.diagnosis.logs import last_hour, read_log
+from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.readings import is_proxy_list
 from etcdtui.runtime.worker import run_all
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.open_cluster import OpenCluster
 
 DIAGNOSIS_TIMEOUT = 5.0
 """Seconds for all sources together. A source that takes longer is reported as not checked."""
 _CONNECT_TIMEOUT = 2.0
 _MEMBER_CHANGE_TIMEOUT = 1.0
-_STEP_DOWN_MARGIN = 0.5
-"""Seconds added to the two election timeouts that a cut-off leader needs to step down."""
 _MAX_STEP_DOWN_WAIT = 4.0
 """Maximum seconds to wait for a leader to step down. It must be shorter than `DIAGNOSIS_TIMEOUT`."""
-_CHECK_DISK = "check its disk (dmesg, iostat -x)"
 _LAST_LINES = 20
 _MAX_CLIENTS = 10
-_DAY = 86_400.0
 
 
 class Source(NamedTuple):
-    """Reads facts that polling does not, and judges them. `SOURCES` lists them all."""
+    """Reads facts that polling does not, and passes them to their check. `SOURCES` lists them all."""
 
     check: str
     """The name under which a failure is reported as not checked."""
@@ -63,43 +53,20 @@ def complete(
 ) -> tuple[Finding, ...]:
     """Return the findings of a health report plus the findings of all sources."""
     findings = startup.without_repetitions([*report.findings, *gather(session, state)])
-    corrupt = any(alarm.kind == "CORRUPT" for alarm in state.alarms or ())
-    if with_hashes or corrupt:
-        data = compare_data(session)
-        # The alarm does not always name the right member. The hashes do.
-        if data.severity is Severity.CRITICAL:
-            findings = [
-                replace(finding, follows="data", remedy="", row="", candidates=(), manual="")
-                if finding.check == "alarms" and finding.message.startswith("CORRUPT")
-                else finding
-                for finding in findings
-            ]
-        if with_hashes or data.severity is Severity.CRITICAL:
-            findings.append(data)
-    return combine(state, (*_failed_reads(state, report, findings), *findings))
-
-
-def _failed_reads(state: ClusterState, report: HealthReport, findings: list[Finding]) -> Iterable[Finding]:
-    """Report endpoints that fail a linearizable read, unless another finding explains it."""
-    causes = [finding for finding in findings if finding.is_problem and finding.check != "known issues"]
-    if state.alarms or any(f.check == "quorum" and f.severity is Severity.CRITICAL for f in causes):
-        return
-    explained = " ".join(finding.message for finding in causes)
-    for endpoint in report.endpoints:
-        name = sanitize(endpoint.name or endpoint.endpoint, 60)
-        if endpoint.health is False and name not in explained:
-            yield critical("members", f"{name}: {sanitize(endpoint.error)}")
+    if with_hashes or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
+        findings = consistency.add_hashes(findings, compare_data(session), is_requested=with_hashes)
+    return combine(state, (*availability.failed_reads(state, report, findings), *findings))
 
 
 def compare_data(session: OpenCluster) -> Finding:
-    """Compare the hashes of all voters. If that fails, the result is a warning, because it was requested."""
+    """Compare the hashes of all voters."""
     try:
         if session.state().behind_proxy:
             raise UsageError(session.state().members_error)
         revision, hashes = hash_data(session)
     except EtcdtuiError as error:
-        return warning("data", f"not checked: {error}", cause="The data could not be compared.")
-    return compare_hashes(session.state(), revision, hashes)
+        return failed_check("data", error)
+    return consistency.compare_hashes(session.state(), revision, hashes)
 
 
 def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
@@ -118,39 +85,38 @@ def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
     if members:
         groups = slow_clients.top_groups(lines, _MAX_CLIENTS)
         names = slow_clients.resolve(session, state, {group.address for group in groups})
-        text = f"{'top' if groups else 'no'} slow requests of the last hour, in {LINES} lines of each log"
-        details = (*(group.describe(names) for group in groups), slow_clients.LIMITS)
-        yield replace(ok("clients", text), details=details)
+        yield slow_requests([group.describe(names) for group in groups])
 
 
 def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
     """Run all sources in parallel, for at most `DIAGNOSIS_TIMEOUT` seconds."""
     jobs = [(source, row) for source in SOURCES for row in (state.rows if source.per_row else (None,))]
-    results: list[list[Finding]] = [[] for _ in jobs]
-    errors = dict.fromkeys(range(len(jobs)), f"no result within {DIAGNOSIS_TIMEOUT:g} s")
+    results: dict[int, list[Finding]] = {}
+    errors: dict[int, str] = {}
 
     def run(index: int) -> None:
         source, row = jobs[index]
         try:
-            results[index].extend(source.read(session, state, *([row] if row else [])))
+            results[index] = list(source.read(session, state, *([row] if row else [])))
         except (EtcdtuiError, OSError) as error:
             errors[index] = str(error)
-        else:
-            del errors[index]
 
     run_all((partial(run, index) for index in range(len(jobs))), "diagnose", DIAGNOSIS_TIMEOUT)
-    findings = [finding for result in results for finding in result]
-    for index, error in errors.copy().items():
-        source, row = jobs[index]
-        reason = f"{row.name}: {error}" if row else error
-        findings.append(not_checked(source.check, reason, row.key if row else ""))
+    findings = []
+    for index, (source, row) in enumerate(jobs):
+        error = errors.get(index, f"no result within {DIAGNOSIS_TIMEOUT:g} s")
+        skipped = not_checked(source.check, f"{row.name}: {error}" if row else error, row.key if row else "")
+        findings += results.get(index, [skipped])
     return tuple(dict.fromkeys(findings))
 
 
 def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     """Check that a stopped node still has its data. Skipped in Kubernetes, where that needs a pod."""
     node, stranger = row.node, state.members_known and row.member is None
-    if node is None or stranger or not node.run_state.has_ended or isinstance(session.provider, Orchestrated):
+    if node is None or stranger or not node.run_state.has_ended:
+        return
+    if isinstance(session.provider, Orchestrated):
+        yield from data_loss.unread_volume(state, row)
         return
     try:
         check = check_start(session.provider, state, node.name)
@@ -160,27 +126,8 @@ def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterab
         yield from startup.explain(state, row, error.message)
         return
     if check.problem:
-        serves = quorum_status(state).has_quorum
-        severity, remedy = (Severity.WARNING, "replace-member") if serves else (Severity.CRITICAL, "")
-        hint = check.hint
-        if len(state.nodes) == 1 and check.held is not None and not check.held.empty:
-            remedy, hint = "salvage", "no other member has a copy: salvage the data, or restore a backup"
-        yield Finding("lost data", severity, check.problem, remedy, row.key, as_sentence(hint))
-
-
-def _unread_volume(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
-    """Warn about a pod that missed the founding of the cluster, because its volume may be older."""
-    is_down = row.node is not None and row.node.run_state.has_ended and row.activity is None
-    is_absent = row.member is not None and row.member.never_joined and state.leader_id is not None
-    if is_down and is_absent and state.data_loss is None and isinstance(session.provider, Orchestrated):
-        yield warning(
-            "lost data",
-            f"{sanitize(row.name, 60)} has never joined this cluster: its volume may have the only copy of "
-            "earlier data",
-            row=row.key,
-            cause="If the other pods lost their volumes, they have founded an empty cluster.",
-            manual="if keys are missing, run `stop-all`, then `recover-quorum`, which compares the volumes",
-        )
+        has_files = check.held is not None and not check.held.empty
+        yield data_loss.lost_data(state, row, check.problem, check.hint, has_files)
 
 
 def _hanging(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
@@ -188,59 +135,30 @@ def _hanging(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Ite
     stopped = row.node is not None and row.node.run_state.cannot_answer
     if row.state is not State.DOWN or stopped or row.member is None or state.leader_id is None:
         return
-    name, hint = (
-        sanitize(row.name, 60),
-        "stop the client that leaks connections, or raise the limit (LimitNOFILE)",
-    )
     log = session.logs.log_tail(row.node.name, _LAST_LINES) if session.logs and row.node else ()
-    if any("too many open files" in line for line in log):
-        yield critical("open files", f"{name} has no file descriptors left", row=row.key, manual=hint)
-        return
-    try:
-        reader = session.reader(row.endpoint)
-        metrics = reader.metrics(_CONNECT_TIMEOUT).metrics
-    except EtcdtuiError:
-        # The member is down, which is already reported.
-        return
-    if b"\netcd_disk_defrag_inflight 1" in metrics:
-        text, cause = f"{name} is being defragmented", "A member answers no requests during defragmentation."
-        yield critical("stuck member", text, row=row.key, cause=cause, manual="wait; do not restart it")
-        return
-    try:
-        reader.status(_CONNECT_TIMEOUT)
-    except DeadlineExceeded:
-        text = f"{name} is stuck: it serves its metrics, but status requests time out"
-        yield critical("stuck member", text, row=row.key, manual=_CHECK_DISK)
+    metrics, timed_out = b"", False
+    # A member that serves no metrics is down, which is already reported.
+    with contextlib.suppress(EtcdtuiError):
+        metrics = session.reader(row.endpoint).metrics(_CONNECT_TIMEOUT).metrics
+    if metrics:
+        try:
+            session.reader(row.endpoint).status(_CONNECT_TIMEOUT)
+        except EtcdtuiError as error:
+            timed_out = isinstance(error, DeadlineExceeded)
+    yield from stuck.hanging(row, log, metrics, timed_out)
 
 
 def _stale_term(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
-    """Find a member whose raft loop is blocked: it still answers, but with the leader of an old term.
-
-    A member that is only cut off from its peers forgets its leader within two election timeouts.
-    """
+    """Poll a member in an old raft term again, after it has had time to notice that it is cut off."""
     before, leadership = row.reading.answer, state.leadership
     if before is None or leadership is None or not before.leader or before.raft_term >= leadership[0]:
         return
-    if row not in cut_off(state) or not state.is_ours(before):
-        return
-    wait = 2 * _election_timeout(state, row) + _STEP_DOWN_MARGIN
-    terms = f"it stays in raft term {before.raft_term}, while the quorum is in term {leadership[0]}"
-    if wait > _MAX_STEP_DOWN_WAIT:
-        text = f"{sanitize(row.name, 60)} is stuck, or was cut off less than {wait:g} s ago: {terms}"
-        yield warning("stuck member", text, row=row.key, manual=f"if this stays, {_CHECK_DISK}")
-        return
-    time.sleep(wait)
-    after = session.reader(row.endpoint).status(_CONNECT_TIMEOUT)
-    if (after.raft_term, after.leader) == (before.raft_term, before.leader):
-        text = f"{sanitize(row.name, 60)} is stuck: {terms}"
-        yield critical("stuck member", text, row=row.key, manual=_CHECK_DISK)
-
-
-def _election_timeout(state: ClusterState, row: EndpointRow) -> float:
-    """Return a member's election timeout in seconds; etcd's default if its settings are unknown."""
-    settings = state.facts.settings.get(row.name) if state.facts else None
-    value = settings.get("election-timeout") if settings else ""
-    return int(value if value.isdecimal() else COMPARED_SETTINGS["election-timeout"]) / 1000
+    if row in cut_off(state) and state.is_ours(before):
+        wait, after = stuck.step_down_time(state, row), None
+        if wait <= _MAX_STEP_DOWN_WAIT:
+            time.sleep(wait)
+            after = session.reader(row.endpoint).status(_CONNECT_TIMEOUT)
+        yield from stuck.stale_term(row, before, after, leadership[0], wait)
 
 
 def _member_lists(session: OpenCluster, state: ClusterState) -> Iterable[Finding]:
@@ -253,23 +171,19 @@ def _member_lists(session: OpenCluster, state: ClusterState) -> Iterable[Finding
         time.sleep(pause)
         lists = {row.name: session.reader(row.endpoint).member_list(_CONNECT_TIMEOUT) for row in rows}
         lists = {name: members for name, members in lists.items() if not is_proxy_list(members)}
-        if not (differences := tuple(compare_member_lists(state, lists))):
+        if not (differences := tuple(consistency.compare_member_lists(state, lists))):
             break
     return differences
 
 
 def _log(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     source = session.logs
-    if source is None or row.node is None:
-        return
-    yield from log_findings(state, row, source.log_tail(row.node.name, LINES))
+    if source is not None and row.node is not None:
+        yield from log_findings(state, row, read_log(state, row, source.log_tail(row.node.name, LINES)))
 
 
 def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:
-    """Compare the revision with the highest one of the last day, and store it for the next run.
-
-    A restore also lowers the raft index. That tells it from a new leader that has not applied everything.
-    """
+    """Compare the revision with the highest one of the last day, and store it for the next run."""
     leader = state.leader_row
     status = leader.reading.answer if leader is not None else None
     if status is None or state.cluster_id is None:
@@ -277,11 +191,8 @@ def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:
     file = paths.state_dir() / "revisions" / f"{state.cluster_id:x}.json"
     with contextlib.suppress(OSError, ValueError, TypeError):
         revision, index, when = json.loads(file.read_bytes())
-        ago = state.wall_time - when
-        if status.revision < revision and status.raft_index < index and ago < _DAY:
-            before = f"{duration(ago)} ago" if ago >= 0 else "before"
-            text = f"the revision is {status.revision}, and was {revision} {before}"
-            yield Finding("restored data", Severity.WARNING, f"{text}: an older snapshot was restored")
+        if restored := list(data_loss.restored_data(status, revision, index, state.wall_time - when)):
+            yield from restored
             return
     with contextlib.suppress(OSError):
         file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -291,15 +202,13 @@ def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:
 
 def _alert_deliveries(session: OpenCluster, _: ClusterState) -> Iterable[Finding]:
     """Report `on_finding` targets that a console or recorder on this machine failed to notify."""
-    for failure in failed_deliveries(session.profile, session.on_finding):
-        yield Finding("alerts", Severity.WARNING, f"an alert was not delivered: {failure}")
+    return map(environment.failed_alert, failed_deliveries(session.profile, session.on_finding))
 
 
 SOURCES = (
     Source("alerts", _alert_deliveries, per_row=False),
     Source("logs", _log),
     Source("lost data", _data),
-    Source("lost data", _unread_volume),
     Source("stuck member", _hanging),
     Source("stuck member", _stale_term),
     Source("membership", _member_lists, per_row=False),

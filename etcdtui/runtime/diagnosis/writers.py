@@ -5,25 +5,19 @@ from __future__ import annotations
 import re
 import time
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.events import Severity
+from etcdtui.model.findings.base import failed_check
+from etcdtui.model.findings.floods import most_written
 from etcdtui.model.health import Finding
-from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.runtime.keys.browser import reports
+from etcdtui.runtime.open_cluster import OpenCluster
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from etcdtui.runtime.session import Session
-
-HIGH_WRITE_RATE = 100
-"""Write rate per second that triggers a warning if more than half of the writes go to one prefix."""
 _ALL = b"\0"
 
 
-def find_most_written(session: Session, seconds: float) -> Finding:
+def find_most_written(session: OpenCluster, seconds: float) -> Finding:
     """Watch all keys for `seconds` and report the longest prefix that gets more than half of the writes."""
     state = session.state()
     rows = [row for row in state.rows if row.reading.answered]
@@ -41,19 +35,9 @@ def find_most_written(session: Session, seconds: float) -> Finding:
                 for prefix in _prefixes(name):
                     writes[prefix] += 1
                     sizes[prefix] += size
-        took = time.monotonic() - began
     except EtcdtuiError as error:
-        return Finding("writes", Severity.WARNING, f"the writes could not be counted: {error}")
-    total = writes[""]
-    if not total:
-        return Finding("writes", Severity.OK, f"nothing was written in {took:.0f} s")
-    most = max((prefix for prefix, count in writes.items() if count * 2 > total), key=len, default="")
-    rate = f"{total / took:.0f} writes a second"
-    if not most:
-        return Finding("writes", Severity.OK, f"{rate}, and no prefix gets more than half of them")
-    severity = Severity.WARNING if total / took >= HIGH_WRITE_RATE else Severity.OK
-    share = f"{writes[most] * 100 // total} % are below {sanitize(most, 100)}"
-    return Finding("writes", severity, f"{rate}: {share}, {si_bytes(round(sizes[most] / took))}/s")
+        return failed_check("writes", error)
+    return most_written(writes, sizes, time.monotonic() - began)
 
 
 def _prefixes(key: str) -> Iterator[str]:

@@ -10,9 +10,17 @@ import pytest
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import ClusterFacts
-from etcdtui.runtime.diagnosis.log_findings import HOUR, complaints, log_findings
+from etcdtui.model.findings.logs import log_findings
+from etcdtui.runtime.diagnosis.logs import HOUR, read_log
+from tests.ops.worlds import simple
 
 NOW = 1_800_000_000.0
+
+
+def judge(lines, facts=None, row=None):
+    row = row or simple(1).rows[0]
+    state = ClusterState("c", (row,), wall_time=NOW, facts=facts)
+    return log_findings(state, row, read_log(state, row, lines))
 
 
 def line(message: str, ago: float = 60, level: str = "warn", **more: str) -> str:
@@ -42,7 +50,7 @@ def old(message: str) -> str:
 def test_repeated_log_warnings_in_the_last_hour_become_a_finding(
     lines: list[str], check: str, told: str
 ) -> None:
-    (finding,) = complaints("n1", lines, NOW)
+    (finding,) = judge(lines)
     assert finding.check == check
     assert told in finding.message
     assert finding.severity is not Severity.OK
@@ -65,7 +73,7 @@ def test_old_or_rare_log_warnings_are_ignored() -> None:
         lines += [
             line("peer became inactive (message send to peer failed)", error=f"failed to read 9 on {why}")
         ] * 9
-    assert list(complaints("n1", lines, NOW)) == []
+    assert list(judge(lines)) == []
 
 
 def test_certificate_errors_count_only_since_all_known_certificates_are_valid():
@@ -73,9 +81,7 @@ def test_certificate_errors_count_only_since_all_known_certificates_are_valid():
         line("rejected connection", error="certificate has expired", **{"remote-addr": "10.0.0.7:41"})
     ] * 3
     for valid_since, count in ((None, 0), (NOW - 30, 0), (NOW - 90, 1)):
-        findings = list(
-            complaints("n1", lines, NOW, ClusterFacts(certificate_count=1, valid_since=valid_since))
-        )
+        findings = list(judge(lines, ClusterFacts(certificate_count=1, valid_since=valid_since)))
         assert ["from 10.0.0.7" in finding.message for finding in findings] == [True] * count
 
 
@@ -93,7 +99,7 @@ FAULT = ["fatal error: fault", "", "goroutine 9 [running]:", "go.etcd.io/bbolt.(
 )
 def test_only_an_error_of_the_last_start_explains_a_stopped_member(lines, expected):
     row = EndpointRow("http://n1:2379", node=Node("n1", RunState.STOPPED))
-    findings = list(log_findings(ClusterState("c", (row,), wall_time=NOW), row, lines))
+    findings = list(judge(lines, row=row))
     assert [finding.check for finding in findings] == [check for check, _ in expected]
     assert all(text in finding.message for finding, (_, text) in zip(findings, expected, strict=True))
 
@@ -104,5 +110,5 @@ def test_failure_to_join_means_lost_data_only_if_the_member_has_run_before(name,
     row = EndpointRow("http://n1:2379", member=member, node=Node("n1", RunState.FAILED))
     error = "could not retrieve cluster information from the given URLs"
     lines = [line("discovery failed", level="fatal", error=error)]
-    (finding,) = log_findings(ClusterState("c", (row,), wall_time=NOW), row, lines)
+    (finding,) = judge(lines, row=row)
     assert finding.remedy == remedy

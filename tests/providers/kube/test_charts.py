@@ -13,12 +13,12 @@ from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.findings import drift
 from etcdtui.providers.kube.statefulset.joining import change_settings, peer_url_of
 from etcdtui.providers.kube.statefulset.resources import runs_etcd
 from etcdtui.providers.kube.statefulset.scripts import script_maps
 from etcdtui.providers.kube.statefulset.spec import read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
+from tests.providers.kube.drift import drift
 
 Json = dict[str, Any]
 

@@ -24,12 +24,12 @@ from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.events import KubernetesEvents
-from etcdtui.providers.kube.statefulset.findings import drift
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.resources import matches, runs_etcd
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
 from tests.labs.kube.support import documented_rules
+from tests.providers.kube.drift import drift
 from tests.support.kube import MANIFESTS
 
 

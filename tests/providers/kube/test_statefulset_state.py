@@ -14,12 +14,13 @@ from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.budgets import min_pods_kept_by
-from etcdtui.providers.kube.statefulset.findings import drift, shared_budgets
 from etcdtui.providers.kube.statefulset.owners import autoscaler_of
 from etcdtui.providers.kube.statefulset.resources import selector_text
 from etcdtui.providers.kube.statefulset.scaling import changed_file
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
+from tests.ops.worlds import simple
+from tests.providers.kube.drift import drift
 from tests.providers.kube.test_resources import READY, manifest, member, pod
 
 
@@ -312,7 +313,8 @@ def test_budgets_of_several_statefulsets_are_evaluated_together() -> None:
         return StatefulSetState(read_set(made), {}, budgets=found)
 
     def told(*states: StatefulSetState) -> list[str]:
-        return [finding.message for finding in shared_budgets(states, 3)]
+        findings = drift(states[0], simple(3), siblings=states[1:])
+        return [finding.message for finding in findings if "PodDisruptionBudget" in finding.message]
 
     assert told(part("a", 2, "one"), part("b", 1, "one")) == []
     for states in ((part("a", 2, "one"), part("b", 1, "two")), (part("a", 2), part("b", 1, "two"))):

@@ -10,7 +10,8 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.events import Severity
+from etcdtui.model.findings import environment
+from etcdtui.model.findings.base import failed_check
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.api import ACCESS_REVIEWS, TIMEOUT, Api, ApiError
@@ -178,19 +179,15 @@ def check_permissions(
     try:
         answers = _review(api, permissions, namespace)
     except ApiError as error:
-        return (Finding("rights", Severity.WARNING, f"permissions cannot be checked: {error.message}"),)
+        return (failed_check("rights", error.message),)
     forwards, executes = (all(answers[entry] for entry in way) for way in (FORWARDING, EXECUTING))
     findings = []
     for permission, granted in answers.items():
         if permission in EXECUTING and forwards:
             continue
         text = permission.describe(namespace)
-        if granted:
-            findings.append(Finding("rights", Severity.OK, f"may {text}"))
-        else:
-            replaceable = permission in FORWARDING and executes
-            severity = Severity.CRITICAL if permission.needed and not replaceable else Severity.WARNING
-            findings.append(Finding("rights", severity, f"may not {text}: needed to {permission.purpose}"))
+        is_essential = permission.needed and not (permission in FORWARDING and executes)
+        findings.append(environment.permission(text, permission.purpose, granted, is_essential))
     return tuple(findings)
 
 

@@ -11,6 +11,7 @@ from pathlib import Path
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.events import Severity
+from etcdtui.model.findings.environment import restorable
 from etcdtui.model.health import Finding
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize, si_bytes
@@ -222,8 +223,8 @@ class DataDir:
         try:
             self.describe_dry_run()
         except ProviderError as error:
-            return (Finding("restore", Severity.WARNING, str(error)),)
-        return (Finding("restore", Severity.OK, "snapshots can probably be restored"),)
+            return (restorable(str(error)),)
+        return (restorable(),)
 
     def dry_run(self) -> str:
         """Start a helper pod without a PVC, check that it has the required commands, and delete it.

@@ -11,13 +11,13 @@ from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.etcd_config import as_yaml
+from etcdtui.model.findings.statefulset import DATA_LOST_MESSAGES
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_yaml
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
-from etcdtui.providers.kube.statefulset.findings import DATA_LOST_MESSAGES
 from etcdtui.providers.kube.statefulset.joining import Joining
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle, require_creation
 from etcdtui.providers.kube.statefulset.provider_base import (

@@ -10,6 +10,7 @@ from datetime import datetime
 from typing import Any, ClassVar
 
 from etcdtui.model.cluster import Node, RunState
+from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS, PodState
 from etcdtui.model.text import plural
 from etcdtui.providers.kube.statefulset.owners import Autoscaler
 from etcdtui.providers.kube.statefulset.resources import POD, config_value_of, startup_signature
@@ -23,34 +24,22 @@ pod's own member. etcd ignores this key.
 """
 
 
-@dataclass(frozen=True, slots=True)
-class PodState:
-    run_state: RunState
-    summary: str
-    """Short description, e.g. ``Running, ready``."""
-    ready: bool
-    restarts: int
-    last_exit: str
-    """Exit reason of the previous container, e.g. ``Error 137``. Empty if it has never restarted."""
-
-
 def pod_state(pod: Json, container: str) -> PodState:
     status = pod.get("status") or {}
     phase = str(status.get("phase", "Unknown"))
     ready = _is_ready(pod)
     container_status = _container_status(pod, container)
-    restarts, last = (
-        container_status.get("restartCount", 0),
-        _exit_reason((container_status.get("lastState") or {}).get("terminated")),
-    )
+    restarts = container_status.get("restartCount", 0)
+    last = _exit_reason((container_status.get("lastState") or {}).get("terminated"))
     state, summary = _container_state(container_status.get("state") or {}, phase, status)
-    if pod["metadata"].get("deletionTimestamp"):
+    if deleted_at := timestamp_of(pod["metadata"].get("deletionTimestamp")):
         summary = f"terminating ({summary})"
         # A terminating pod has not failed: it is being replaced or scaled away.
         state = RunState.STARTING if state is RunState.FAILED else state
     elif state is RunState.RUNNING:
         summary += ", ready" if ready else ", not ready"
-    return PodState(state, summary, ready, restarts, last)
+    waiting, machine = _waiting_reason(pod, container), pod["spec"].get("nodeName") or ""
+    return PodState(state, summary, ready, restarts, last, waiting, machine, deleted_at)
 
 
 def _is_ready(pod: Json) -> bool:
@@ -64,9 +53,6 @@ def _container_status(pod: Json, container: str) -> Json:
     return next((status for status in statuses if status.get("name") == container), {})
 
 
-_IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
-
-
 def _container_state(state: Json, phase: str, status: Json) -> tuple[RunState, str]:
     if "running" in state:
         return RunState.RUNNING, phase
@@ -78,7 +64,7 @@ def _container_state(state: Json, phase: str, status: Json) -> tuple[RunState, s
             return RunState.FAILED, " ".join((phase, *_reason_and_message(status)))
         return RunState.STARTING, " ".join((phase, *(_unscheduled(status) or (reason,)))).strip()
     message = str((state.get("waiting") or {}).get("message") or "")
-    if reason in _IMAGE_PULL_ERRORS:
+    if reason in IMAGE_PULL_ERRORS:
         return RunState.FAILED, f"image pull failed: {reason}: {message}"
     return RunState.FAILED, f"{reason}: {message}" if message and reason != "CrashLoopBackOff" else reason
 
@@ -105,7 +91,7 @@ def _exit_reason(ended: Json | None) -> str:
     return f"{ended.get('reason') or 'exit'} {code if code is not None else ''}".strip()
 
 
-def waiting_reason(pod: Json, container: str) -> str:
+def _waiting_reason(pod: Json, container: str) -> str:
     """Return the reason why the etcd container is not running, e.g. ``ImagePullBackOff``."""
     for condition in (pod.get("status") or {}).get("conditions") or ():
         if (condition.get("type"), condition.get("status")) == ("PodScheduled", "False"):
@@ -250,7 +236,7 @@ class StatefulSetState:
             restarts=state.restarts,
             last_end=state.last_exit,
             memory_limit=_memory_limit(pod, self.etcd.container),
-            brief=_brief(pod, self.etcd.container, state),
+            brief=_brief(state),
             details=self._details(name, pod, state),
             cells=self._cells(name, pod, state),
         )
@@ -270,8 +256,8 @@ class StatefulSetState:
             parts.append(f"{plural(state.restarts, 'restart')}{last}")
         if age := _age(pod):
             parts.append(age)
-        if where := pod["spec"].get("nodeName"):
-            parts.append(f"on {where}")
+        if state.machine:
+            parts.append(f"on {state.machine}")
         if pvc := self._pvc_summary(name):
             parts.append(f"PVC {pvc}")
         return " · ".join(parts)
@@ -283,7 +269,7 @@ class StatefulSetState:
             ("pod", state.summary),
             ("restarts", f"{state.restarts}{last}"),
             ("age", _age(pod)),
-            ("Kubernetes node", pod["spec"].get("nodeName") or ""),
+            ("Kubernetes node", state.machine),
             ("pod address", (pod.get("status") or {}).get("podIP") or ""),
             ("image", image),
             ("PVC", self._pvc_summary(name)),
@@ -299,7 +285,7 @@ class StatefulSetState:
             ("restarts", f"{state.restarts}{last}"),
             ("pod age", _age(pod).removesuffix(" old")),
             ("PVC", self._pvc_summary(name)),
-            ("Kubernetes node", pod["spec"].get("nodeName") or ""),
+            ("Kubernetes node", state.machine),
         )
 
     def _pvc_summary(self, name: str) -> str:
@@ -341,12 +327,10 @@ class StatefulSetState:
         return "; ".join((text, *self.notes))
 
 
-def _brief(pod: Json, container: str, state: PodState) -> str:
+def _brief(state: PodState) -> str:
     """Return a short pod status, e.g. ``ready``, ``terminating`` or ``CrashLoopBackOff ↻3``."""
-    summary = waiting_reason(pod, container) or " ".join(
-        re.split(r"[:,(]", state.summary, maxsplit=1)[0].split()[:2]
-    )
-    if pod["metadata"].get("deletionTimestamp"):
+    summary = state.waiting_reason or " ".join(re.split(r"[:,(]", state.summary, maxsplit=1)[0].split()[:2])
+    if state.deleted_at:
         summary = "terminating"
     elif summary == "Running":
         summary = "ready" if state.ready else "not ready"

@@ -1,0 +1,117 @@
+"""Findings in the log of a member: the reason why it does not start, and repeated errors of the last hour."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.events import Severity
+from etcdtui.model.facts import ClusterFacts
+from etcdtui.model.findings import startup
+from etcdtui.model.findings.base import names
+from etcdtui.model.health import Finding
+from etcdtui.model.log_line import read_line
+from etcdtui.model.text import plural, sanitize
+
+LINES = 2000
+"""The number of lines to read from each log."""
+MAX_CLOCK_SKEW = 60.0
+
+
+class _Symptom(NamedTuple):
+    check: str
+    pattern: str
+    """Matches the message of etcd 3.5 and newer, of etcd 3.4, or of systemd."""
+    threshold: int
+    """The number of matches in an hour that is reported. A few are normal after a restart or under load."""
+    text: str
+    severity: Severity = Severity.WARNING
+
+
+_NOT_THE_NETWORK = (
+    r"context canceled|failed to find local node|EOF|connection refused|tls: |x509: |ID mismatch"
+)
+"""Errors of a lost peer connection that mean a stopped member, or a problem that another check reports."""
+_SYMPTOMS = (
+    _Symptom("memory", r"killed by the OOM killer|'oom-kill'|Out of memory: Killed process \d+ \(etcd\)", 1,
+             "ran out of memory and was killed"),
+    _Symptom("certificates", r"certificate has expired|not yet valid", 3,
+             "logged that a certificate has expired or is not yet valid", Severity.CRITICAL),
+    _Symptom("restarts", r'"level":"(?:panic|fatal)"|^[\d: .-]+ C \| ', 2, "crashed"),
+    _Symptom("disk latency", r'"slow fdatasync"|sync duration of \S+, expected less than', 3,
+             "has a slow disk: a WAL fsync took over 1 s"),
+    _Symptom("network", rf"peer (\w+ )?became inactive(?!.*(?:{_NOT_THE_NETWORK}))", 10,
+             "lost the connection to a peer"),
+    _Symptom("slow requests", r"apply request took too long|took too long \(", 200,
+             "took over 100 ms to apply requests"),
+)  # fmt: skip
+_LOGGED_REQUESTS = (
+    "etcd logs only slow requests: from 100 ms without the client's address, and from 300 ms also with it. "
+    "etcd 3.4 logs no address."
+)
+_RESPONSE_SIZE = re.compile(r"\bsize:(\d+)")
+_REMOTE_ADDRESS = re.compile(r'(?:"remote-addr":|rejected connection from )"([^"]+):\d+"')
+
+
+class Log(NamedTuple):
+    """The facts in a member's log. All text is untrusted."""
+
+    recent: Sequence[tuple[float, str]]
+    """The lines of the last hour, each with its Unix time."""
+    startup_error: str
+    slow_clients: Sequence[str]
+
+
+def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Finding]:
+    """Report why a member does not start, and the errors that it logged repeatedly."""
+    if log.startup_error and startup.recognize(startup.reported_reason(row)) is None:
+        if startup.recognize(log.startup_error):
+            yield from startup.explain(state, row, log.startup_error)
+        else:
+            yield startup.unknown_failure(row, log.startup_error)
+    matches: dict[_Symptom, list[str]] = {}
+    for logged_at, line in log.recent:
+        symptom = next((symptom for symptom in _SYMPTOMS if re.search(symptom.pattern, line)), None)
+        if symptom and not _is_obsolete(symptom, line, logged_at, state.wall_time, state.facts):
+            matches.setdefault(symptom, []).append(line)
+    for symptom, matched in matches.items():
+        # The crashes of a member that is down are part of the finding about that.
+        if len(matched) >= symptom.threshold and (row.reading.answered or symptom.check != "restarts"):
+            count = f"{plural(len(matched), 'time')} in the last hour{_detail(symptom, matched)}"
+            text = f"{names([row])} {symptom.text} {count}"
+            if symptom.check == "slow requests":
+                text = "; ".join((text, *log.slow_clients, "see diagnose --clients"))
+            yield Finding(symptom.check, symptom.severity, text)
+
+
+def slow_requests(groups: Sequence[str]) -> Finding:
+    """List the clients and key ranges with the most slow requests."""
+    text = f"{'top' if groups else 'no'} slow requests of the last hour, in {LINES} lines of each log"
+    return Finding("clients", Severity.OK, text, details=(*groups, _LOGGED_REQUESTS))
+
+
+def _is_obsolete(
+    symptom: _Symptom, line: str, logged_at: float, now: float, facts: ClusterFacts | None
+) -> bool:
+    """Return whether a line is about a problem that has been fixed, or that the facts describe better."""
+    if symptom.check == "restarts":
+        # The member runs, so a known reason for not starting is gone.
+        return startup.recognize(line) is not None
+    if symptom.check != "certificates" or facts is None or not facts.certificate_count:
+        return False
+    # Newer lines are about a certificate that etcdtui cannot read, such as another client's.
+    return facts.valid_since is None or not facts.valid_since < logged_at < now + MAX_CLOCK_SKEW
+
+
+def _detail(symptom: _Symptom, lines: list[str]) -> str:
+    if symptom.check == "restarts":
+        return f": {sanitize(read_line(lines[-1]).text, 200)}"
+    if symptom.check == "certificates":
+        hosts = dict.fromkeys(host for line in lines for host in _REMOTE_ADDRESS.findall(line))
+        return f", for connections from {sanitize(', '.join(hosts), 120)}" if hosts else ""
+    largest = max((int(size) for line in lines for size in _RESPONSE_SIZE.findall(line)), default=0)
+    if symptom.check == "slow requests" and largest > 1 << 20:
+        return f"; the largest response had {largest >> 20} MB"
+    return ""

@@ -1,0 +1,227 @@
+"""Drift findings: mismatches between replicas, pods, PVCs and members, each with a safe remedy."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from etcdtui.model.cluster import ClusterState, RunState
+from etcdtui.model.findings.base import critical, ok, warning
+from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS, StatefulSet
+from etcdtui.model.quorum import is_healthy_voter, quorum_of
+from etcdtui.model.text import duration, sanitize
+
+CHECK = "drift"
+CRASH_LOOP_RESTARTS = 3
+"""Restart count from which a failed container is treated as crash looping."""
+KUBELET_WAIT = 60.0
+"""Extra seconds after a pod's grace period for a busy kubelet to report that the pod has terminated."""
+DATA_LOST_MESSAGES = (
+    "has already been bootstrapped",
+    "Was the raft log corrupted, truncated, or lost?",
+    "could not retrieve cluster information from the given URLs",
+)
+"""Fatal etcd log messages that indicate a lost data directory. The second appears if the member had joined an
+existing cluster.
+"""
+MEMBER_REMOVED_MESSAGE = "permanently removed from the cluster"
+"""Fatal etcd log message when the data directory belongs to a removed member."""
+DISK_FULL_MESSAGE = "no space left on device"
+NEW_PVC_MAX_AGE = 3600.0
+"""Maximum age in seconds at which a recreated PVC is reported as the cause of its member's failure."""
+INITIAL_PVC_WINDOW = 60.0
+"""The initial PVCs of a cluster are assumed to be created within this many seconds of each other."""
+CONFIG_ERRORS = frozenset({"CreateContainerConfigError", "CreateContainerError", "RunContainerError"})
+"""Container waiting reasons that indicate a problem with the container configuration."""
+
+
+def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> tuple[Finding, ...]:
+    """Return the mismatches at a Unix time, most dangerous first, or one OK finding if there are none."""
+    findings = list(_shared_budgets(workloads, len(state.voters))) if len(workloads) > 1 else []
+    for workload in workloads:
+        if workload.deletion_reason:
+            text = f"{workload.deletion_reason}, with all pods, PVCs and data"
+            findings += [critical(CHECK, f"{text}: save a snapshot while etcd runs", Remedy("snapshot-save"))]
+            continue
+        findings += (
+            *(_membership(workload, state) if state.members_known else ()),
+            *_crash_loops(workload),
+            *_stuck_pods(workload, now),
+            *_pvc_problems(workload, state),
+            *_new_pvcs(workload, state, now),
+            *_absent_pods(workload, state),
+            *_unsafe_setup(workload),
+            *_outdated_pods(workload),
+            *(_budgets(workload) if len(workloads) == 1 else ()),
+        )
+    return tuple(dict.fromkeys(findings)) or (ok(CHECK, "replicas, pods, PVCs and members agree"),)
+
+
+def _warning(message: str, remedy: str = "", pod: str = "") -> Finding:
+    return warning(CHECK, message, *([Remedy(remedy, pod)] if remedy else []))
+
+
+def _scale_to(voters: int, message: str) -> Finding:
+    return warning(CHECK, message, Remedy("scale", options=(("voters", str(voters)),)))
+
+
+def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
+    """Report members without a replica, members that never started, and running pods without a member."""
+    for member in state.members:
+        pod = workload.member_pods[member.id]
+        label = f"member {sanitize(member.label)} ({member.hex_id})"
+        left = sum(not other.is_learner and other is not member for other in state.members)
+        if pod and pod not in (*workload.wanted, *workload.stopped, *workload.pods):
+            yield _scale_to(left, f"{label} has no pod and no StatefulSet replica: remove the member")
+        elif not member.started and pod in workload.pods:
+            yield _warning(f"{label} was added and has not started in {pod}: check its log")
+        elif not member.started and not pod:
+            yield _scale_to(left, f"{label} was added and belongs to no pod: remove the member")
+    for name, status in workload.pods.items():
+        is_running = status.run_state is RunState.RUNNING and not status.deleted_at
+        if is_running and name not in workload.member_pods.values():
+            yield _warning(f"pod {name} is running but is not a member: scale down to remove it", "scale")
+
+
+def _crash_loops(workload: StatefulSet) -> Iterator[Finding]:
+    """Report pods that keep failing. The remedy depends on etcd's last log message."""
+    for name, pod in workload.pods.items():
+        why = workload.failures.get(name) or sanitize(pod.summary, 80)
+        is_lost = any(phrase in why for phrase in DATA_LOST_MESSAGES)
+        if pod.run_state is not RunState.FAILED or not (is_lost or pod.restarts >= CRASH_LOOP_RESTARTS):
+            continue
+        text = f"{name} keeps failing ({pod.restarts} restarts, {why})"
+        if (left := workload.self_joining.get(name)) is not None:
+            yield _scale_to(left, f"{text}: scale to {left}, which cleans up after its scripts")
+        elif is_lost:
+            yield _warning(f"{text}: replace the member", "replace-member", name)
+        elif MEMBER_REMOVED_MESSAGE in why and name in workload.wanted[-1:]:
+            left = len(workload.wanted) - 1
+            yield _scale_to(left, f"{text}: scale to {left} and up again, which gives it a new volume")
+        else:
+            yield _warning(f"{text}: {'expand its PVC' if DISK_FULL_MESSAGE in why else 'check its log'}")
+
+
+def _stuck_pods(workload: StatefulSet, now: float) -> Iterator[Finding]:
+    """Report pods that Kubernetes cannot start or terminate."""
+    for name, pod in workload.pods.items():
+        summary = sanitize(pod.summary, 160)
+        if pod.deleted_at is not None:
+            if now - pod.deleted_at > KUBELET_WAIT:
+                machine = sanitize(pod.machine or "its machine", 80)
+                text = f"{name} should have terminated {duration(now - pod.deleted_at)} ago on {machine}"
+                advice = "kill the pod once you are sure that machine is off"
+                yield _warning(f"{text}: {advice}", "kill-node", name)
+        elif pod.waiting_reason == "Unschedulable":
+            yield _warning(f"{name} is {summary}: free up or add the resources it requests")
+        elif pod.waiting_reason in IMAGE_PULL_ERRORS:
+            yield _warning(f"{name} does not start, {summary}: use an image that its machine can pull")
+        elif pod.waiting_reason in CONFIG_ERRORS:
+            yield _warning(f"{name} does not start, {summary}: correct that in the StatefulSet's template")
+
+
+def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
+    """Report unusable PVCs, and PVCs of removed members, which a new pod with the same name would reuse."""
+    for pvc, pod, phase, _ in workload.claims:
+        if pod not in workload.pods:
+            if state.members_known and pod not in (*workload.member_pods.values(), *workload.stopped):
+                yield _warning(f"PVC {pvc} holds the data of a removed member: scaling up deletes it first")
+        elif phase == "Missing":
+            yield _warning(f"{pod} runs without PVC {pvc}: replace the member", "replace-member", pod)
+        elif phase == "Terminating":
+            text = f"PVC {pvc} is being deleted, and its data will be lost when pod {pod} terminates"
+            yield _warning(f"{text}: replace the member while the others are healthy", "replace-member", pod)
+        elif phase == "Lost":
+            yield _warning(f"PVC {pvc} has lost its volume: replace the member", "replace-member", pod)
+        elif phase == "Pending":
+            yield _warning(f"PVC {pvc} is not bound: check its events and StorageClass")
+
+
+def _new_pvcs(workload: StatefulSet, state: ClusterState, now: float) -> Iterator[Finding]:
+    """Report unhealthy voters whose PVC was recreated. They have lost their data but may still vote."""
+    first = min((claim.created_at for claim in workload.claims if claim.created_at), default=0.0)
+    unhealthy = {
+        workload.member_pods[row.member.id]: row.key
+        for row in state.voters
+        if row.member is not None and row.member.started and not is_healthy_voter(state, row)
+    }
+    for pvc, pod, _, when in workload.claims:
+        if pod in unhealthy and when and when - first > INITIAL_PVC_WINDOW and now - when < NEW_PVC_MAX_AGE:
+            text = f"PVC {pvc} was created {duration(max(0.0, now - when))} ago, and {pod} is not healthy"
+            advice = "if it ran before that, its data is lost: replace the member before others fail"
+            yield critical(CHECK, f"{text}; {advice}", Remedy("replace-member", unhealthy[pod]))
+
+
+def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
+    """Report replicas that have no pod, and stopped nodes."""
+    for name in workload.wanted:
+        if name not in workload.pods:
+            why = f" ({workload.failures[name]})" if workload.failures.get(name) else ""
+            yield _warning(f"{name} has no pod{why}: Kubernetes creates it once the cause is fixed")
+    for left, name in enumerate(workload.stopped, len(workload.wanted)):
+        if state.members_known and name not in workload.member_pods.values():
+            text = f"{name} is stopped and its member was removed"
+            yield _scale_to(left, f"{text}: scale to {left} to decommission it")
+        else:
+            yield _warning(f"{name} is stopped: start it", "start-all")
+
+
+def _unsafe_setup(workload: StatefulSet) -> Iterator[Finding]:
+    """Report a data directory that would be lost with its pod, and an autoscaler."""
+    if why := workload.ephemeral_reason:
+        yield _warning(f"{workload.wanted[0]}: {why}; a node drain or an update would delete it")
+    if workload.autoscaler is not None:
+        scaler, advice = workload.autoscaler
+        yield _warning(f"{scaler}, but ignores etcd membership: it stops voters and adds idle pods: {advice}")
+
+
+def _outdated_pods(workload: StatefulSet) -> Iterator[Finding]:
+    """Report pods with an outdated template that Kubernetes will not update automatically."""
+    # Pods below the partition are recreated from the old template.
+    kept = [name for name in workload.outdated if name in workload.wanted[: workload.partition]]
+    for names in (kept, [name for name in workload.outdated if name not in kept]):
+        if not names:
+            continue
+        run = "runs" if len(names) == 1 else "run"
+        text = f"{', '.join(names)} {run} an older template of StatefulSet {workload.name}"
+        if names is kept:
+            # Lowering the partition would make Kubernetes replace the pods without checking etcd's health.
+            patch = '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
+            command = f"kubectl -n {workload.namespace} patch sts {workload.name} -p '{patch}'"
+            text += f", and its updateStrategy has partition {workload.partition}"
+            text += ": a restart keeps the old one"
+            yield _warning(f"{text}; to update them by a rolling restart, first {command}")
+        else:
+            yield _warning(f"{text}: a rolling restart updates them", "rolling-restart")
+
+
+def _shared_budgets(workloads: Sequence[StatefulSet], voters: int) -> Iterator[Finding]:
+    """Report if a node drain could break the quorum of a cluster that spans several StatefulSets."""
+    if voters < 3 or any(workload.budgets is None for workload in workloads):
+        return
+    sizes = Counter(w.budgets[0] if w.budgets else None for w in workloads for _ in (*w.wanted, *w.stopped))
+    lost = sum(max(0, size - budget.kept_pods) if budget else size for budget, size in sizes.items())
+    if voters - lost < (quorum := quorum_of(voters)):
+        text = f"a drain may evict {lost} of {voters} voters in all StatefulSets, and quorum is {quorum}"
+        advice = f"cover all of their pods with one PodDisruptionBudget with minAvailable {quorum}"
+        yield _warning(f"{text}: {advice}")
+
+
+def _budgets(workload: StatefulSet) -> Iterator[Finding]:
+    """Report PodDisruptionBudgets that allow a node drain to break quorum."""
+    size = len(workload.wanted) + len(workload.stopped)
+    if workload.budgets is None or size < 3:
+        return
+    if not workload.budgets:
+        yield _warning("no PodDisruptionBudget covers the pods: a drain may break quorum")
+    elif len(workload.budgets) > 1:
+        names = ", ".join(sanitize(budget.name) for budget in workload.budgets)
+        yield _warning(f"PodDisruptionBudgets {names} cover the same pods: Kubernetes then evicts none")
+    for name, kept, covers_other_pods, is_ours in workload.budgets:
+        if kept < (quorum := quorum_of(size)):
+            text = f"PodDisruptionBudget {sanitize(name)} keeps {kept} of {size} pods, quorum is {quorum}"
+            if covers_other_pods:
+                yield _warning(f"{text}: it covers other pods too, so create a separate budget for etcd")
+            else:
+                yield _warning(f"{text}: set minAvailable to {quorum}", "scale" if is_ours else "")

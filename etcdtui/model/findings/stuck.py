@@ -1,0 +1,48 @@
+"""Checks of a member that runs but is blocked."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
+from etcdtui.model.facts import COMPARED_SETTINGS
+from etcdtui.model.findings.base import critical, names, warning
+from etcdtui.model.health import Finding
+
+_STEP_DOWN_MARGIN = 0.5
+"""Seconds added to the two election timeouts that a cut-off leader needs to step down."""
+_CHECK_DISK = "check its disk (dmesg, iostat -x)"
+
+
+def hanging(row: EndpointRow, log: Iterable[str], metrics: bytes, timed_out: bool) -> Iterator[Finding]:
+    """Explain why a member does not answer. `timed_out` is about a status request after its metrics came."""
+    name = names([row])
+    if any("too many open files" in line for line in log):
+        manual = "stop the client that leaks connections, or raise the limit (LimitNOFILE)"
+        yield critical("open files", f"{name} has no file descriptors left", row=row.key, manual=manual)
+    elif b"\netcd_disk_defrag_inflight 1" in metrics:
+        text, cause = f"{name} is being defragmented", "A member answers no requests during defragmentation."
+        yield critical("stuck member", text, row=row.key, cause=cause, manual="wait; do not restart it")
+    elif timed_out:
+        text = f"{name} is stuck: it serves its metrics, but status requests time out"
+        yield critical("stuck member", text, row=row.key, manual=_CHECK_DISK)
+
+
+def step_down_time(state: ClusterState, row: EndpointRow) -> float:
+    """Return the seconds within which a member that is only cut off from its peers forgets its leader."""
+    settings = state.facts.settings.get(row.name) if state.facts else None
+    value = settings.get("election-timeout") if settings else ""
+    milliseconds = int(value if value.isdecimal() else COMPARED_SETTINGS["election-timeout"])
+    return 2 * milliseconds / 1000 + _STEP_DOWN_MARGIN
+
+
+def stale_term(
+    row: EndpointRow, before: EndpointStatus, after: EndpointStatus | None, term: int, wait: float
+) -> Iterator[Finding]:
+    """Report a blocked raft loop. `after` is the status `wait` seconds later; None if that is too long."""
+    terms = f"it stays in raft term {before.raft_term}, while the quorum is in term {term}"
+    if after is None:
+        text = f"{names([row])} is stuck, or was cut off less than {wait:g} s ago: {terms}"
+        yield warning("stuck member", text, row=row.key, manual=f"if this stays, {_CHECK_DISK}")
+    elif (after.raft_term, after.leader) == (before.raft_term, before.leader):
+        yield critical("stuck member", f"{names([row])} is stuck: {terms}", row=row.key, manual=_CHECK_DISK)

@@ -1,0 +1,63 @@
+"""Plain facts about a StatefulSet, its pods, PVCs and PodDisruptionBudgets. Times are Unix seconds."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+from etcdtui.model.cluster import RunState
+
+IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
+
+
+class PodState(NamedTuple):
+    run_state: RunState
+    summary: str
+    """Short description, e.g. ``Running, ready``."""
+    ready: bool
+    restarts: int
+    last_exit: str
+    """Exit reason of the previous container, e.g. ``Error 137``. Empty if it has never restarted."""
+    waiting_reason: str
+    machine: str
+    deleted_at: float | None
+    """The end of the grace period of a terminating pod."""
+
+
+class Claim(NamedTuple):
+    name: str
+    pod: str
+    phase: str
+    """The PVC's phase in Kubernetes, or ``Missing`` or ``Terminating``."""
+    created_at: float | None
+
+
+class Budget(NamedTuple):
+    name: str
+    kept_pods: int
+    """The number of etcd pods that it keeps available, in all StatefulSets that it covers."""
+    covers_other_pods: bool
+    is_ours: bool
+
+
+class StatefulSet(NamedTuple):
+    name: str
+    namespace: str
+    wanted: Sequence[str]
+    stopped: Sequence[str]
+    pods: Mapping[str, PodState]
+    member_pods: Mapping[int, str]
+    """By member ID; empty for a member that has no pod here."""
+    failures: Mapping[str, str]
+    """By pod: the reason from etcd's log, or from Kubernetes if the pod cannot be created."""
+    self_joining: Mapping[str, int]
+    """The pods whose scripts add their own member, each with the number of pods before it."""
+    outdated: Sequence[str]
+    partition: int
+    claims: Sequence[Claim]
+    budgets: Sequence[Budget] | None
+    """None without permission to list them."""
+    autoscaler: tuple[str, str] | None
+    """Its description, and how to disable it."""
+    ephemeral_reason: str
+    deletion_reason: str

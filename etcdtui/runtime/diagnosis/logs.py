@@ -1,0 +1,65 @@
+"""Extracts facts from the log of a member, which is untrusted text."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import UTC, datetime
+
+from etcdtui.etcd.errors import exit_reason, last_run
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
+from etcdtui.model.findings import startup
+from etcdtui.model.findings.logs import LINES, Log
+from etcdtui.model.log_line import read_line
+from etcdtui.runtime.diagnosis import slow_clients
+
+HOUR = 3600.0
+_TIMESTAMP = re.compile(r'(?:"ts":"|^)(\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-]\d\d:?\d\d)?)')
+_READY = "ready to serve client requests"
+
+
+def read_log(state: ClusterState, row: EndpointRow, lines: Sequence[str]) -> Log:
+    """Summarize the last lines of a member's log, given oldest first."""
+    recent, hosts = list(last_hour(lines, state.wall_time)), slow_clients.member_hosts(state)
+    groups = slow_clients.top_groups((line for _, line in recent), 2)
+    error = "" if row.reading.answered else _startup_error(row, lines)
+    return Log(recent, error, [group.describe(hosts) for group in groups])
+
+
+def _startup_error(row: EndpointRow, lines: Sequence[str]) -> str:
+    """Return the error that keeps a member from serving; empty if there is none."""
+    run = last_run(lines)
+    has_served = any(_READY in line for line in run)
+    if row.node is not None and row.node.run_state is RunState.RUNNING:
+        # A member that has served logs the same messages about other members.
+        texts = () if has_served else (read_line(line).text for line in run[-200:])
+        known = ((text, startup.recognize(text)) for text in texts)
+        return next((text for text, failure in known if failure and failure.while_running), "")
+    fatal = exit_reason(run, fatal_only=True)
+    reason = fatal or exit_reason(run[-3:])
+    if startup.recognize(reason):
+        return reason
+    if has_served or len(run) >= LINES:
+        return ""
+    # A damaged database causes many different panics. The stack of the first goroutine shows their origin.
+    stack = "\n".join(run).partition("\ngoroutine ")[2].partition("\n\n")[0]
+    return f"{fatal}, in bbolt at startup" if fatal and "/bbolt" in stack else fatal
+
+
+def last_hour(lines: Iterable[str], now: float) -> Iterator[tuple[float, str]]:
+    """Yield the last hour's lines with their Unix time. A line without one has the previous line's time."""
+    logged_at = now
+    for line in lines:
+        if timestamp := _TIMESTAMP.search(line[:200]):
+            logged_at = _unix_time(timestamp[1])
+        if now - logged_at < HOUR:
+            yield logged_at, line
+
+
+def _unix_time(timestamp: str) -> float:
+    """Parse a timestamp. One without a time zone is taken as UTC."""
+    try:
+        moment = datetime.fromisoformat(timestamp.rstrip("."))
+    except ValueError:
+        return 0.0
+    return (moment if moment.tzinfo is not None else moment.replace(tzinfo=UTC)).timestamp()
