@@ -16,7 +16,8 @@ from etcdtui.config.profiles import split_user
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.health import Finding
-from etcdtui.model.setting_values import flag_name, is_setting
+from etcdtui.model.settings.setting import flag_name
+from etcdtui.model.settings.values import is_setting
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Field, Kind, Scope, values
 from etcdtui.ops.registry import ACTIONS

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import NamedTuple
 
+from etcdtui.model.settings.setting import Setting
 from etcdtui.model.text import duration, sanitize
-from etcdtui.model.upgrade_settings import Setting
 
 DAY = 86_400.0
 LEAF_WARNING_PERIOD, CA_WARNING_PERIOD = 30 * DAY, 180 * DAY

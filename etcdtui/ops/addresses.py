@@ -12,7 +12,7 @@ from etcdtui.model.bootstrap import HostsBootstrap
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.quorum import quorum_of, quorum_status
-from etcdtui.model.settings import listen_addresses
+from etcdtui.model.settings.effective import listen_addresses
 from etcdtui.model.text import sanitize
 from etcdtui.ops import settings as settings_actions
 from etcdtui.ops.certs.actions import CA_KEY_FIELD

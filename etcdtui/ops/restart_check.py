@@ -9,8 +9,8 @@ from dataclasses import replace
 from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.facts import CertificateFact, ClusterFacts, Role, shared_problems
+from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade_settings import is_version_specific
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 from etcdtui.providers.facts import read_facts

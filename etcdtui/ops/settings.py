@@ -14,10 +14,11 @@ from etcdtui.config.profiles import Profile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, NodeError, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model import metrics
-from etcdtui.model import setting_values as values
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.facts import MemberSettings
-from etcdtui.model.setting_values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
+from etcdtui.model.settings import values
+from etcdtui.model.settings.setting import flag_name
+from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
 from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.versions import parse_version
 from etcdtui.ops import nodes
@@ -134,7 +135,7 @@ def plan_set(request: Request) -> Plan:
     changes: dict[str, str | None] = {}
     for word in split_words(request.options["settings"]):
         given, equals, text = word.partition("=")
-        values.check_name(name := values.flag_name(given))
+        values.check_name(name := flag_name(given))
         if not equals or not text:
             raise UsageError(f"{name}: a value is missing", f"write {name}=VALUE, or use `settings unset`")
         if changes.setdefault(name, value := values.parse_value(name, text)) != value:
@@ -144,7 +145,7 @@ def plan_set(request: Request) -> Plan:
 
 def plan_unset(request: Request) -> Plan:
     """Plan to return settings to their defaults on all members."""
-    names = [values.flag_name(word) for word in split_words(request.options["names"])]
+    names = [flag_name(word) for word in split_words(request.options["names"])]
     return _plan(request, UNSET.id, f"unset {sanitize(', '.join(names))}", dict.fromkeys(names))
 
 

@@ -8,7 +8,7 @@ from typing import Any, Protocol, runtime_checkable
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap import GENERATED_SETTINGS
-from etcdtui.model.etcd_config import Settings
+from etcdtui.model.settings.etcd_config import Settings
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_yaml
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
-    from etcdtui.model.upgrade_settings import Setting
+    from etcdtui.model.settings.setting import Setting
     from etcdtui.providers.data_dir import DataFiles, StoredData
     from etcdtui.providers.sole_member import SoleMember
 

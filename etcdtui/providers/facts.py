@@ -15,7 +15,7 @@ from etcdtui.etcd.access import ClientTls
 from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.facts import CertificateFact, ClusterFacts, MemberSettings, Role, Unchecked
-from etcdtui.model.settings import rejoin_problems, startup_problems
+from etcdtui.model.settings.effective import rejoin_problems, startup_problems
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import is_tls

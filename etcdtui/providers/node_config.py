@@ -8,10 +8,9 @@ from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
 from etcdtui.model.facts import MemberSettings
-from etcdtui.model.settings import describe
+from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import FILE_KINDS
-from etcdtui.model.upgrade_settings import Setting
 
 _FLAG_ERROR = re.compile(
     r"flag provided but not defined: .*|invalid .*value .* for .*|'.*' is not a valid flag"

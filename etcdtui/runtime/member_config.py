@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.facts import ClusterFacts
-from etcdtui.model.setting_values import DEFAULT_QUOTA, QUOTA, TYPES, is_per_member, is_same
+from etcdtui.model.settings.values import DEFAULT_QUOTA, QUOTA, TYPES, is_per_member, is_same
 from etcdtui.model.text import sanitize
 from etcdtui.ops.settings import read_settings, running_quota
 from etcdtui.providers.base import Provider

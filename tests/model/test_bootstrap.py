@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import (
     Bootstrap,
     Discovery,
@@ -25,6 +24,7 @@ from etcdtui.model.bootstrap import (
     problems,
     sentence,
 )
+from etcdtui.model.settings import etcd_config
 
 THREE = HostsBootstrap(
     members=tuple(MemberPlan(f"root@n{i}:22", f"m{i}", f"10.0.0.{i}") for i in (1, 2, 3)),

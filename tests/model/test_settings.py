@@ -6,8 +6,10 @@ import subprocess
 
 import pytest
 
-from etcdtui.model.settings import moved_peer_urls, of_argv, resolve, startup_problems
-from etcdtui.model.upgrade_settings import of_environment, of_file
+from etcdtui.model.settings.arguments import of_argv
+from etcdtui.model.settings.config_file import of_file
+from etcdtui.model.settings.effective import moved_peer_urls, resolve, startup_problems
+from etcdtui.model.settings.environment import of_environment
 from tests.providers.local.support import wait_until
 from tests.support.etcd import free_ports
 from tests.support.tools import etcd

@@ -8,14 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.upgrade_settings import (
-    Setting,
-    ignored,
-    learners_allowed,
-    of_command,
-    of_file,
-    refused,
-)
+from etcdtui.model.settings.config_file import of_file
+from etcdtui.model.settings.scripts import of_command
+from etcdtui.model.settings.setting import Setting
+from etcdtui.model.settings.versions import ignored, learners_allowed, refused
 from etcdtui.model.versions import parse_version
 from tests.support.tools import binaries, missing
 

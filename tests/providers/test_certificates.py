@@ -9,8 +9,8 @@ import pytest
 
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.facts import Role, shared_problems
-from etcdtui.model.settings import resolve
-from etcdtui.model.upgrade_settings import Setting
+from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.setting import Setting
 from etcdtui.providers.certs.parse import MemberTls, inspect, public_key_of
 from etcdtui.providers.node_config import NodeConfig, TlsFile
 from tests.support.authority import CLIENT, SERVER, Authority

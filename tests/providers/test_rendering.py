@@ -16,8 +16,8 @@ from etcdtui.cli.bootstrap import render
 from etcdtui.config.load import load
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
-from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap, MemberPlan, Tls
+from etcdtui.model.settings import etcd_config
 from etcdtui.providers.bootstrap import check_unchanged
 from etcdtui.providers.certs.store import Names, PkiStore
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, probes

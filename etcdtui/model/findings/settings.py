@@ -9,7 +9,8 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts, MemberSettings
 from etcdtui.model.findings.base import critical, not_checked, ok, warning
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.settings import GO_DURATION, describe, differences
+from etcdtui.model.settings.effective import GO_DURATION, differences
+from etcdtui.model.settings.setting import describe
 from etcdtui.model.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
-from etcdtui.model.setting_values import compacts
+from etcdtui.model.settings.values import compacts
 from etcdtui.model.space import MIN_FREE, MIN_FREE_PERCENT, DefragRule, defrag_order, space_of, summary
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
 from etcdtui.ops.backups.actions import plan_save

@@ -11,8 +11,8 @@ from etcdtui.errors import GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
 from etcdtui.model.membership import MIN_CONNECTED
 from etcdtui.model.quorum import quorum_of, quorum_status, transferee
+from etcdtui.model.settings.versions import learners_allowed
 from etcdtui.model.text import plural, sanitize
-from etcdtui.model.upgrade_settings import learners_allowed
 from etcdtui.model.versions import learner_fault, parse_version
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request, require_member_list

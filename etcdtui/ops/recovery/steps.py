@@ -10,7 +10,7 @@ from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import EndpointRow, Node, State
 from etcdtui.model.membership import cluster_id, member_id
 from etcdtui.model.quorum import quorum_of
-from etcdtui.model.settings import moved_peer_urls
+from etcdtui.model.settings.effective import moved_peer_urls
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request

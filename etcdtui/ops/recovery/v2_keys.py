@@ -19,7 +19,7 @@ from etcdtui.etcd.storage.database import BLOCK
 from etcdtui.etcd.storage.raft_snapshot import parse_snapshot
 from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import newer
-from etcdtui.model.setting_values import is_same
+from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import describe_v2_keys, sanitize
 from etcdtui.model.versions import may_have_v2_api
 from etcdtui.ops.backups import snapshots

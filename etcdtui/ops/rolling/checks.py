@@ -7,6 +7,8 @@ from collections.abc import Mapping
 from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.quorum import TRANSFER_LAG, is_healthy_voter, quorum_status, raft_lag
+from etcdtui.model.settings.setting import Setting, variable_of
+from etcdtui.model.settings.versions import ignored, refused
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import (
     DOWNGRADE_COMPAT_FLAG,
@@ -19,7 +21,6 @@ from etcdtui.model.upgrade import (
     upgrade_gates,
     version_gates,
 )
-from etcdtui.model.upgrade_settings import Setting, ignored, refused, variable_of
 from etcdtui.model.versions import Version, minor_version, parse_version
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail

@@ -15,7 +15,7 @@ from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.facts import Certificate, CertificateFact, MemberSettings, Problem, Role
-from etcdtui.model.settings import is_enabled
+from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.text import sanitize
 from etcdtui.providers.node_config import NodeConfig, TlsFile
 

@@ -10,7 +10,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from etcdtui.model.settings import listen_addresses, of_argv, resolve
+from etcdtui.model.settings.arguments import of_argv
+from etcdtui.model.settings.effective import listen_addresses, resolve
 from etcdtui.model.tls_settings import FILE_KINDS
 from etcdtui.providers.node_config import NodeConfig, TlsFile, flag_problems, missing_address, tls_paths
 from etcdtui.user_files import read_user_file

@@ -42,7 +42,7 @@ from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.local.recovery import LocalRecovery
 
 if TYPE_CHECKING:
-    from etcdtui.model.upgrade_settings import Setting
+    from etcdtui.model.settings.setting import Setting
     from etcdtui.providers.node_config import NodeConfig
 
 
@@ -128,7 +128,7 @@ class LocalReleases:
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         """Return the cluster's extra flags, which are the same for all nodes."""
-        from etcdtui.model.upgrade_settings import of_command
+        from etcdtui.model.settings.scripts import of_command
 
         self._cluster.node(node)
         return of_command(self._cluster.spec.options, str(self.directory / CLUSTER_FILE))

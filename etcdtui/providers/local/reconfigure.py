@@ -13,7 +13,7 @@ from pathlib import Path
 import psutil
 
 from etcdtui.errors import NodeError
-from etcdtui.model.settings import changed_flags, of_argv
+from etcdtui.model.settings.arguments import changed_flags, of_argv
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, JsonFile, locked, write_json
 from etcdtui.providers.node_files import MIN_FREE_BYTES, Changes, FileEdit, mode_of_new_file

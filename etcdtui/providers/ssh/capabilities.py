@@ -14,7 +14,7 @@ from etcdtui.providers.capabilities import Release
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
-    from etcdtui.model.upgrade_settings import Setting
+    from etcdtui.model.settings.setting import Setting
     from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.node_files import Changes, FileEdit

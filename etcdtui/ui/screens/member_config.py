@@ -10,7 +10,7 @@ from textual.binding import Binding
 
 from etcdtui.model.facts import CertificateFact
 from etcdtui.model.health import Remedy
-from etcdtui.model.setting_values import TYPES
+from etcdtui.model.settings.values import TYPES
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.member_config import (
     ONLY_QUOTA,

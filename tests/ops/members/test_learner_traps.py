@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.upgrade_settings import of_command
+from etcdtui.model.settings.scripts import of_command
 from etcdtui.ops.engine.guards import evaluate
 from tests.ops.members.test_plans import JOIN, make, said, verbs, world
 from tests.ops.rolling.test_upgrade_plans import ReleasesProvider

@@ -12,7 +12,9 @@ import pytest
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, Refused, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import Alarm, ClusterState
-from etcdtui.model.upgrade_settings import Setting, of_command, of_environment
+from etcdtui.model.settings.environment import of_environment
+from etcdtui.model.settings.scripts import of_command
+from etcdtui.model.settings.setting import Setting
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.executors import EXECUTORS

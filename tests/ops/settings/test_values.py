@@ -8,8 +8,9 @@ import yaml
 
 from etcdtui.config.writer import with_bootstrap_values
 from etcdtui.errors import UsageError
-from etcdtui.model.setting_values import TYPES, change_problems, check_name, file_values, parse_value
-from etcdtui.model.settings import of_argv, resolve
+from etcdtui.model.settings.arguments import of_argv
+from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.values import TYPES, change_problems, check_name, file_values, parse_value
 from etcdtui.model.versions import parse_version
 from etcdtui.providers.kube.statefulset.reconfigure import _change
 from etcdtui.providers.ssh.host.settings import changed_manifest

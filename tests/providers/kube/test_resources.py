@@ -18,7 +18,7 @@ import yaml
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
-from etcdtui.model.upgrade_settings import ignored, refused
+from etcdtui.model.settings.versions import ignored, refused
 from etcdtui.providers.kube.bootstrap.steps import explain_apply_error
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError

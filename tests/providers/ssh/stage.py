@@ -15,8 +15,8 @@ import psutil
 import yaml
 
 from etcdtui.config.remote import SshHost, SshProfile
-from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import HostsBootstrap, MemberPlan, ReleasePlan, Runner, Source
+from etcdtui.model.settings import etcd_config
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.engine.store import PlanStore

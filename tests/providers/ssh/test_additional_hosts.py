@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import MemberPlan, Tls
+from etcdtui.model.settings import etcd_config
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.bootstrap import Bootstrappable
 from etcdtui.runtime.session import Session

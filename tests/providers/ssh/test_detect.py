@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 from etcdtui.config.remote import SshHost
+from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.providers.ssh.connection.shell import SAFELY
 from etcdtui.providers.ssh.host import detect
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
-from etcdtui.providers.ssh.host.flags import parse_flags
 from etcdtui.providers.ssh.host.probe import parse_probe
 
 UNIT = "cgroup 0::/system.slice/etcd.service\nmain 20"

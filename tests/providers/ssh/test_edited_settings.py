@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.providers.ssh.host.config_file import changed_file, regenerate_config, settings_of
-from etcdtui.providers.ssh.host.flags import read_environment_file
+from etcdtui.model.settings.config_file import changed_file, regenerate_config, settings_of
+from etcdtui.model.settings.environment import read_environment_file
 from etcdtui.providers.ssh.host.settings import changed_environment
 from tests.support.etcd import free_ports
 from tests.support.timeouts import scaled_timeout

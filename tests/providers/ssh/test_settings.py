@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from etcdtui.errors import NodeError
+from etcdtui.model.settings.environment import parse_environment_file
 from etcdtui.providers.ssh.host.detect import ServiceManager
-from etcdtui.providers.ssh.host.flags import parse_environment_file
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.new_host_files import files_like
 from etcdtui.providers.ssh.host.probe import ProbeResult

@@ -12,9 +12,10 @@ import pytest
 
 from etcdtui.config.remote import SshHost
 from etcdtui.model.cluster import RunState
-from etcdtui.providers.ssh.host.config_file import changed_file, load, settings_of
+from etcdtui.model.settings.config_file import changed_file, load, settings_of
+from etcdtui.model.settings.effective import read_settings
+from etcdtui.model.settings.environment import read_environment_file
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager, detect, with_unit
-from etcdtui.providers.ssh.host.flags import read_environment_file, read_settings
 from etcdtui.providers.ssh.host.host import exclude_others
 from etcdtui.providers.ssh.host.manifest import command_in, find_manifest
 from etcdtui.providers.ssh.host.probe import bus_path, parse_probe

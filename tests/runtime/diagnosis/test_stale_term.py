@@ -7,7 +7,7 @@ import pytest
 
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import ClusterFacts, MemberSettings
-from etcdtui.model.upgrade_settings import Setting
+from etcdtui.model.settings.setting import Setting
 from etcdtui.runtime.diagnosis import sources
 from tests.ops.worlds import answer, member, node, picture, url
 

@@ -15,8 +15,8 @@ from etcdtui.model.bootstrap import (
     Tls,
     planned_version,
 )
-from etcdtui.model.etcd_config import KUBE_TLS, as_yaml, pod_settings
 from etcdtui.model.quorum import quorum_of
+from etcdtui.model.settings.etcd_config import KUBE_TLS, as_yaml, pod_settings
 from etcdtui.providers.certs.store import OPERATOR, Names, PkiStore
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
 
@@ -111,7 +111,7 @@ class Manifests:
         """Return the ConfigMap with a configuration file for each pod.
 
         Args:
-            bootstrapped: see `etcdtui.model.etcd_config.host_settings`.
+            bootstrapped: see `etcdtui.model.settings.etcd_config.host_settings`.
         """
         data = {f"{pod}.yaml": self.file(pod, self.pods, bootstrapped=bootstrapped) for pod in self.pods}
         return self.object("v1", "ConfigMap", f"{self.name}-config", data=data)

@@ -16,7 +16,7 @@ from typing import Any
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap import Tls
-from etcdtui.model.etcd_config import is_token_of, token_of, unique_token
+from etcdtui.model.settings.etcd_config import is_token_of, token_of, unique_token
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.bootstrap import BootstrapStep, check_unchanged, is_bootstrapped, settings_in
 from etcdtui.providers.certs.store import PkiStore

@@ -14,8 +14,8 @@ from typing import Any
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.settings.setting import variable_of
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade_settings import variable_of
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH

@@ -8,8 +8,11 @@ from collections.abc import Iterable
 from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.model.settings.config_file import of_file
+from etcdtui.model.settings.environment import of_environment
+from etcdtui.model.settings.scripts import of_command
+from etcdtui.model.settings.setting import Setting
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade_settings import Setting, of_command, of_environment, of_file
 from etcdtui.model.versions import version_key
 from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.capabilities import Release

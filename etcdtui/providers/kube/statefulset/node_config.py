@@ -9,11 +9,15 @@ from dataclasses import replace
 from typing import Any
 
 from etcdtui.errors import NodeError
-from etcdtui.model.setting_values import TYPES
-from etcdtui.model.settings import of_argv, resolve
+from etcdtui.model.settings.arguments import of_argv
+from etcdtui.model.settings.config_file import of_file
+from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.environment import of_environment
+from etcdtui.model.settings.scripts import of_command
+from etcdtui.model.settings.setting import Setting
+from etcdtui.model.settings.values import TYPES
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import FILE_KINDS
-from etcdtui.model.upgrade_settings import Setting, of_command, of_environment, of_file
 from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.joining import setting_pattern

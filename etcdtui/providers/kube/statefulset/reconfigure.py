@@ -14,9 +14,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from etcdtui.errors import NodeError
-from etcdtui.model.setting_values import file_values
-from etcdtui.model.settings import changed_flags, of_argv
-from etcdtui.model.upgrade_settings import variable_of
+from etcdtui.model.settings.arguments import changed_flags, of_argv
+from etcdtui.model.settings.config_file import changed_file
+from etcdtui.model.settings.setting import variable_of
+from etcdtui.model.settings.values import file_values
 from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.permissions import Permission
@@ -25,7 +26,6 @@ from etcdtui.providers.kube.statefulset.node_config import read_config, without_
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import POD, command_name_of, command_of, container_of
 from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
-from etcdtui.providers.ssh.host.config_file import changed_file
 
 Json = dict[str, Any]
 Contents = Mapping[str, str | None]

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import Any
 
-from etcdtui.model.upgrade_settings import variable_of
+from etcdtui.model.settings.setting import variable_of
 
 Json = Mapping[str, Any]
 POD = "{pod}"

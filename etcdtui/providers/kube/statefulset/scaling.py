@@ -10,9 +10,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
-from etcdtui.model.etcd_config import as_yaml
 from etcdtui.model.findings.statefulset import DATA_LOST_MESSAGES
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.settings.etcd_config import as_yaml
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_yaml
 from etcdtui.providers.capabilities import NewNode

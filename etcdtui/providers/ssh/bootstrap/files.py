@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any
 
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import NodeError
-from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import Discovery, HostsBootstrap, MemberPlan, Runner, Source, Tls
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import sanitize
 from etcdtui.providers import bootstrap
 from etcdtui.providers.base import STOP_TIMEOUT
@@ -62,7 +62,7 @@ def files_of(
     """Return a member's configuration file and unit, but not its certificates and keys.
 
     Args:
-        bootstrapped, token: see `etcdtui.model.etcd_config.host_settings`.
+        bootstrapped, token: see `etcdtui.model.settings.etcd_config.host_settings`.
     """
     settings = etcd_config.host_settings(plan, member, cluster, bootstrapped=bootstrapped, token=token)
     config = with_header(member, cluster, settings)

@@ -10,7 +10,6 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from etcdtui.errors import EtcdtuiError, OutcomeUnknown, ProviderError
-from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import (
     HostsBootstrap,
     MemberPlan,
@@ -21,7 +20,8 @@ from etcdtui.model.bootstrap import (
     problems,
     sentence,
 )
-from etcdtui.model.etcd_config import Settings
+from etcdtui.model.settings import etcd_config
+from etcdtui.model.settings.etcd_config import Settings
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.bootstrap import PreflightResult, changes, is_bootstrapped, settings_in
 from etcdtui.providers.certs import client as tls

@@ -16,7 +16,6 @@ from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
-from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import (
     CLIENT_PORT,
     PEER_PORT,
@@ -29,6 +28,7 @@ from etcdtui.model.bootstrap import (
     problems,
     sentence,
 )
+from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Prompter
 from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult, Progress

@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model import etcd_config
 from etcdtui.model.bootstrap import HostsBootstrap, MemberPlan, Runner, Source
+from etcdtui.model.settings import etcd_config
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.bootstrap import BootstrapStep
 from etcdtui.providers.ssh.bootstrap import files

@@ -7,13 +7,8 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from etcdtui.config.remote import SshHost, SshProfile
-from etcdtui.providers.ssh.host.flags import (
-    ReadFile,
-    parse_flags,
-    read_settings,
-    split_urls,
-    without_force_new,
-)
+from etcdtui.model.settings.arguments import parse_flags, without_force_new
+from etcdtui.model.settings.effective import ReadFile, read_settings, split_urls
 from etcdtui.providers.ssh.host.manifest import (
     MANIFEST,
     USUAL_PORT,

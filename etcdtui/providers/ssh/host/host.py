@@ -11,6 +11,9 @@ from typing import Any
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.formats import newer
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.effective import ReadFile, read_settings
+from etcdtui.model.settings.environment import read_environment_file
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.ssh.connection.connection import Connection
@@ -25,7 +28,6 @@ from etcdtui.providers.ssh.host.detect import (
     served_by,
     unit_process,
 )
-from etcdtui.providers.ssh.host.flags import ReadFile, parse_flags, read_environment_file, read_settings
 from etcdtui.providers.ssh.host.manifest import (
     MANIFEST,
     USUAL_PORT,

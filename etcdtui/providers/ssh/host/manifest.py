@@ -7,8 +7,9 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from etcdtui.model.bootstrap import CLIENT_PORT
-from etcdtui.providers.ssh.host.config_file import load
-from etcdtui.providers.ssh.host.flags import ReadFile, parse_flags, read_settings
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.config_file import load
+from etcdtui.model.settings.effective import ReadFile, read_settings
 from etcdtui.providers.ssh.host.probe import stopped_manifest
 from etcdtui.providers.ssh.host.shell_command import Started, is_server, unwrap_command
 

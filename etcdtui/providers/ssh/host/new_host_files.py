@@ -12,9 +12,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from etcdtui.errors import NodeError
-from etcdtui.providers.ssh.host.config_file import load, regenerate_config
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
+from etcdtui.model.settings.config_file import load, regenerate_config
 from etcdtui.providers.ssh.host.detect import ServiceManager
-from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.providers.ssh.host.manifest import etcd_container
 from etcdtui.providers.ssh.host.probe import stopped_manifest
 from etcdtui.providers.ssh.host.settings import (

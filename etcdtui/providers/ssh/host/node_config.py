@@ -8,16 +8,17 @@ from dataclasses import replace
 
 from etcdtui.errors import NodeError
 from etcdtui.model.facts import MemberSettings
-from etcdtui.model.settings import describe, listen_addresses, of_argv, resolve
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, of_argv, parse_flags
+from etcdtui.model.settings.config_file import load, of_file
+from etcdtui.model.settings.effective import listen_addresses, resolve
+from etcdtui.model.settings.environment import of_environment, parse_environment_file
+from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import FILE_KINDS
-from etcdtui.model.upgrade_settings import Setting, of_environment, of_file
 from etcdtui.providers.node_config import NodeConfig, flag_problems, missing_address, tls_paths
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host import detect
-from etcdtui.providers.ssh.host.config_file import load
 from etcdtui.providers.ssh.host.detect import ServiceManager
-from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER, parse_environment_file, parse_flags
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import command_in, read_pod
 from etcdtui.providers.ssh.host.probe import ProbeResult

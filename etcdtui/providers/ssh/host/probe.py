@@ -7,7 +7,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 
-from etcdtui.providers.ssh.host.flags import parse_flags, parse_variables
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.environment import parse_variables
 from etcdtui.providers.ssh.host.shell_command import SHELLS, may_start_etcd
 from etcdtui.providers.ssh.host.unit import shown_commands
 

@@ -11,13 +11,13 @@ from etcdtui.errors import EtcdtuiError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.advertised import is_loopback
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.settings.environment import parse_environment_file
 from etcdtui.model.text import plural
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.ssh.connection.shell import SAFELY, shown
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
-from etcdtui.providers.ssh.host.flags import parse_environment_file
 from etcdtui.providers.ssh.host.host import RETIRED
 from etcdtui.providers.ssh.host.new_host_files import command_like, files_like, image_of, log_like
 from etcdtui.providers.ssh.host.probe import stopped_manifest

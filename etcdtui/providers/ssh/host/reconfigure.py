@@ -7,15 +7,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from etcdtui.errors import GuardRefused, NodeError
-from etcdtui.model.setting_values import file_values
+from etcdtui.model.settings.config_file import changed_file
+from etcdtui.model.settings.effective import read_settings
+from etcdtui.model.settings.environment import parse_environment_file, parse_variables
+from etcdtui.model.settings.setting import variable_of
+from etcdtui.model.settings.values import file_values
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade_settings import variable_of
 from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
 from etcdtui.providers.ssh.host import detect, settings
-from etcdtui.providers.ssh.host.config_file import changed_file
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
-from etcdtui.providers.ssh.host.flags import parse_environment_file, parse_variables, read_settings
 from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
 from etcdtui.providers.ssh.host.manifest import command_in
 from etcdtui.providers.ssh.host.probe import stopped_manifest

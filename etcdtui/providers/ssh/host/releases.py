@@ -17,8 +17,11 @@ from pathlib import Path, PurePosixPath
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.bootstrap import HostsBootstrap, ReleasePlan
 from etcdtui.model.bootstrap import Source as ReleaseSource
+from etcdtui.model.settings.config_file import of_file
+from etcdtui.model.settings.environment import of_environment, parse_environment_file
+from etcdtui.model.settings.scripts import of_command
+from etcdtui.model.settings.setting import Setting
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.model.upgrade_settings import Setting, of_command, of_environment, of_file
 from etcdtui.model.versions import parse_version
 from etcdtui.providers import v2store
 from etcdtui.providers.bootstrap import settings_in
@@ -26,7 +29,6 @@ from etcdtui.providers.certs.client import client_context
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files, InstallRecord, sha256
-from etcdtui.providers.ssh.host.flags import parse_environment_file
 from etcdtui.providers.ssh.host.settings import read
 from etcdtui.providers.ssh.host.supervision import Action
 from etcdtui.providers.ssh.host.tools import PROGRAM

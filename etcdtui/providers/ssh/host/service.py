@@ -11,10 +11,10 @@ from dataclasses import dataclass, replace
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.providers.ssh.connection.shell import TIMEOUT, checked, shown
 from etcdtui.providers.ssh.host.data_dir import DataDir
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager, is_configured
-from etcdtui.providers.ssh.host.flags import FORCE_NEW_CLUSTER
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.log import Log
 from etcdtui.providers.ssh.host.probe import Process, stopped_manifest

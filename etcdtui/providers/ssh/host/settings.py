@@ -13,17 +13,12 @@ from urllib.parse import urlsplit, urlunsplit
 
 from etcdtui.errors import NodeError
 from etcdtui.model.membership import initial_cluster_flag
-from etcdtui.model.settings import changed_flags
-from etcdtui.model.upgrade_settings import variable_of
-from etcdtui.providers.ssh.host.config_file import changed_file, dump, load
+from etcdtui.model.settings.arguments import changed_flags, parse_flags
+from etcdtui.model.settings.config_file import changed_file, dump, load
+from etcdtui.model.settings.environment import environment_lines, parse_environment_file, parse_variables
+from etcdtui.model.settings.setting import variable_of
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
-from etcdtui.providers.ssh.host.flags import (
-    environment_lines,
-    parse_environment_file,
-    parse_flags,
-    parse_variables,
-)
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import etcd_container
 from etcdtui.providers.ssh.host.probe import ProbeResult, stopped_manifest
@@ -373,7 +368,7 @@ def _hostname(host: Host) -> str:
 
 
 def closest_address(like: str, addresses: Sequence[str]) -> str:
-    """Return the address that shares the longest prefix with `adapt_to_host`, at least /16 (IPv6: /48).
+    """Return the address that shares the longest prefix with `like`, at least /16 (IPv6: /48).
 
     Empty if none.
     """

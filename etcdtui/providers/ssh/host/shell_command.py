@@ -7,7 +7,8 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
-from etcdtui.providers.ssh.host.flags import ReadFile, parse_environment_file
+from etcdtui.model.settings.effective import ReadFile
+from etcdtui.model.settings.environment import parse_environment_file
 
 SHELLS = frozenset({"sh", "bash", "dash", "ash", "ksh", "mksh", "zsh"})
 WRAPPERS = frozenset(

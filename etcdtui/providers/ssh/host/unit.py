@@ -7,7 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import PurePosixPath
 
-from etcdtui.providers.ssh.host.flags import ReadFile, read_environment_file
+from etcdtui.model.settings.effective import ReadFile
+from etcdtui.model.settings.environment import read_environment_file
 from etcdtui.providers.ssh.host.shell_command import SHELLS, is_server, unwrap_command
 
 BUSCTL_PREFIX = "bus "

@@ -9,9 +9,10 @@ from dataclasses import replace
 
 from etcdtui.errors import UsageError
 from etcdtui.model.facts import MemberSettings
-from etcdtui.model.settings import GO_DURATION, startup_problems
+from etcdtui.model.settings.effective import GO_DURATION, startup_problems
+from etcdtui.model.settings.setting import Setting
+from etcdtui.model.settings.versions import is_version_specific, refused
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade_settings import Setting, is_version_specific, refused
 
 QUOTA, RETENTION, MODE = "quota-backend-bytes", "auto-compaction-retention", "auto-compaction-mode"
 DEFAULT_QUOTA, MAX_SUGGESTED_QUOTA = 2 << 30, 8 << 30
@@ -89,11 +90,6 @@ _FORMS = {
     "cipher-suites": (r"(TLS_[A-Z\d_]+(,|$))+", "names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"),
 }
 """The pattern and the description of text values that have a structure."""
-
-
-def flag_name(word: str) -> str:
-    """Return the flag name for ``name``, ``--name`` or ``ETCD_NAME``."""
-    return word.lstrip("-").removeprefix("ETCD_").lower().replace("_", "-")
 
 
 def is_setting(name: str) -> bool:

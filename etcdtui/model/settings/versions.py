@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
 
+from etcdtui.model.settings.setting import Setting
 from etcdtui.model.text import sanitize
-from etcdtui.model.tls_settings import flatten_tls
 from etcdtui.model.versions import Version, range_of
 
 _KNOWN: Mapping[str, str] = {
@@ -54,55 +52,6 @@ _KNOWN: Mapping[str, str] = {
 `tests/model/test_upgrade_settings.py` checks this table against the ``--help`` output of each version.
 """
 _RELEASES = {name: releases for releases, names in _KNOWN.items() for name in names.split()}
-
-_FLAG = re.compile(r"(?:^|\s)--?([a-z][a-z0-9-]*)(?:[= ]+(?!-)(\S+))?")
-
-
-@dataclass(frozen=True, slots=True)
-class Setting:
-    """One setting that a node's etcd starts with."""
-
-    name: str
-    """The flag name, without leading dashes."""
-    value: str
-    where: str
-    """The unit, file or Kubernetes object that defines the setting."""
-    is_flag: bool = False
-    """Whether it is a command-line flag. An unknown flag makes etcd exit; other settings are ignored."""
-
-
-def of_command(args: Iterable[str], where: str) -> tuple[Setting, ...]:
-    """Parse the flags of a command line, including those in an inline script."""
-    flags = _FLAG.findall(" ".join(args))
-    return tuple(Setting(name, value.strip("\"'"), where, is_flag=True) for name, value in flags)
-
-
-def variable_of(flag: str) -> str:
-    """Return the environment variable for a flag, such as ``ETCD_DATA_DIR``."""
-    return f"ETCD_{flag.upper().replace('-', '_')}"
-
-
-def of_environment(variables: Mapping[str, str], where: str) -> tuple[Setting, ...]:
-    """Convert ``ETCD_*`` variables to settings."""
-    return tuple(
-        Setting(key.removeprefix("ETCD_").lower().replace("_", "-"), value, where)
-        for key, value in variables.items()
-        if key.startswith("ETCD_")
-    )
-
-
-def of_file(settings: Mapping[str, object], where: str) -> tuple[Setting, ...]:
-    """Convert a config file's keys to settings that are named like the flags."""
-    flat = flatten_tls(settings)
-    return tuple(Setting(key, _as_text(value), where) for key, value in flat.items() if value is not None)
-
-
-def _as_text(value: object) -> str:
-    if isinstance(value, list):
-        return ",".join(map(str, value))
-    if isinstance(value, float) and value.is_integer():
-        return str(int(value))
-    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def is_version_specific(name: str) -> bool:

@@ -10,7 +10,9 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any
 
-from etcdtui.model.etcd_config import as_yaml
+from etcdtui.model.settings.etcd_config import as_yaml
+from etcdtui.model.settings.setting import Setting
+from etcdtui.model.tls_settings import flatten_tls
 from etcdtui.model.untrusted import MAX_YAML_LENGTH
 
 MAX_YAML_NODES = 100_000
@@ -196,3 +198,17 @@ def _edit_in_place(text: str, node: Any, changes: Mapping[str, object]) -> str:
         else:
             text = text[: text.rfind("\n", 0, begin) + 1] + text[end:].partition("\n")[2]
     return text
+
+
+def of_file(settings: Mapping[str, object], where: str) -> tuple[Setting, ...]:
+    """Convert a config file's keys to settings that are named like the flags."""
+    flat = flatten_tls(settings)
+    return tuple(Setting(key, _as_text(value), where) for key, value in flat.items() if value is not None)
+
+
+def _as_text(value: object) -> str:
+    if isinstance(value, list):
+        return ",".join(map(str, value))
+    if isinstance(value, float) and value.is_integer():
+        return str(int(value))
+    return str(value).lower() if isinstance(value, bool) else str(value)

@@ -1,34 +1,11 @@
-"""Parses etcd's flags, environment variables and configuration file with etcd's precedence rules."""
+"""Reads etcd's environment variables and systemd's environment files."""
 
 from __future__ import annotations
 
-import posixpath
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 
-from etcdtui.providers.ssh.host.config_file import settings_of
-
-FORCE_NEW_CLUSTER = "force-new-cluster"
-"""This flag applies to a single start and is never treated as part of a node's settings."""
-FORCE_NEW_CONFIG_SUFFIX = f".{FORCE_NEW_CLUSTER}"
-"""Suffix of the temporary configuration file for a start with ``--force-new-cluster``."""
-ReadFile = Callable[[str], str]
-"""Returns the text of a file on the host, or an empty string if it cannot be read."""
-
-
-def parse_flags(argv: Sequence[str]) -> dict[str, str]:
-    """Return etcd's flags in a command line: ``--name=x``, ``--name x``, ``-name x``."""
-    out: dict[str, str] = {}
-    rest = list(argv[1:])
-    while rest:
-        word = rest.pop(0)
-        if not word.startswith("-"):
-            continue
-        name, equals, value = word.lstrip("-").partition("=")
-        if not equals:
-            value = rest.pop(0) if rest and not rest[0].startswith("-") else "true"
-        out[name] = value
-    return out
+from etcdtui.model.settings.setting import Setting
 
 
 def parse_variables(env: Mapping[str, str]) -> dict[str, str]:
@@ -97,37 +74,10 @@ def parse_environment_file(text: str) -> dict[str, str]:
     return {key: value for key, value in read_environment_file(text).items() if key.startswith("ETCD_")}
 
 
-def split_urls(text: str) -> tuple[str, ...]:
-    return tuple(url.strip() for url in text.split(",") if url.strip())
-
-
-def read_settings(
-    argv: Sequence[str], env: Mapping[str, str], read: ReadFile, cwd: str = ""
-) -> dict[str, str]:
-    """Return etcd's effective settings, following ``server/etcdmain/config.go``.
-
-    A configuration file replaces all other settings. Without one, flags override environment variables.
-
-    Args:
-        cwd: etcd's working directory, used to resolve relative paths. Empty if unknown.
-    """
-    given = parse_flags(argv)
-    values = parse_variables(env)
-    for source in (given, values):
-        source.pop(FORCE_NEW_CLUSTER, None)
-    if file := given.get("config-file") or values.get("config-file"):
-        out = settings_of(read(posixpath.join(cwd, file)))
-    else:
-        out = {**values, **given}
-    if cwd and (out or not file):
-        out.setdefault("data-dir", f"{out.get('name') or 'default'}.etcd")
-        for key in ("data-dir", "wal-dir"):
-            if out.get(key):
-                out[key] = posixpath.normpath(posixpath.join(cwd, out[key]))
-    return out
-
-
-def without_force_new(argv: Sequence[str]) -> tuple[str, ...]:
-    """Remove ``--force-new-cluster`` and its temporary configuration file from a command line."""
-    kept = (word for word in argv if word.lstrip("-").partition("=")[0] != FORCE_NEW_CLUSTER)
-    return tuple(word.removesuffix(FORCE_NEW_CONFIG_SUFFIX) for word in kept)
+def of_environment(variables: Mapping[str, str], where: str) -> tuple[Setting, ...]:
+    """Convert ``ETCD_*`` variables to settings."""
+    return tuple(
+        Setting(key.removeprefix("ETCD_").lower().replace("_", "-"), value, where)
+        for key, value in variables.items()
+        if key.startswith("ETCD_")
+    )

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from urllib.parse import urlsplit
 
 from etcdtui.model.advertised import parse_ip
 from etcdtui.model.facts import MemberSettings
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
+from etcdtui.model.settings.config_file import settings_of
+from etcdtui.model.settings.environment import parse_variables
+from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade_settings import Setting
 
 MAX_ELECTION_TIMEOUT_MS = 50_000
 MIN_HEARTBEATS_PER_ELECTION = 5
@@ -21,35 +25,8 @@ _CHOICES = {"auto-compaction-mode": ("periodic", "revision"), "initial-cluster-s
 _INTEGER = re.compile(r"[+-]?(\d[\d_]*|0[xX][\da-fA-F]+)")
 GO_DURATION = re.compile(r"(\d*\.?\d+(ns|us|µs|ms|s|m|h))+")
 _UNRESOLVED = re.compile(r"[$`]")
-
-
-def of_argv(argv: Sequence[str], where: str) -> tuple[Setting, ...]:
-    """Return the flags of an exact command line, whose first word is the binary."""
-    settings, rest = [], list(argv[1:])
-    while rest:
-        word = rest.pop(0)
-        if word.startswith("-"):
-            name, equals, value = word.lstrip("-").partition("=")
-            if not equals:
-                value = rest.pop(0) if rest and not re.match(r"--?[a-z]", rest[0]) else "true"
-            settings.append(Setting(name, value, where, is_flag=True))
-    return tuple(settings)
-
-
-def changed_flags(argv: Sequence[str], changes: Mapping[str, str | None]) -> list[str]:
-    """Apply changes to a command line. New flags are appended."""
-    out, rest, left = list(argv[:1]), list(argv[1:]), dict(changes)
-    while rest:
-        word = rest.pop(0)
-        name, equals, _ = word.lstrip("-").partition("=")
-        if not word.startswith("-") or name not in changes:
-            out.append(word)
-            continue
-        if not equals and rest and not rest[0].startswith("-"):
-            rest.pop(0)
-        if (value := left.pop(name, None)) is not None:
-            out.append(f"--{name}={value}")
-    return out + [f"--{name}={value}" for name, value in left.items() if value is not None]
+ReadFile = Callable[[str], str]
+"""Returns the text of a file on the node, or an empty string if it cannot be read."""
 
 
 def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSettings:
@@ -74,11 +51,6 @@ def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSett
     merged = {name: setting for name, setting in others.items() if setting.value} | flags
     values = {name: setting for name, setting in merged.items() if not _UNRESOLVED.search(setting.value)}
     return MemberSettings(values, is_complete and len(values) == len(merged), conflicts)
-
-
-def describe(setting: Setting) -> str:
-    """Return a setting for a message, such as ``election-timeout=100 (/etc/etcd.env)``."""
-    return f"{sanitize(setting.name, 60)}={sanitize(setting.value, 120)} ({sanitize(setting.where, 120)})"
 
 
 def is_enabled(settings: MemberSettings, name: str) -> bool:
@@ -196,3 +168,33 @@ def _split(urls: str) -> Iterator[tuple[str, str, int | None]]:
             yield parts.scheme, parts.hostname or "", parts.port
         except ValueError:
             continue
+
+
+def split_urls(text: str) -> tuple[str, ...]:
+    return tuple(url.strip() for url in text.split(",") if url.strip())
+
+
+def read_settings(
+    argv: Sequence[str], env: Mapping[str, str], read: ReadFile, cwd: str = ""
+) -> dict[str, str]:
+    """Return etcd's effective settings, following ``server/etcdmain/config.go``.
+
+    A configuration file replaces all other settings. Without one, flags override environment variables.
+
+    Args:
+        cwd: etcd's working directory, used to resolve relative paths. Empty if unknown.
+    """
+    given = parse_flags(argv)
+    values = parse_variables(env)
+    for source in (given, values):
+        source.pop(FORCE_NEW_CLUSTER, None)
+    if file := given.get("config-file") or values.get("config-file"):
+        out = settings_of(read(posixpath.join(cwd, file)))
+    else:
+        out = {**values, **given}
+    if cwd and (out or not file):
+        out.setdefault("data-dir", f"{out.get('name') or 'default'}.etcd")
+        for key in ("data-dir", "wal-dir"):
+            if out.get(key):
+                out[key] = posixpath.normpath(posixpath.join(cwd, out[key]))
+    return out

@@ -1,0 +1,1 @@
+"""etcd's settings: the parsers for each source, the effective values, and their checks."""
