@@ -28,8 +28,8 @@ from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.actions import plan_recover_quorum
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.node_files import FileEdit, HasAddresses, configurable
+from etcdtui.providers.capabilities import HasHosts, NewNode, has_hosts, managed, on_hosts
+from etcdtui.providers.node_files import FileEdit
 
 _PEER, _CLIENT = "initial-advertise-peer-urls", "advertise-client-urls"
 _LISTEN = ("listen-peer-urls", "listen-client-urls", "listen-client-http-urls", "listen-metrics-urls")
@@ -95,9 +95,7 @@ def _requested(request: Request) -> dict[str, str]:
     return addresses
 
 
-def _move(
-    provider: HasAddresses, node: str, address: str, own: MemberSettings, listed: Sequence[str]
-) -> _Move:
+def _move(provider: HasHosts, node: str, address: str, own: MemberSettings, listed: Sequence[str]) -> _Move:
     """Determine the hosts in a node's URLs that the address replaces. Raises NodeError."""
     present = provider.node_addresses(node)
     resolved = (address,) if _ip_address(address) else provider.resolve_on(node, address)
@@ -142,8 +140,7 @@ def _listed_urls(state: ClusterState, node: Node) -> tuple[str, ...]:
 def plan_change_address(request: Request) -> Plan:
     """Plan to move members one at a time, or to recover on the new addresses if there is no quorum."""
     provider, state = request.provider, request.state
-    if not isinstance(provider, HasAddresses):
-        raise UsageError(f"{provider.name}: {provider.kind} providers cannot change addresses")
+    hosts = on_hosts(provider)
     for node in state.nodes:
         if node.unreachable:
             hint = "if its SSH address has changed too, correct it in the profile first"
@@ -154,11 +151,11 @@ def plan_change_address(request: Request) -> Plan:
         raise UsageError(f"{sanitize(free[0])} runs no member")
     current = {name: settings_actions.read_settings(provider, name) for name in nodes}
     moves = {
-        name: _move(provider, name, address, current[name], _listed_urls(state, nodes[name]))
+        name: _move(hosts, name, address, current[name], _listed_urls(state, nodes[name]))
         for name, address in addresses.items()
     }
     changes = {name: _changes(own, moves.get(name), moves) for name, own in current.items()}
-    edits = {name: configurable(provider).preview_settings(name, own) for name, own in changes.items() if own}
+    edits = {name: managed(provider).preview_settings(name, own) for name, own in changes.items() if own}
     node_changes = {
         name: NodeChange(
             name,
@@ -355,17 +352,13 @@ def _check_newest(args: Args, context: Context) -> str:
     return f"{args['node']} has raft index {indexes[newest]}"
 
 
-def _is_offered(provider: Provider) -> bool:
-    return settings_actions.can_change(provider) and isinstance(provider, HasAddresses)
-
-
 CHANGE_ADDRESS = Action(
     id="change-address",
     title="Change addresses",
     help="Move members to new addresses: their URLs, their certificates and the member list",
     examples=("change-address n2=10.0.1.12 prod",),
     scope=Scope.CLUSTER,
-    offered=_is_offered,
+    offered=has_hosts,
     plan=plan_change_address,
     fields=(
         Field("addresses", "Addresses", Kind.TEXT, "NODE=ADDRESS, such as n2=10.0.1.12", required=True),

@@ -16,7 +16,7 @@ from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_de
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, StartStop
-from etcdtui.providers.orchestrated import HasPods, Orchestrated
+from etcdtui.providers.orchestrated import Orchestrated
 
 DOWN_TIMEOUT = 15.0
 """Timeout in seconds for a stopped node to be reported as down."""
@@ -59,14 +59,14 @@ def kept_data(provider: object, row: EndpointRow | None, node: Node, way: str = 
     Args:
         way: the recommended alternative.
     """
-    why = provider.loss_reason(node.name) if isinstance(provider, HasPods) else ""
+    why = provider.loss_reason(node.name) if isinstance(provider, Orchestrated) else ""
     reason = "; ".join(filter(None, (f"{sanitize(node.name)}: {why}", way)))
     return (Check("keeps-data", {**loss([(row, node)], "").args, "reason": reason}),) if why else ()
 
 
 def owner_remarks(provider: object) -> tuple[str, ...]:
     """Return warnings about other controllers that manage the nodes and may revert a change."""
-    return provider.owner_remarks() if isinstance(provider, HasPods) else ()
+    return provider.owner_remarks() if isinstance(provider, Orchestrated) else ()
 
 
 REPLACE = "replace the member instead"
@@ -319,7 +319,7 @@ STOP_NODE = Action(
 
 def _require_restartable(provider: Provider, node: Node) -> None:
     """Raise GuardRefused if the orchestrator would not start the node again after it stops."""
-    if isinstance(provider, HasPods) and (why := provider.return_blocked_reason(node.name)):
+    if isinstance(provider, Orchestrated) and (why := provider.return_blocked_reason(node.name)):
         raise GuardRefused(why, "first fix the pods that are not ready")
 
 

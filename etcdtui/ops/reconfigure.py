@@ -30,7 +30,8 @@ from etcdtui.ops.engine.plan import Args, Check, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.providers.base import STOP_TIMEOUT, Credentialed
-from etcdtui.providers.node_files import Changes, configurable, node_files
+from etcdtui.providers.capabilities import managed
+from etcdtui.providers.node_files import Changes
 from etcdtui.providers.orchestrated import Orchestrated
 
 VERB = "node.reconfigure"
@@ -84,7 +85,7 @@ class NodeChange:
     """Seconds to wait for the verifier."""
     settings: Changes = field(default_factory=dict)
     settings_paths: tuple[str, ...] = ()
-    """The paths from `CanChangeSettings.preview_settings`."""
+    """The paths from `ManagesNodes.preview_settings`."""
 
 
 def change_steps(
@@ -97,7 +98,7 @@ def change_steps(
     """
     for change in changes:
         if change.paths:
-            node_files(request.provider).check_files(change.node, change.paths)
+            managed(request.provider).check_files(change.node, change.paths)
     backup_id = request.plan_id + tag
     if restart is not Restart.ROLLING:
         return tuple(_step(request, change, restart, backup_id, (), {}) for change in changes)
@@ -185,10 +186,10 @@ def _reconfigure(args: Args, context: Context) -> str:
 def _write(args: Args, context: Context, files: Mapping[str, bytes]) -> list[str]:
     provider, node, results = context.provider, args["node"], []
     if files:
-        results.append(node_files(provider).replace_files(node, files, args["backup"]))
+        results.append(managed(provider).replace_files(node, files, args["backup"]))
         _reload_credentials(context)
     if args["settings"]:
-        apply = configurable(provider).apply_settings
+        apply = managed(provider).apply_settings
         results.append(apply(node, args["settings"], args["settings_paths"], args["backup"]))
     return results
 
@@ -196,9 +197,9 @@ def _write(args: Args, context: Context, files: Mapping[str, bytes]) -> list[str
 def _restore(args: Args, context: Context) -> list[str]:
     provider, node, results = context.provider, args["node"], []
     if args["settings_paths"]:
-        results.append(configurable(provider).revert_settings(node, args["settings_paths"], args["backup"]))
+        results.append(managed(provider).revert_settings(node, args["settings_paths"], args["backup"]))
     if args["paths"]:
-        results.append(node_files(provider).restore_files(node, args["paths"], args["backup"]))
+        results.append(managed(provider).restore_files(node, args["paths"], args["backup"]))
         _reload_credentials(context)
     return results
 

@@ -21,7 +21,6 @@ from etcdtui.model.settings.setting import flag_name
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
 from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.versions import parse_version
-from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
@@ -33,18 +32,13 @@ from etcdtui.ops.recovery.v2_keys import existing_keys
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.providers.base import HasLogs, Provider
+from etcdtui.providers.capabilities import is_managed, managed
 from etcdtui.providers.node_config import HasNodeConfig
-from etcdtui.providers.node_files import CanChangeSettings, Changes, FileEdit, configurable
+from etcdtui.providers.node_files import Changes, FileEdit
 
 LOG_LINES = 500
 _LOGGED = ("snapshot-count", "heartbeat-interval", "election-timeout", "max-request-bytes", "pre-vote", MODE)
 """Settings that etcd's log line ``starting an etcd server`` reports in a comparable form."""
-
-
-def can_change(provider: Provider) -> bool:
-    """Return whether a provider can read and change settings, and restart its nodes."""
-    is_configurable = isinstance(provider, CanChangeSettings) and isinstance(provider, HasNodeConfig)
-    return is_configurable and nodes.can_start(provider)
 
 
 def read_settings(provider: Provider, node: str) -> MemberSettings:
@@ -93,7 +87,7 @@ def _mismatch(
 ) -> str:
     """Return the first difference between the changes and what a member runs with; empty if none."""
     node = row.node.name if row.node else row.name
-    started_with = configurable(provider).running_settings(node)
+    started_with = managed(provider).running_settings(node)
     if started_with is None:
         return f"the settings of the process on {node} cannot be read"
     # A lower log level or another destination leaves the line of an earlier start as the last one.
@@ -161,7 +155,7 @@ def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
     edits: dict[str, tuple[FileEdit, ...]] = {}
     for row, node in rolling.pairs:
         _validate(state, row, current[node.name], changes)
-        own = configurable(provider).preview_settings(node.name, changes)
+        own = managed(provider).preview_settings(node.name, changes)
         is_written = all(is_same(n, current[node.name].get(n) or None, v) for n, v in changes.items())
         if not own and not is_written:
             where = ", ".join(
@@ -249,7 +243,7 @@ def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) ->
     diffs: dict[tuple[str, ...], list[str]] = {}
     remarks: dict[str, None] = {}
     for node, own in sorted(edits.items()):
-        remarks |= dict.fromkeys(configurable(provider).settings_remarks(node, own))
+        remarks |= dict.fromkeys(managed(provider).settings_remarks(node, own))
         for edit in own:
             diffs.setdefault((edit.path, *_diff(edit)), []).append(node)
     for (path, *lines), names in diffs.items():
@@ -349,7 +343,7 @@ SET = Action(
     title="Change settings",
     help="Set etcd's settings on all members and restart them one at a time",
     scope=Scope.CLUSTER,
-    offered=can_change,
+    offered=is_managed,
     plan=plan_set,
     fields=(
         Field(
@@ -363,7 +357,7 @@ UNSET = Action(
     title="Unset settings",
     help="Return etcd's settings to their defaults on all members and restart them one at a time",
     scope=Scope.CLUSTER,
-    offered=can_change,
+    offered=is_managed,
     plan=plan_unset,
     fields=(Field("names", "Settings", Kind.TEXT, "names, such as snapshot-count", required=True),),
     group="rolling",

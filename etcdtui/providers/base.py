@@ -158,15 +158,10 @@ class Authenticated(Protocol):
 
 @runtime_checkable
 class Watching(Protocol):
-    """A provider that signals changes, so that its nodes can be polled immediately."""
+    """A provider that has its own events, and signals changes so that its nodes are polled immediately."""
 
     def on_change(self, callback: Callable[[], None]) -> None:
         """Register a function that is called from another thread when a node may have changed."""
-
-
-@runtime_checkable
-class EventSource(Protocol):
-    """A provider with its own events, such as Kubernetes events."""
 
     def new_events(self) -> tuple[Event, ...]:
         """Return the events since the last call, oldest first. Must not block."""

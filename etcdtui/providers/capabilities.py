@@ -1,18 +1,23 @@
-"""Optional provider capabilities for new nodes, data directories and etcd versions.
+"""Optional provider capabilities for new nodes, data directories, settings and etcd versions.
 
-They are kept out of `etcdtui.providers.base`, because startup does not need them.
+They are kept out of `etcdtui.providers.base`, because startup does not need them. Unless stated otherwise,
+methods may block and raise ProviderError.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
+
+from etcdtui.errors import NotOffered
+from etcdtui.providers.base import HasNodes, Provider, StartStop
+from etcdtui.providers.node_files import Changes, FileEdit, HasNodeFiles
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
     from etcdtui.model.settings.setting import Setting
-    from etcdtui.providers.data_dir import DataFiles, StoredData
+    from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.sole_member import SoleMember
 
 
@@ -28,8 +33,31 @@ class NewNode:
 
 
 @runtime_checkable
-class Growable(Protocol):
-    """A provider that can prepare nodes for new members and decommission nodes. Data is never deleted."""
+class DataInspectable(Protocol):
+    """A provider that can inspect the data directory of a stopped node, possibly in read-only mode too."""
+
+    def inspect_data(self, node: str) -> StoredData:
+        """Return the cluster and member IDs, raft index, revision, size and date. Read-only.
+
+        Raises ProviderError if the data cannot be read, or NodeError if it is damaged.
+        """
+
+
+@dataclass(frozen=True, slots=True)
+class Release:
+    """A version of etcd that a provider can run."""
+
+    version: str
+    """The etcd version, for example ``3.5.1``."""
+    where: str
+    """The path, directory or image."""
+
+
+@runtime_checkable
+class ManagesNodes(HasNodes, StartStop, HasNodeFiles, Protocol):
+    """A provider that controls the data, settings and etcd version of its nodes. Data is never deleted."""
+
+    # -- new and removed members -----------------------------------------------------------
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
         """Return names and URLs for `count` new nodes, without changing anything. Raises ProviderError."""
@@ -62,63 +90,17 @@ class Growable(Protocol):
         Idempotent: does nothing if there is no data.
         """
 
+    def describe_require_data(self, node: str) -> str:
+        """Describe `require_data`; empty if the node has no settings of its own."""
 
-@runtime_checkable
-class HasAvailableNodes(Protocol):
-    """A provider with a fixed set of hosts, one of which can be chosen for a new member."""
+    def require_data(self, node: str) -> str:
+        """Reduce a joined member's ``--initial-cluster`` to itself, from its next start on. Idempotent.
 
-    def available_nodes(self) -> tuple[NewNode, ...]:
-        """Return the hosts without a member, in the order of `propose_nodes`. Raises ProviderError."""
-
-
-@runtime_checkable
-class Restorable(Protocol):
-    """A provider that can restore a snapshot file into the data directory of a stopped node."""
-
-    def describe_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
-    ) -> str:
-        """Return the command that is equivalent to `restore_node` with the same arguments."""
-
-    def restore_node(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        """Restore into the node's empty data directory with ``etcdutl`` (3.5 and newer) or ``etcdctl``.
-
-        Args:
-            snapshot: path of the local snapshot file.
-            initial_cluster: comma-separated peer URLs by node, for the whole restored cluster.
-            token: the new ``--initial-cluster-token``, which the node uses from then on.
-            bump: the value for ``--bump-revision`` (with ``--mark-compacted``), if the tool supports it; 0
-                for no bump.
+        A new member lists the other members in order to join. While it does, it can also start with an empty
+        disk. It then votes under its old identity, without the writes that it acknowledged.
         """
 
-
-@runtime_checkable
-class CanForceNewCluster(Protocol):
-    """A provider that can turn a stopped node's data into a single-member cluster."""
-
-    def check_force_new(self, node: str, archive_id: str) -> SoleMember:
-        """Return the method that `copy_archived` will use, without changing anything.
-
-        Raises NodeError if the data or a required binary is missing, or if writes could be lost.
-        """
-
-    def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:
-        """Describe `copy_archived`, given the result of `check_force_new`."""
-
-    def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
-        """Copy archived data into the node's empty data directory as a single-member cluster. Idempotent.
-
-        Args:
-            keep: whether to leave the archive unchanged, which needs more disk space.
-            bump: the number of revisions to skip ahead, if the node's tool supports it.
-        """
-
-
-@runtime_checkable
-class Archivable(Protocol):
-    """A provider that can archive the data of a stopped node under an ID, and unarchive it."""
+    # -- data ------------------------------------------------------------------------------
 
     def describe_archive(self, node: str, archive_id: str) -> str:
         """Describe `archive`."""
@@ -140,39 +122,32 @@ class Archivable(Protocol):
         Raises NodeError if the node is running or has different data.
         """
 
+    def describe_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
+    ) -> str:
+        """Return the command that is equivalent to `restore_node` with the same arguments."""
 
-@runtime_checkable
-class CanRequireData(Protocol):
-    """A provider that can prevent a node from starting without its data.
+    def restore_node(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
+    ) -> str:
+        """Restore into the node's empty data directory with ``etcdutl`` (3.5 and newer) or ``etcdctl``.
 
-    A new member lists the other members in ``--initial-cluster`` in order to join. While it does, it can also
-    start with an empty disk. It then votes under its old identity, without the writes that it acknowledged.
-    """
-
-    def describe_require_data(self, node: str) -> str:
-        """Describe `require_data`; empty if the node has no settings of its own."""
-
-    def require_data(self, node: str) -> str:
-        """Reduce a joined member's ``--initial-cluster`` to itself, from its next start on. Idempotent."""
-
-
-@runtime_checkable
-class DataInspectable(Protocol):
-    """A provider that can inspect the data directory of a stopped node."""
-
-    def inspect_data(self, node: str) -> StoredData:
-        """Return the cluster and member IDs, raft index, revision, size and date. Read-only.
-
-        Raises ProviderError if the data cannot be read, or NodeError if it is damaged.
+        Args:
+            snapshot: path of the local snapshot file.
+            initial_cluster: comma-separated peer URLs by node, for the whole restored cluster.
+            token: the new ``--initial-cluster-token``, which the node uses from then on.
+            bump: the value for ``--bump-revision`` (with ``--mark-compacted``), if the tool supports it; 0
+                for no bump.
         """
 
+    def restore_disks(self, node: str) -> tuple[Disk, ...]:
+        """Return the file systems that a restore writes to: first for the data, then for each snapshot copy.
 
-@runtime_checkable
-class HasDataFiles(Protocol):
-    """A provider that can read and replay a node's database and WAL files, even if they are damaged."""
+        Empty if they are unknown. Raises ProviderError.
+        """
 
     def data_files(self, node: str) -> DataFiles:
-        """Return read-only access to the files. Raises ProviderError; a pod must be stopped first."""
+        """Return read-only access to the database and WAL files, even if damaged. A pod must be stopped."""
 
     def scratch_etcd(self, node: str) -> ScratchEtcd:
         """Return the node's etcd binary, to run it on other files. Raises ProviderError."""
@@ -180,31 +155,24 @@ class HasDataFiles(Protocol):
     def write_data_file(self, node: str, name: str, content: bytes) -> None:
         """Replace one of the `data_files` of a stopped node atomically. Raises ProviderError."""
 
+    # -- settings --------------------------------------------------------------------------
 
-@dataclass(frozen=True, slots=True)
-class Release:
-    """A version of etcd that a provider can run."""
+    def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
+        """Return the edits that `apply_settings` would make, after checking that they are possible."""
 
-    version: str
-    """The etcd version, for example ``3.5.1``."""
-    where: str
-    """The path, directory or image."""
+    def apply_settings(self, node: str, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
+        """Change the settings for the next start. Refuses to edit anything but the reviewed `paths`."""
 
+    def revert_settings(self, node: str, paths: Sequence[str], backup_id: str) -> str:
+        """Restore the settings from the backup, if there is one."""
 
-@runtime_checkable
-class CanCheckV2Store(Protocol):
-    """A provider that can check a node's data for keys that were written through etcd's v2 API."""
+    def running_settings(self, node: str) -> Mapping[str, str] | None:
+        """Return the settings that the running process was started with, or None if none is running."""
 
-    def describe_v2_check(self, node: str) -> str:
-        """Describe `check_v2_store`."""
+    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
+        """Return notes for the review, such as the tools that may overwrite the edits."""
 
-    def check_v2_store(self, node: str) -> str:
-        """Return a summary of the check. Read-only. Raises NodeError if etcd 3.6 would panic on the data."""
-
-
-@runtime_checkable
-class Upgradable(Protocol):
-    """A provider that can run a node with another version of etcd."""
+    # -- versions --------------------------------------------------------------------------
 
     def releases(self) -> tuple[Release, ...]:
         """Return the installed versions, oldest first."""
@@ -225,8 +193,51 @@ class Upgradable(Protocol):
         """Make the node start with this version from now on. Idempotent."""
 
 
+Archivable = ManagesNodes
+"""The name in the documentation of released versions."""
+
+
 @runtime_checkable
-class ReleaseInstaller(Protocol):
+class HasOfflineTools(Protocol):
+    """A provider that can run etcd and etcdutl directly on a node's data directory."""
+
+    def check_force_new(self, node: str, archive_id: str) -> SoleMember:
+        """Return the method that `copy_archived` will use, without changing anything.
+
+        Raises NodeError if the data or a required binary is missing, or if writes could be lost.
+        """
+
+    def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:
+        """Describe `copy_archived`, given the result of `check_force_new`."""
+
+    def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
+        """Copy archived data into the node's empty data directory as a single-member cluster. Idempotent.
+
+        Args:
+            keep: whether to leave the archive unchanged, which needs more disk space.
+            bump: the number of revisions to skip ahead, if the node's tool supports it.
+        """
+
+    def describe_v2_check(self, node: str) -> str:
+        """Describe `check_v2_store`."""
+
+    def check_v2_store(self, node: str) -> str:
+        """Look for v2 keys and return a summary. Read-only. Raises NodeError if etcd 3.6 would panic."""
+
+
+@runtime_checkable
+class HasHosts(Protocol):
+    """A provider whose nodes are a fixed set of hosts, with their own addresses and installed software."""
+
+    def available_nodes(self) -> tuple[NewNode, ...]:
+        """Return the hosts without a member, in the order of `propose_nodes`. Raises ProviderError."""
+
+    def node_addresses(self, node: str) -> tuple[str, ...]:
+        """Return the IP addresses that the node has now."""
+
+    def resolve_on(self, node: str, name: str) -> tuple[str, ...]:
+        """Return the IP addresses of a DNS name, as the node resolves it."""
+
     def describe_install(self, version: str, source: str, sha256: str) -> str:
         """Describe `install_release`. Raises ProviderError for a URL without a checksum."""
 
@@ -238,3 +249,35 @@ class ReleaseInstaller(Protocol):
 
         Raises ProviderError if the version is missing on a node, or a node cannot switch versions.
         """
+
+    def kubeadm_renew(self, node: str, name: str) -> None:
+        """Run ``kubeadm certs renew NAME``."""
+
+
+def is_managed(provider: Provider) -> bool:
+    return isinstance(provider, ManagesNodes)
+
+
+def has_hosts(provider: Provider) -> bool:
+    return isinstance(provider, HasHosts)
+
+
+def managed(provider: Provider) -> ManagesNodes:
+    """Return the provider if it has this capability. Raises NotOffered."""
+    if not isinstance(provider, ManagesNodes):
+        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot manage nodes")
+    return provider
+
+
+def offline_tools(provider: Provider) -> HasOfflineTools:
+    """Return the provider if it has this capability. Raises NotOffered."""
+    if not isinstance(provider, HasOfflineTools):
+        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot run etcd's tools on a node")
+    return provider
+
+
+def on_hosts(provider: Provider) -> HasHosts:
+    """Return the provider if it has this capability. Raises NotOffered."""
+    if not isinstance(provider, HasHosts):
+        raise NotOffered(f"{provider.name}: only available for hosts that are reached over SSH")
+    return provider

@@ -15,7 +15,7 @@ from datetime import UTC, datetime
 from fnmatch import fnmatch
 from functools import partial
 from pathlib import Path
-from typing import Protocol, runtime_checkable
+from typing import Protocol
 
 from etcdtui.errors import NodeError
 from etcdtui.etcd.storage.database import (
@@ -413,17 +413,6 @@ class Disk:
     """The path that the restore writes to."""
     free: int
     """The free space in bytes."""
-
-
-@runtime_checkable
-class HasDisks(Protocol):
-    """A provider that can measure the file systems of its nodes."""
-
-    def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        """Return the file systems that a restore writes to: first for the data, then for each snapshot copy.
-
-        Empty if they are unknown. Raises ProviderError.
-        """
 
 
 _MEASURE = """

@@ -48,6 +48,23 @@ class Orchestrated(Protocol):
     def start_all(self) -> str:
         """Start as many nodes as there were before `stop_all`."""
 
+    # -- pods ------------------------------------------------------------------------------
+
+    def loss_reason(self, node: str) -> str:
+        """Return the reason a node may lose its data when it stops; empty if the data persists."""
+
+    def return_blocked_reason(self, node: str) -> str:
+        """Return the reason the orchestrator would not restart a node that stops now; empty if it would."""
+
+    def owner_remarks(self) -> tuple[str, ...]:
+        """Return warnings about other tools that manage the nodes and may revert changes."""
+
+    def removal_remark(self) -> str:
+        """Describe the effect of a removal on the node's volumes."""
+
+    def refresh_mounts(self, node: str) -> None:
+        """Ask for the node's files to be updated now. Never raises."""
+
     # -- versions --------------------------------------------------------------------------
 
     def can_fetch(self, version: str) -> bool:
@@ -132,23 +149,6 @@ class Orchestrated(Protocol):
         Raises ProviderError if the node is running or has no data. The iterator raises it if the transfer is
         interrupted or the data is damaged.
         """
-
-
-@runtime_checkable
-class HasPods(Protocol):
-    """An `Orchestrated` provider whose stopped nodes may come back without their data, or not at all."""
-
-    def loss_reason(self, node: str) -> str:
-        """Return the reason a node may lose its data when it stops; empty if the data persists."""
-
-    def return_blocked_reason(self, node: str) -> str:
-        """Return the reason the orchestrator would not restart a node that stops now; empty if it would."""
-
-    def owner_remarks(self) -> tuple[str, ...]:
-        """Return warnings about other tools that manage the nodes and may revert changes."""
-
-    def removal_remark(self) -> str:
-        """Describe the effect of a removal on the node's volumes."""
 
 
 def orchestrated(provider: Provider) -> Orchestrated:

@@ -109,7 +109,7 @@ def _settings_of(session: Session, row: EndpointRow) -> dict[str, dict[str, Any]
             "value": "(hidden)" if "password" in name else setting.value,
             "source": setting.where,
         }
-    # A read-only provider has this method, but not the rest of `CanChangeSettings`.
+    # A read-only provider has this method, but not the rest of `ManagesNodes`.
     running = getattr(provider, "running_settings", lambda _: None)(row.node.name) or {}
     for name in {*own.values, *running} if running and own.is_complete else ():
         if name in TYPES and not is_same(name, own.get(name) or None, running.get(name) or None):

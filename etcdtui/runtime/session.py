@@ -15,6 +15,8 @@ from etcdtui.model.cluster import BackupState, ClusterState, DataLoss, EndpointR
 from etcdtui.model.events import Event, ReplacementDetector, Severity, between, initial_event
 from etcdtui.model.quorum import is_settled, quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.providers.base import Watching
+from etcdtui.providers.orchestrated import Orchestrated
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import ChangeLock, Profile, UiSettings
@@ -451,9 +453,8 @@ class Session:
             remember(state)
 
     def _publish_new_events(self) -> None:
-        from etcdtui.providers.base import EventSource
 
-        if isinstance(self.provider, EventSource) and (events := self.provider.new_events()):
+        if isinstance(self.provider, Watching) and (events := self.provider.new_events()):
             self._publish(list(map(self._planned.lower_severity, events) if self._planned else events))
 
     def _report_interrupted(self) -> None:
@@ -658,7 +659,6 @@ def _is_guessed(row: EndpointRow) -> bool:
 
 def _read_only(provider: Provider) -> Provider:
     from etcdtui.providers.base import ReadOnlyProvider
-    from etcdtui.providers.orchestrated import Orchestrated
 
     # Reading a stopped pod's volume creates another pod, which is not read-only.
     in_place = () if isinstance(provider, Orchestrated) else ("inspect_data",)

@@ -25,7 +25,7 @@ from etcdtui.model.cluster import (
 from etcdtui.model.quorum import quorum_of
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.providers.capabilities import NewNode
-from tests.ops.worlds import CLUSTER, NOW, PlanningProvider
+from tests.ops.worlds import CLUSTER, NOW, ManagingProvider
 
 ENDS = (RunState.STOPPED, RunState.FAILED, RunState.FROZEN)
 VERSIONS = ("3.5.1", "3.5.1", "3.4.23", "3.5.30", "3.6.11", "3.3.10")
@@ -40,7 +40,7 @@ def peer(number: int) -> str:
     return f"http://10.0.0.{number}:2380"
 
 
-class GrowingProvider(PlanningProvider):
+class GrowingProvider(ManagingProvider):
     """A provider that proposes the nodes n51, n52, ... but fails if asked to act."""
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:

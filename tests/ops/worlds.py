@@ -5,7 +5,7 @@ can only plan.
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import NoReturn
+from typing import Any, NoReturn
 
 from hypothesis import strategies as st
 
@@ -13,6 +13,7 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, EndpointStatus, Member, Node, Reading, RunState, State
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.topology import join_rows
+from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.orchestrated import Orchestrated
 
 CLUSTER = 0xC1
@@ -60,13 +61,38 @@ def _must_not_act(*_args: object) -> NoReturn:
     raise AssertionError("planning must not call this")
 
 
-class OrchestratedProvider(PlanningProvider):
+def stubs(capability: type) -> Any:
+    """Return a base class with all methods of a capability. Each method fails unless it is overridden."""
+    return type("Stubs", (), {name: _must_not_act for name in dir(capability) if not name.startswith("_")})
+
+
+class ManagingProvider(PlanningProvider, stubs(ManagesNodes)):
+    """A fake provider. Each test overrides the `ManagesNodes` methods that its plan needs."""
+
+    def describe_require_data(self, node: str) -> str:
+        return ""
+
+    def restore_disks(self, node: str) -> tuple[Any, ...]:
+        return ()
+
+    def node_settings(self, node: str) -> tuple[Any, ...]:
+        return ()
+
+
+class OrchestratedProvider(ManagingProvider, stubs(Orchestrated)):
     """A fake StatefulSet provider. Each test overrides the `Orchestrated` methods that its plan needs."""
 
+    def loss_reason(self, node: str) -> str:
+        return ""
 
-for _call in vars(Orchestrated):
-    if not _call.startswith("_"):
-        setattr(OrchestratedProvider, _call, _must_not_act)
+    def return_blocked_reason(self, node: str) -> str:
+        return ""
+
+    def owner_remarks(self) -> tuple[str, ...]:
+        return ()
+
+    def removal_remark(self) -> str:
+        return "their volumes are kept"
 
 
 def url(number: int) -> str:

@@ -13,7 +13,7 @@ from etcdtui.errors import NodeError
 from etcdtui.model.cluster import BackupState
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine import last_seen
-from etcdtui.providers.capabilities import Archivable
+from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.runtime.backups import last_state, state_file
 from etcdtui.ui import column_store
 from tests.ops.worlds import CLUSTER, simple
@@ -61,7 +61,7 @@ def test_archive_note_in_a_newer_format_is_refused(stage: Stage) -> None:
     row = ready(session, 3).find("m2")
     done(session.execute(session.prepare("stop-node", row)))
     provider = session.provider
-    assert isinstance(provider, Archivable) and row is not None and row.node is not None
+    assert isinstance(provider, ManagesNodes) and row is not None and row.node is not None
     provider.archive(row.node.name, "a")
     (note,) = stage.root.glob("data/*shelf-a/node.json")
     number(note, 2)

@@ -24,6 +24,7 @@ RECIPE_NAMES = {
     "ops.engine.verifications": "verification",
     "ops.registry": "ACTIONS",
     "providers.base": "HasNodes Provider StartStop",
+    "providers.capabilities": "Archivable",
     "providers.endpoints": "target",
     "providers.factory": "_endpoints",
 }

@@ -7,7 +7,6 @@ from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.layout import HasTlsFiles
-from etcdtui.providers.node_files import HasNodeFiles
 
 
 def _plan_renewal(request: Request) -> Plan:
@@ -23,7 +22,7 @@ def _plan_rotation(request: Request) -> Plan:
 
 
 def _is_offered(provider: Provider) -> bool:
-    return isinstance(provider, HasTlsFiles) and isinstance(provider, HasNodeFiles)
+    return isinstance(provider, HasTlsFiles)
 
 
 CA_KEY_FIELD = Field("ca_key", "CA key", Kind.PATH, "default: search next to the certificates")

@@ -19,13 +19,14 @@ from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.providers.base import Credentialed, Provider
+from etcdtui.providers.capabilities import managed, on_hosts
 from etcdtui.providers.certs import store as pki
 from etcdtui.providers.certs.client import clean_pem
 from etcdtui.providers.certs.issue import pem, public_pem, reissue, sign_with
-from etcdtui.providers.certs.layout import HasKubeadm, MountsTlsFiles
 from etcdtui.providers.certs.parse import describe, load, public_key_of, trust_anchor
 from etcdtui.providers.local.reconfigure import LocalFiles
-from etcdtui.providers.node_files import HasNodeFiles, node_files
+from etcdtui.providers.node_files import HasNodeFiles
+from etcdtui.providers.orchestrated import Orchestrated
 
 MOUNT_REFRESH_INTERVAL = 1.0
 HANDSHAKE_TIMEOUT = 5.0
@@ -38,7 +39,7 @@ class _ThisMachine(LocalFiles):
 
 def files_of(provider: Provider, node: str) -> HasNodeFiles:
     """Return the access to the files of a node, or of this machine."""
-    return _ThisMachine() if node == HERE else node_files(provider)
+    return _ThisMachine() if node == HERE else managed(provider)
 
 
 def _read(provider: Provider, node: str, path: str) -> bytes:
@@ -95,13 +96,12 @@ def _supplied(provider: Provider, leaf: Args) -> pki.Pair:
 
 def renew_with_kubeadm(node: str, args: Args, context: Context) -> dict[str, bytes]:
     """Let kubeadm replace the files, after a backup. Args: ``kubeadm`` (names), ``paths``, ``backup``."""
-    provider, files = context.provider, node_files(context.provider)
-    assert isinstance(provider, HasKubeadm)  # noqa: S101  # only its layouts name kubeadm
+    provider, files = context.provider, managed(context.provider)
     before = {path: content for path in args["paths"] if (content := files.read_file(node, path))}
     files.replace_files(node, before, args["backup"])
     try:
         for name in args["kubeadm"]:
-            provider.kubeadm_renew(node, name)
+            on_hosts(provider).kubeadm_renew(node, name)
         # kubeadm skips a certificate without an error, for example if it considers the CA external.
         if same := [path for path in args["certs"] if files.read_file(node, path) == before[path]]:
             raise NodeError(f"{node}: kubeadm did not renew {sanitize(same[0], 200)}")
@@ -128,7 +128,7 @@ def is_served(_node: str, args: Args, context: Context) -> CheckResult:
     if not waiting:
         urls = " and ".join(sanitize(url) for _, url, _ in args["ports"])
         return CheckResult(True, f"a new handshake gets the new certificate at {urls}")
-    if isinstance(provider, MountsTlsFiles):
+    if isinstance(provider, Orchestrated):
         for node in dict(waiting):
             provider.refresh_mounts(node)
         time.sleep(MOUNT_REFRESH_INTERVAL)

@@ -21,9 +21,9 @@ from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step, wait_step
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.providers.certs.issue import pem
-from etcdtui.providers.certs.layout import MountsTlsFiles
 from etcdtui.providers.certs.parse import alternative_names, covers, describe, trust_anchor
 from etcdtui.providers.certs.store import utc_now
+from etcdtui.providers.orchestrated import Orchestrated
 
 MAX_DAYS = 36_500
 HANDSHAKE_WAIT, MOUNT_WAIT, RECOVERY_WAIT = 15.0, 240.0, 90.0
@@ -215,7 +215,7 @@ def verified_steps(
 
     with ThreadPoolExecutor(8) as pool:
         presented = dict(zip(ports, pool.map(probe, ports), strict=True))
-    timeout = MOUNT_WAIT if isinstance(request.provider, MountsTlsFiles) else HANDSHAKE_WAIT
+    timeout = MOUNT_WAIT if isinstance(request.provider, Orchestrated) else HANDSHAKE_WAIT
     verified, warnings, later = [], [], []
     for change in changes:
         own = [list(port) for port, owner in ports.items() if owner == change.node and presented[port]]

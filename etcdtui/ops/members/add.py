@@ -13,10 +13,8 @@ from etcdtui.ops.engine.plan import Check, Plan, wait_step
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.checks import refusal
-from etcdtui.ops.members.executors import growable
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
-from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasAvailableNodes, NewNode
+from etcdtui.providers.capabilities import HasHosts, NewNode, has_hosts, is_managed, managed
 
 
 def plan_add_member(request: Request) -> Plan:
@@ -31,7 +29,7 @@ def plan_add_member(request: Request) -> Plan:
         raise UsageError("--node cannot be used with --peer-urls", "leave one of them out")
     if peer_urls:
         return _add_without_node(request, members_steps.split_urls(peer_urls, "--peer-urls"), learner)
-    if not members_steps.can_grow(request.provider):
+    if not is_managed(request.provider):
         raise UsageError(
             f"{sanitize(request.provider.name)}: {request.provider.kind} providers cannot prepare nodes",
             "start etcd manually and pass its peer URL with --peer-urls",
@@ -60,16 +58,16 @@ def _new_node(request: Request) -> NewNode:
     """Return the requested node, or the next available node. Raises UsageError or ProviderError."""
     node, name = (str(request.options.get(key) or "") for key in ("node", "name"))
     if not node and not name:
-        return growable(request.provider).propose_nodes(1)[0]
+        return managed(request.provider).propose_nodes(1)[0]
     provider = request.provider
-    if not isinstance(provider, HasAvailableNodes):
+    if not isinstance(provider, HasHosts):
         raise UsageError(
             f"{sanitize(provider.name)}: nodes and members are named automatically",
             "leave out --node and --name, or start etcd manually and pass its --peer-urls",
         )
     if name:
         _check_name(request.state, name)
-    free = provider.available_nodes() if node else growable(provider).propose_nodes(1)
+    free = provider.available_nodes() if node else managed(provider).propose_nodes(1)
     for new_node in free:
         if node in ("", new_node.name):
             return replace(new_node, member=name)
@@ -88,7 +86,7 @@ def _check_name(state: ClusterState, name: str) -> None:
 
 def _available_names(request: Request) -> tuple[str, ...]:
     """Return the names of the available hosts; empty if the provider cannot list them."""
-    if not isinstance(request.provider, HasAvailableNodes):
+    if not isinstance(request.provider, HasHosts):
         return ()
     try:
         return tuple(new_node.name for new_node in request.provider.available_nodes())
@@ -165,10 +163,6 @@ def _undo_sentence(learner: bool) -> str:
     return "once added, the member must be started: undoing needs a quorum that includes it"
 
 
-def _has_available_nodes(provider: Provider) -> bool:
-    return isinstance(provider, HasAvailableNodes)
-
-
 ADD_MEMBER = Action(
     id="add-member",
     title="Add a member",
@@ -197,14 +191,14 @@ ADD_MEMBER = Action(
             kind=Kind.CHOICE,
             help="a host without a member; empty: the next available one",
             choices=_available_names,
-            offered=_has_available_nodes,
+            offered=has_hosts,
         ),
         Field(
             name="name",
             label="Name",
             kind=Kind.TEXT,
             help="member name (--name); empty: derived from the existing members",
-            offered=_has_available_nodes,
+            offered=has_hosts,
         ),
     ),
     group="members",

@@ -9,7 +9,6 @@ from etcdtui.errors import (
     DeadlineExceeded,
     EtcdtuiError,
     GuardRefused,
-    NotOffered,
     OutcomeUnknown,
     Refused,
     Unreachable,
@@ -33,8 +32,8 @@ from etcdtui.ops.engine.executors import (
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Args, Check
 from etcdtui.ops.members.checks import find, member_name_in, predict
-from etcdtui.providers.base import STOP_TIMEOUT, Provider, StartStop
-from etcdtui.providers.capabilities import CanRequireData, Growable, NewNode
+from etcdtui.providers.base import STOP_TIMEOUT
+from etcdtui.providers.capabilities import NewNode, managed
 from etcdtui.providers.orchestrated import Orchestrated
 
 DECOMMISSION = "node.retire"
@@ -320,20 +319,13 @@ def _poll_member_lists(args: Args, context: Context) -> tuple[int, list[str]]:
 # -- the nodes -----------------------------------------------------------------------------
 
 
-def growable(provider: Provider) -> Growable:
-    """Return the provider if it can add nodes. Raises NotOffered otherwise."""
-    if not isinstance(provider, Growable) or not isinstance(provider, StartStop):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot prepare nodes for members")
-    return provider
-
-
 @executor("node.prepare")
 def _prepare(args: Args, context: Context) -> str:
     """Write the settings with which the node joins the current members.
 
     Args: ``node``, ``peer_url``, ``client_url``, ``member_name``.
     """
-    provider, state = growable(context.provider), context.fresh(FRESH_TIMEOUT)
+    provider, state = managed(context.provider), context.fresh(FRESH_TIMEOUT)
     new_node = NewNode(args["node"], args["peer_url"], args["client_url"], args.get("member_name", ""))
     if find({"peer_urls": [new_node.peer_url]}, state.members) is None:
         raise Refused(
@@ -348,16 +340,13 @@ def _prepare(args: Args, context: Context) -> str:
 @executor("node.require-data")
 def _require_data(args: Args, context: Context) -> str:
     """Configure a node to refuse to start without its data. Args: ``node``."""
-    provider = context.provider
-    if not isinstance(provider, CanRequireData):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot change how a node starts")
-    return provider.require_data(args["node"])
+    return managed(context.provider).require_data(args["node"])
 
 
 @executor(DECOMMISSION)
 def _decommission(args: Args, context: Context) -> str:
     """Stop the node if it runs, then decommission it and archive its data. Args: ``node``."""
-    provider = growable(context.provider)
+    provider = managed(context.provider)
     if context.fresh(FRESH_TIMEOUT).node(args["node"]) is None:
         return f"{sanitize(args['node'])} is no longer in the node list"
     if not isinstance(provider, Orchestrated):
@@ -368,4 +357,4 @@ def _decommission(args: Args, context: Context) -> str:
 @executor("node.set-aside")
 def _archive_old_data(args: Args, context: Context) -> str:
     """Archive the data of a stopped node. Args: ``node``."""
-    return growable(context.provider).archive_old_data(args["node"])
+    return managed(context.provider).archive_old_data(args["node"])

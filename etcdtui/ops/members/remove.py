@@ -17,11 +17,10 @@ from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.maintenance.steps import disarm_step
 from etcdtui.ops.members import steps as members_steps
-from etcdtui.ops.members.executors import growable
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.capabilities import NewNode, is_managed, managed
 from etcdtui.providers.orchestrated import Orchestrated
 
 
@@ -71,7 +70,7 @@ def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
     """Plan decommissioning a node that has no member, for example after an interrupted removal."""
     members_steps.require_known_members(request.state)
     name = sanitize(node.name)
-    if not members_steps.can_grow(request.provider):
+    if not is_managed(request.provider):
         raise UsageError(f"{name}: no member of this cluster runs there, so nothing can be removed")
     ref = {"member": row.member_id, "peer_urls": list(node.peer_urls), "node": node.name}
     return make_plan(
@@ -101,7 +100,7 @@ def _removal_sentences(
         consequences.append("its node is not managed by this profile: stop its etcd manually")
     elif row.node.run_state is RunState.UNKNOWN:
         consequences.append(f"the state of {sanitize(row.node.name)} is unknown: its etcd is not stopped")
-    elif members_steps.can_grow(provider):
+    elif is_managed(provider):
         consequences.append(f"{sanitize(row.node.name)} is stopped and decommissioned; its data is archived")
     return tuple(consequences)
 
@@ -193,7 +192,7 @@ def _archive_step(provider: Provider, node: Node, ref: dict[str, Any]) -> Step:
         verb="node.set-aside",
         args={"node": node.name},
         title=f"archive the data of {sanitize(node.name)}",
-        call=growable(provider).describe_archive_old_data(node.name),
+        call=managed(provider).describe_archive_old_data(node.name),
         guards=(Check("holds-no-vote", ref),),
         verify=Check("node-run-state", {"node": node.name, "states": ["stopped", "failed"]}),
         verify_timeout=members_steps.CHANGE_TIMEOUT,
@@ -284,7 +283,7 @@ REPLACE_MEMBER = Action(
     help="Replace a failed member with a new one on the same node; the old data is archived",
     examples=("replace-member n3 prod",),
     scope=Scope.NODE,
-    offered=members_steps.can_grow,
+    offered=is_managed,
     plan=plan_replace_member,
     fields=(
         Field(

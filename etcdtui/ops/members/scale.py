@@ -22,10 +22,10 @@ from etcdtui.ops.members import scripted_pods
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.add import join_sentences
 from etcdtui.ops.members.checks import find
-from etcdtui.ops.members.executors import growable
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
-from etcdtui.providers.orchestrated import HasPods, Orchestrated
+from etcdtui.providers.capabilities import is_managed, managed
+from etcdtui.providers.orchestrated import Orchestrated
 
 
 def _with_voter_count_guards(state: ClusterState, steps: Iterable[Step]) -> tuple[Step, ...]:
@@ -77,7 +77,7 @@ def _grow_by_ordinal(request: Request, numbered: Orchestrated, wanted: int, now:
     provider, state, more = request.provider, request.state, wanted - now
     _require_healthy(state, set())
     scripted = numbered.manages_members()
-    new_nodes = numbered.next_nodes(more) if scripted else growable(provider).propose_nodes(more)
+    new_nodes = numbered.next_nodes(more) if scripted else managed(provider).propose_nodes(more)
     learner = not scripted and members_steps.learners(state)
     max_learners = members_steps.max_learners(request)
     steps, budget = list[Step](), DisruptionBudget(provider)
@@ -138,9 +138,7 @@ def _shrink_by_ordinal(
         "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
         "the PVCs of removed nodes and their data will be deleted"
         if request.options.get("delete_data")
-        else numbered.removal_remark()
-        if isinstance(numbered, HasPods)
-        else "their volumes are kept, and deleted when nodes with these names are added again",
+        else numbered.removal_remark(),
         *budget.remarks(wanted),
         *filter(None, (numbered.resize_remark(wanted),)),
     )
@@ -191,7 +189,7 @@ def _grow(request: Request, wanted: int, count: int) -> Plan:
     provider, state = request.provider, request.state
     _require_healthy(state, set())
     try:
-        new_nodes = list(growable(provider).propose_nodes(count))
+        new_nodes = list(managed(provider).propose_nodes(count))
     except ProviderError as error:
         former = _join_names(r.node.name for r in state.rows if r.member is None and r.node is not None)
         if not former:
@@ -278,7 +276,7 @@ SCALE = Action(
     help="Add or remove members, one at a time, until the cluster has this number of voters",
     examples=("scale 5 prod",),
     scope=Scope.CLUSTER,
-    offered=members_steps.can_grow,
+    offered=is_managed,
     plan=plan_scale,
     fields=(
         Field(

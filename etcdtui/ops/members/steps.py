@@ -19,11 +19,11 @@ from etcdtui.ops.engine.action import Request, require_member_list
 from etcdtui.ops.engine.data_checks import check_removal
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step, wait_step
-from etcdtui.ops.members.executors import DECOMMISSION, growable
+from etcdtui.ops.members.executors import DECOMMISSION
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy
-from etcdtui.providers.base import HasNodes, Provider, StartStop
-from etcdtui.providers.capabilities import CanRequireData, Growable, NewNode, Upgradable
+from etcdtui.providers.base import Provider, StartStop
+from etcdtui.providers.capabilities import ManagesNodes, NewNode, is_managed, managed
 from etcdtui.providers.orchestrated import Orchestrated
 
 MEMBER_STABLE_PERIOD = 6.0
@@ -34,13 +34,6 @@ START_TIMEOUT = 30.0
 SYNC_TIMEOUT = 900.0
 """Timeout in seconds for a learner to catch up. Allows for a database of several GB on a slow network."""
 JOIN_TIMEOUT = 120.0
-
-
-def can_grow(provider: Provider) -> bool:
-    """Return whether a provider can prepare, start and decommission nodes for new members."""
-    return (
-        isinstance(provider, Growable) and isinstance(provider, StartStop) and isinstance(provider, HasNodes)
-    )
 
 
 def require_known_members(state: ClusterState) -> None:
@@ -77,7 +70,7 @@ def max_learners(request: Request) -> int | None:
     provider, state = request.provider, request.state
     if not any(member.is_learner for member in state.members):
         return 1
-    if not isinstance(provider, Upgradable):
+    if not isinstance(provider, ManagesNodes):
         return None
     return learners_allowed(provider.node_settings(node.name) for node in state.nodes)
 
@@ -226,7 +219,7 @@ def join_steps(
 
 def require_data_steps(provider: Provider, node: str, ref: dict[str, Any]) -> list[Step]:
     """Return the step that prevents a joined member from starting with an empty data directory."""
-    if not isinstance(provider, CanRequireData):
+    if not isinstance(provider, ManagesNodes):
         return []
     call = _describe_or(
         lambda: provider.describe_require_data(node), f"set --initial-cluster to {node} alone"
@@ -250,7 +243,7 @@ def prepare_step(provider: Provider, new_node: NewNode, undo: Step | None) -> St
             "member_name": new_node.member,
         },
         title=f"prepare {sanitize(new_node.name)}",
-        call=growable(provider).describe_prepare(new_node),
+        call=managed(provider).describe_prepare(new_node),
         undo=undo,
     )
 
@@ -287,7 +280,7 @@ def decommission_step(provider: Provider, node: str, ref: dict[str, Any]) -> Ste
         verb=DECOMMISSION,
         args=ref,
         title=f"decommission {sanitize(node)} and {data} its data",
-        call=_describe_or(lambda: growable(provider).describe_decommission(node), f"decommission {node}"),
+        call=_describe_or(lambda: managed(provider).describe_decommission(node), f"decommission {node}"),
         guards=(Check("holds-no-vote", ref),),
         verify=Check("node-retired", ref),
         verify_timeout=CHANGE_TIMEOUT,
@@ -362,7 +355,7 @@ def removal_steps(
 ) -> list[Step]:
     """Return the steps that remove a member, stop its node and decommission it."""
     steps = [*remove_steps(state, row, member, exclude), *stop_steps(provider, row)]
-    if row.node is not None and row.node.run_state is not RunState.UNKNOWN and can_grow(provider):
+    if row.node is not None and row.node.run_state is not RunState.UNKNOWN and is_managed(provider):
         steps.append(decommission_step(provider, row.node.name, member_ref(row, member)))
     return steps
 

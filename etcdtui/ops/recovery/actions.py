@@ -25,11 +25,11 @@ from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import steps as recovery_steps
-from etcdtui.ops.recovery.executors import REVISION_BUMP, forcing
+from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import ClusterRebuild, Pair
 from etcdtui.ops.recovery.v2_keys import plan_transfer
-from etcdtui.providers.capabilities import CanForceNewCluster
+from etcdtui.providers.capabilities import HasOfflineTools, is_managed, offline_tools
 from etcdtui.providers.data_dir import StoredData, find_gap
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 from etcdtui.providers.sole_member import SoleMember
@@ -159,7 +159,7 @@ RESTORE = Action(
     help="Rebuild the cluster from a snapshot; writes since then are lost",
     examples=("restore snapshot.db prod --dry-run", "restore snapshot.db prod --override prod"),
     scope=Scope.CLUSTER,
-    offered=recovery_steps.can_recover,
+    offered=is_managed,
     plan=plan_restore,
     fields=(
         Field(
@@ -302,7 +302,7 @@ def plan_recover_quorum(request: Request) -> Plan:
         lost = (*_writes_since(loss), *(line for line in lost if _NEWER_DATA not in line))
     gone = _quorum_lost_guard(request, held)
     v2 = plan_transfer(request, [chosen[1].name], is_recovery=True)
-    if isinstance(provider, CanForceNewCluster):
+    if isinstance(provider, HasOfflineTools):
         survivor = provider.check_force_new(chosen[1].name, request.plan_id)
         plan = _force_new_cluster(request, pairs, chosen, survivor, lost, gone)
         move = recovery_steps.move_steps(provider, chosen, held.get(chosen[1].name))
@@ -360,7 +360,7 @@ def _copy_step(request: Request, node: Node, survivor: SoleMember) -> Step:
         verb="data.copy",
         args={"node": node.name, "shelf": archive_id, "keep": survivor.undoable, "bump": REVISION_BUMP},
         title=f"make {name} the only member, with all of its data",
-        call=forcing(request.provider).describe_copy(node.name, archive_id, survivor),
+        call=offline_tools(request.provider).describe_copy(node.name, archive_id, survivor),
         guards=(Check("node-stopped", {"node": node.name}),),
         undo=recovery_steps.archive_step(request.provider, node, f"{archive_id}-forced", undo=False)
         if survivor.undoable

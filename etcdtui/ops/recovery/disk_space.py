@@ -12,7 +12,8 @@ from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check
 from etcdtui.providers.base import Provider
-from etcdtui.providers.data_dir import Disk, HasDisks
+from etcdtui.providers.capabilities import managed
+from etcdtui.providers.data_dir import Disk
 
 _WAL_BYTES = 2 * WAL_SEGMENT_BYTES
 """Bytes that etcd allocates for its WAL when it starts."""
@@ -24,12 +25,12 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str:
     Args:
         size: the snapshot's size in bytes.
     """
-    if not isinstance(provider, HasDisks) or not nodes:
+    if not nodes:
         return ""
 
     def disks(node: str) -> tuple[Disk, ...]:
         try:
-            return provider.restore_disks(node)
+            return managed(provider).restore_disks(node)
         except (ProviderError, OutcomeUnknown):
             return ()
 

@@ -2,40 +2,18 @@
 
 from __future__ import annotations
 
-from etcdtui.errors import NodeError, NotOffered
+from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.data_checks import stored_data
 from etcdtui.ops.engine.executors import FRESH_TIMEOUT, Changed, Context, executor, startable
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.recovery.v2_keys import add_saved_keys
-from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import Archivable, CanForceNewCluster, Restorable
+from etcdtui.providers.capabilities import managed, offline_tools
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 
 UPDATE_TIMEOUT = 10.0
-
-
-def archivable(provider: Provider) -> Archivable:
-    """Return the provider as `Archivable`. Raises NotOffered if it lacks that capability."""
-    if not isinstance(provider, Archivable):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot archive data")
-    return provider
-
-
-def restorable(provider: Provider) -> Restorable:
-    """Return the provider as `Restorable`. Raises NotOffered if it lacks that capability."""
-    if not isinstance(provider, Restorable):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot restore nodes")
-    return provider
-
-
-def forcing(provider: Provider) -> CanForceNewCluster:
-    """Return the provider as `CanForceNewCluster`. Raises NotOffered if it lacks that capability."""
-    if not isinstance(provider, CanForceNewCluster):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot force a new cluster")
-    return provider
 
 
 @executor("restore.rehearse")
@@ -47,14 +25,14 @@ def _dry_run(_args: Args, context: Context) -> str:
 @executor("data.shelve")
 def _archive(args: Args, context: Context) -> str:
     """Archive the data of a node. Args: ``node``, ``shelf`` (the archive ID)."""
-    return archivable(context.provider).archive(args["node"], args["shelf"])
+    return managed(context.provider).archive(args["node"], args["shelf"])
 
 
 @executor("data.unshelve")
 def _unarchive(args: Args, context: Context) -> str:
     """Move archived data back. Args: ``node``, ``shelf`` (the archive ID)."""
     provider, node = context.provider, args["node"]
-    result = archivable(provider).unarchive(node, args["shelf"])
+    result = managed(provider).unarchive(node, args["shelf"])
     if held := stored_data(provider, node):
         # The undo has replaced the newer data that the node was last seen with.
         # Allow it to start with the older data.
@@ -64,9 +42,9 @@ def _unarchive(args: Args, context: Context) -> str:
 
 @executor("node.restore")
 def _restore(args: Args, context: Context) -> str:
-    """Restore a snapshot on a node. Args: see `Restorable.restore_node`; ``v2``, the saved v2 keys."""
+    """Restore a snapshot on a node. Args: see `ManagesNodes.restore_node`; ``v2``, the saved v2 keys."""
     provider, node = context.provider, args["node"]
-    result = restorable(provider).restore_node(
+    result = managed(provider).restore_node(
         node, args["snapshot"], args["initial_cluster"], args["token"], bump=args["bump"]
     )
     if "v2" in args:
@@ -91,7 +69,7 @@ def _copy(args: Args, context: Context) -> str:
     """
     provider, node = context.provider, args["node"]
     keep, bump = args.get("keep", True), args.get("bump", REVISION_BUMP)
-    result = forcing(provider).copy_archived(node, args["shelf"], keep=keep, bump=bump)
+    result = offline_tools(provider).copy_archived(node, args["shelf"], keep=keep, bump=bump)
     if "v2" in args:
         add_saved_keys(provider, node, args["v2"])
     if held := stored_data(provider, node):
@@ -118,7 +96,7 @@ def _force_new(args: Args, context: Context) -> str:
     held = stored_data(provider, node)
     if held is None or held.members != 1:
         shelf = f"copied-{held.member_id:x}" if held is not None and not held.empty else "copied"
-        archivable(provider).archive(node, shelf)
+        managed(provider).archive(node, shelf)
         _copy({"node": node, "shelf": shelf, "keep": False}, context)
     return startable(provider).start_node(node)
 

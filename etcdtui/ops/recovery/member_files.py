@@ -19,7 +19,7 @@ from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import minor_version, version_key
 from etcdtui.ops.backups import encryption, snapshots
-from etcdtui.providers.capabilities import HasDataFiles
+from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.data_dir import DATABASE, DataFiles, download
 from etcdtui.providers.local.binaries import find_releases
 from etcdtui.providers.scratch_etcd import on_this_machine
@@ -141,7 +141,7 @@ def local_etcd(version: str) -> ScratchEtcd:
     return on_this_machine(binary.path, binary.version)
 
 
-def node_etcd(provider: HasDataFiles, node: str, version: str) -> ScratchEtcd:
+def node_etcd(provider: ManagesNodes, node: str, version: str) -> ScratchEtcd:
     """Return a node's etcd. A local one of the same version is preferred, because it needs no transfer.
 
     Args:

@@ -33,7 +33,7 @@ from etcdtui.ops.recovery.restore_source import restore_source
 from etcdtui.ops.recovery.steps import Pair
 from etcdtui.ops.recovery.v2_keys import plan_transfer
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasDataFiles, Upgradable
+from etcdtui.providers.capabilities import is_managed, managed
 from etcdtui.providers.orchestrated import Orchestrated
 
 
@@ -172,9 +172,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
 
 def _tools_can_bump(provider: Provider, names: Sequence[str]) -> bool:
     """Return whether the restore tool of every node is known to have ``--bump-revision``."""
-    return isinstance(provider, Upgradable) and all(
-        (parse_version(provider.node_release(name)) or ()) >= (3, 5, 10) for name in names
-    )
+    return all((parse_version(managed(provider).node_release(name)) or ()) >= (3, 5, 10) for name in names)
 
 
 @executor("salvage.confirm")
@@ -205,7 +203,7 @@ SALVAGE = Action(
     help="Save the readable data of a damaged member, and rebuild the cluster from it",
     examples=("salvage n1 prod", "salvage /var/lib/etcd --to rescued.db"),
     scope=Scope.NODE,
-    offered=lambda provider: recovery_steps.can_recover(provider) and isinstance(provider, HasDataFiles),
+    offered=is_managed,
     plan=plan_salvage,
     follow_up=_second_plan,
     fields=(

@@ -8,14 +8,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import NamedTuple, cast
+from typing import NamedTuple
 
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.salvage.rescue import Rescued, rescue
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasDataFiles
+from etcdtui.providers.capabilities import managed
 from etcdtui.providers.data_dir import DATABASE
 
 _MIN_SHARE_OF_KEYS = 0.9
@@ -32,7 +32,7 @@ class NodeCopies:
     """Salvages nodes into files in the directory `work`. `bump` is passed to `rescue`."""
 
     def __init__(self, provider: Provider, work: Path, bump: int = 0) -> None:
-        self._provider, self._work, self._bump = cast("HasDataFiles", provider), work, bump
+        self._provider, self._work, self._bump = managed(provider), work, bump
         self._numbers = itertools.count()
         self._errors: list[str] = []
         self.results: dict[str, Rescued] = {}

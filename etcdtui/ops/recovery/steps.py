@@ -17,9 +17,8 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.plan import Check, Step, wait_step
 from etcdtui.ops.recovery.checks import NEW_CLUSTER
-from etcdtui.ops.recovery.executors import archivable, restorable
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import Archivable, CanForceNewCluster, Restorable
+from etcdtui.providers.capabilities import HasOfflineTools, is_managed, managed
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.orchestrated import Orchestrated
@@ -31,14 +30,9 @@ Pair = tuple[EndpointRow | None, Node]
 """A node, and the row of its member if that is known."""
 
 
-def can_recover(provider: Provider) -> bool:
-    """Return whether a provider can start, stop, archive and restore nodes."""
-    return nodes.can_start(provider) and isinstance(provider, Restorable) and isinstance(provider, Archivable)
-
-
 def can_force_new_cluster(provider: Provider) -> bool:
     """Return whether a provider can recover a lost quorum, with or without ``--force-new-cluster``."""
-    return can_recover(provider) and isinstance(provider, CanForceNewCluster | Orchestrated)
+    return is_managed(provider) and isinstance(provider, HasOfflineTools | Orchestrated)
 
 
 def pairs_of(request: Request) -> tuple[Pair, ...]:
@@ -206,13 +200,13 @@ def archive_step(provider: Provider, node: Node, archive_id: str, undo: bool = T
         verb="data.unshelve",
         args=args,
         title=f"unarchive the data of {sanitize(node.name)}",
-        call=archivable(provider).describe_unarchive(node.name, archive_id),
+        call=managed(provider).describe_unarchive(node.name, archive_id),
     )
     return Step(
         verb="data.shelve",
         args=args,
         title=f"archive the data of {sanitize(node.name)}",
-        call=archivable(provider).describe_archive(node.name, archive_id),
+        call=managed(provider).describe_archive(node.name, archive_id),
         guards=(Check("node-stopped", {"node": node.name}),),
         undo=back if undo else None,
     )
@@ -276,7 +270,7 @@ def _restore_step(
         "token": token,
         "bump": bump,
     }
-    provider = restorable(request.provider)
+    provider = managed(request.provider)
     return Step(
         verb="node.restore",
         args=args,

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING
 
 from etcdtui.errors import EtcdtuiError, NodeError
 from etcdtui.etcd.storage.database import BLOCK
@@ -27,7 +27,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import CanForceNewCluster, HasDataFiles, Upgradable
+from etcdtui.providers.capabilities import HasOfflineTools, managed, offline_tools
 from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.orchestrated import Orchestrated
 
@@ -77,11 +77,11 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
     """
     provider, state = request.provider, request.state
     # A diagnosis has no reader. It only asks whether the action is possible.
-    if request.reader is None or not isinstance(provider, HasDataFiles):
+    if request.reader is None:
         return V2Transfer()
     versions = [status.version for status in state.answers]
-    if _has_pods(request) and isinstance(provider, Upgradable):
-        versions = versions or [provider.node_release(nodes[0])]
+    if _has_pods(request):
+        versions = versions or [managed(provider).node_release(nodes[0])]
     if versions and not any(map(may_have_v2_api, versions)):
         return V2Transfer()
     directory = Path(request.options.get("directory") or snapshots.directory_for(state.name)).absolute()
@@ -141,10 +141,9 @@ def existing_keys(request: Request) -> tuple[str, ...] | None:
         return served
     # The API hides keys that start with an underscore, and may need a password.
     with contextlib.suppress(EtcdtuiError):
-        if isinstance(request.provider, HasDataFiles):
-            nodes = [row.node.name for row in request.state.rows if row.node and row.member]
-            data = read_newest(request.provider, nodes, snapshots.directory_for(request.state.name))
-            return data.keys if data else ()
+        nodes = [row.node.name for row in request.state.rows if row.node and row.member]
+        data = read_newest(request.provider, nodes, snapshots.directory_for(request.state.name))
+        return data.keys if data else ()
     return served
 
 
@@ -157,7 +156,7 @@ def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2
     from etcdtui.etcd.salvage.rescue import rescue_v2
     from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 
-    source, results = cast("HasDataFiles", provider), []
+    source, results = managed(provider), []
     for node in nodes:
         if (files := source.data_files(node)).may_have_v2():
             find_etcd = partial(node_etcd, source, node)
@@ -183,11 +182,8 @@ def _save(args: Args, context: Context) -> str:
     """
     provider, nodes, path = context.provider, args["nodes"], Path(args["path"])
     store, position, result = None, [0, 0], "there are no v2 keys"
-    is_forced = args["recovery"] and isinstance(provider, CanForceNewCluster)
-    if (
-        is_forced
-        and not cast("CanForceNewCluster", provider).check_force_new(nodes[0], args["recovery"]).tool
-    ):
+    is_forced = args["recovery"] and isinstance(provider, HasOfflineTools)
+    if is_forced and not offline_tools(provider).check_force_new(nodes[0], args["recovery"]).tool:
         result = "the v2 keys stay in the WAL"
     elif data := read_newest(provider, nodes, path.parent):
         if data.store is None or not (data.is_whole or args.get("accept_damage")):
@@ -216,7 +212,7 @@ def add_saved_keys(provider: Provider, node: str, path: str) -> None:
             raise ValueError(reason)
         if saved["store"] is None:
             return
-        source = cast("HasDataFiles", provider)
+        source = managed(provider)
         files = source.data_files(node)
         name, (size, _) = max(item for item in files.list().items() if item[0].endswith(".snap"))
         if not name.startswith(_RESTORED):

@@ -31,11 +31,9 @@ from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import ALL_RUN, DOWNGRADE_GATES, UPGRADE_GATES, check_settings
-from etcdtui.ops.rolling.executors import release_installer, upgradable
 from etcdtui.ops.rolling.steps import cancel_sentences, cancel_steps, enable_steps, stale_downgrade
 from etcdtui.ops.start_all import plan_start_all
-from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import CanCheckV2Store, ReleaseInstaller, Upgradable
+from etcdtui.providers.capabilities import HasHosts, HasOfflineTools, has_hosts, is_managed, managed, on_hosts
 from etcdtui.providers.orchestrated import Orchestrated
 
 PAUSE_FIELD = Field(
@@ -71,10 +69,6 @@ def _version_fields(
     Args:
         fallback: returns the version to propose if none is installed. Otherwise the last choice is proposed.
     """
-
-    def can_install(provider: Provider) -> bool:
-        return isinstance(provider, ReleaseInstaller)
-
     return (
         Field(
             name="version",
@@ -90,14 +84,14 @@ def _version_fields(
             label="Release",
             kind=Kind.TEXT,
             help="path or URL of the tarball, for a version that is not installed on the hosts",
-            offered=can_install,
+            offered=has_hosts,
         ),
         Field(
             name="sha256",
             label="Checksum",
             kind=Kind.TEXT,
             help="SHA-256 of the tarball, from the release's SHA256SUMS; required for a URL",
-            offered=can_install,
+            offered=has_hosts,
         ),
         PAUSE_FIELD,
     )
@@ -162,7 +156,7 @@ def _upgrade_while_stopped(
     Args:
         checks: steps to run first.
     """
-    provider, name = upgradable(request.provider), sanitize(request.state.name)
+    provider, name = managed(request.provider), sanitize(request.state.name)
     installed = {release.version for release in provider.releases()}
     steps = [*checks]
     for node in request.state.nodes:
@@ -182,26 +176,22 @@ def _upgrade_while_stopped(
     return make_plan(request, UPGRADE.id, title, gated, consequences, (), dangerous=True)
 
 
-def can_switch(provider: Provider) -> bool:
-    return nodes.can_start(provider) and isinstance(provider, Upgradable)
-
-
 def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Version]:
     """Return the requested version, which defaults to the last choice.
 
     Raises UsageError if the version is not installed and the provider cannot install it.
     """
-    provider = upgradable(request.provider)
+    provider = managed(request.provider)
     if _tarball(request):
-        release_installer(request.provider)
+        on_hosts(request.provider)
     text = str(request.options.get("version") or (choices[-1] if choices else ""))
     installed = [release.version for release in provider.releases()]
     fetched = isinstance(provider, Orchestrated) and text != "" and provider.can_fetch(text)
     if text not in installed and not fetched and not (text and _tarball(request)):
         _require_switchable(request, text)
         problem = f"etcd {sanitize(text)} is not available" if text else "no other etcd is available"
-        more = "; or give its tarball as `release`" if isinstance(provider, ReleaseInstaller) else ""
-        if not isinstance(provider, ReleaseInstaller | Orchestrated):
+        more = "; or give its tarball as `release`" if isinstance(provider, HasHosts) else ""
+        if not isinstance(provider, HasHosts | Orchestrated):
             more = f"; unpack a release of etcd into a directory in {paths.cache_dir() / 'etcd'}"
         raise UsageError(problem, f"available: {', '.join(installed) or 'none'}{more}")
     version = parse_version(text)
@@ -212,8 +202,8 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
 
 def _require_switchable(request: Request, version: str) -> None:
     """Raise ProviderError if a node cannot switch versions at all, so that we do not ask for a tarball."""
-    provider = upgradable(request.provider)
-    for node in request.state.nodes if isinstance(provider, ReleaseInstaller) else ():
+    provider = managed(request.provider)
+    for node in request.state.nodes if isinstance(provider, HasHosts) else ():
         provider.describe_switch(node.name, version)
 
 
@@ -226,7 +216,7 @@ def _tarball(request: Request) -> str:
 def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
     """Return the step that installs a release where it is missing and checks that all nodes can use it."""
     provider = request.provider
-    if not isinstance(provider, ReleaseInstaller):
+    if not isinstance(provider, HasHosts):
         return ()
     source, digest = _tarball(request), str(request.options.get("sha256") or "").lower()
     title = f"install etcd {version}" if source else f"check that etcd {version} is installed"
@@ -238,11 +228,11 @@ def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
 def upgrade_choices(request: Request) -> tuple[str, ...]:
     """Return the installed versions that the cluster can be upgraded to, oldest first."""
     low, high, current = (f(request.state) for f in (lowest, highest, cluster_version))
-    if low is None or high is None or current is None or not isinstance(request.provider, Upgradable):
+    if low is None or high is None or current is None:
         return ()
     return tuple(
         release.version
-        for release in request.provider.releases()
+        for release in managed(request.provider).releases()
         if (version := parse_version(release.version)) is not None
         # If a downgrade is enabled, also offer the running version, because upgrading to it cancels the
         # downgrade.
@@ -285,7 +275,7 @@ V2_UNKNOWN = (
 def _v2_checks(request: Request, names: Iterable[str], target: Version) -> tuple[Step, ...]:
     """Return the steps that check these nodes for data of the v2 API, if the target does not support it."""
     provider = request.provider
-    if not _drops_v2(request, target) or not isinstance(provider, CanCheckV2Store):
+    if not _drops_v2(request, target) or not isinstance(provider, HasOfflineTools):
         return ()
     return tuple(
         Step(
@@ -362,7 +352,7 @@ UPGRADE = Action(
         "upgrade 3.6.17 prod --release etcd-v3.6.17-linux-amd64.tar.gz",
     ),
     scope=Scope.CLUSTER,
-    offered=can_switch,
+    offered=is_managed,
     plan=plan_upgrade,
     fields=_version_fields(upgrade_choices, "one minor version at a time", _recommended_upgrade),
     group="rolling",
@@ -372,10 +362,12 @@ UPGRADE = Action(
 def downgrade_choices(request: Request) -> tuple[str, ...]:
     """Return the installed versions that the cluster can be downgraded to, or else all older ones."""
     low, high = lowest(request.state), highest(request.state)
-    if low is None or high is None or not isinstance(request.provider, Upgradable):
+    if low is None or high is None:
         return ()
     installed = {
-        r.version: version for r in request.provider.releases() if (version := parse_version(r.version))
+        r.version: version
+        for r in managed(request.provider).releases()
+        if (version := parse_version(r.version))
     }
     below = {text: version for text, version in installed.items() if version < high}
     return tuple(text for text in below if downgrade_gate(low, high, below[text]).ok) or tuple(below)
@@ -386,7 +378,7 @@ def plan_downgrade(request: Request) -> Plan:
     choices = downgrade_choices(request)
     if not choices and not request.options.get("version"):
         _require_switchable(request, "")
-        installs = isinstance(request.provider, ReleaseInstaller)
+        installs = isinstance(request.provider, HasHosts)
         how = "name the version, and give its tarball as `release`" if installs else "put one on PATH"
         raise UsageError("no older etcd is available", how)
     text, target = _target_version(request, choices)
@@ -444,7 +436,7 @@ DOWNGRADE = Action(
     help="Downgrade all nodes to an older etcd, one at a time, if etcd supports it",
     examples=("downgrade 3.5.32 prod",),
     scope=Scope.CLUSTER,
-    offered=can_switch,
+    offered=is_managed,
     plan=plan_downgrade,
     fields=_version_fields(downgrade_choices, "the version that the members ran before"),
     group="rolling",

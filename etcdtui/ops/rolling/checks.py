@@ -26,7 +26,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
-from etcdtui.providers.capabilities import Upgradable
+from etcdtui.providers.capabilities import managed
 
 NODE_FAILURE_GRACE = 20.0
 """Seconds that a node must stay failed before its service manager is assumed to have given up."""
@@ -316,9 +316,7 @@ def check_settings(request: Request, target: Version) -> tuple[str, ...]:
 
     Raises GuardRefused if the target version would not start because of an unknown setting.
     """
-    provider, to = request.provider, target.minor
-    if not isinstance(provider, Upgradable):
-        return ()
+    provider, to = managed(request.provider), target.minor
     given = {sanitize(node.name): provider.node_settings(node.name) for node in request.state.nodes}
     _require_compatible(request.state, target, given)
     if text := _by_nodes({name: refused(settings, target) for name, settings in given.items()}):

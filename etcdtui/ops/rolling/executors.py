@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.errors import DeadlineExceeded, NodeError, NotOffered, ProviderError, Refused, Unreachable
+from etcdtui.errors import DeadlineExceeded, NodeError, ProviderError, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import downgrade_target
@@ -16,8 +16,7 @@ from etcdtui.ops.engine.executors import (
 )
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.rolling.checks import leads
-from etcdtui.providers.base import Provider, StartStop
-from etcdtui.providers.capabilities import CanCheckV2Store, ReleaseInstaller, Upgradable
+from etcdtui.providers.capabilities import managed, offline_tools, on_hosts
 from etcdtui.providers.orchestrated import orchestrated
 
 
@@ -46,31 +45,17 @@ def _move_leader(args: Args, context: Context) -> str:
 # -- releases ------------------------------------------------------------------------------
 
 
-def upgradable(provider: Provider) -> Upgradable:
-    """Return the provider as `Upgradable`. Raises NotOffered if it lacks that capability."""
-    if not isinstance(provider, Upgradable):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot switch etcd versions")
-    return provider
-
-
-def release_installer(provider: Provider) -> ReleaseInstaller:
-    """Return the provider as `ReleaseInstaller`. Raises NotOffered if it lacks that capability."""
-    if not isinstance(provider, ReleaseInstaller):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot install etcd")
-    return provider
-
-
 @executor("release.switch")
 def _switch(args: Args, context: Context) -> str:
     """Switch a node to another etcd version.
 
     Args: ``node``, ``version``, ``start`` (whether to start the node again if the switch fails).
     """
-    provider = upgradable(context.provider)
+    provider = managed(context.provider)
     try:
         return provider.switch_release(args["node"], args["version"])
     except ProviderError as error:
-        if not args.get("start") or not isinstance(provider, StartStop):
+        if not args.get("start"):
             raise
         raise NodeError(
             f"{error.message}; {provider.start_node(args['node'])} as before", error.hint
@@ -83,7 +68,7 @@ def _install(args: Args, context: Context) -> str:
 
     Args: ``version``, and the tarball's ``source`` and ``sha256`` (both may be empty).
     """
-    provider = release_installer(context.provider)
+    provider = on_hosts(context.provider)
     return provider.install_release(args["version"], args["source"], args["sha256"], report_progress)
 
 
@@ -96,11 +81,7 @@ def _upgrade(args: Args, context: Context) -> str:
 @executor("data.check-v2")
 def _check_v2(args: Args, context: Context) -> str:
     """Check that a node holds no data of the v2 API. Args: ``node``."""
-    if not isinstance(context.provider, CanCheckV2Store):
-        raise NotOffered(
-            f"{context.provider.name}: {context.provider.kind} providers cannot check the v2 store"
-        )
-    return context.provider.check_v2_store(args["node"])
+    return offline_tools(context.provider).check_v2_store(args["node"])
 
 
 # -- the downgrade API of 3.6 and newer ----------------------------------------------------

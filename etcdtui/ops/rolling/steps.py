@@ -14,10 +14,10 @@ from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import require_member_list
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step
+from etcdtui.ops.rolling import executors  # noqa: F401  # registers the verbs of these steps
 from etcdtui.ops.rolling.checks import is_healthy
-from etcdtui.ops.rolling.executors import upgradable
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import Upgradable
+from etcdtui.providers.capabilities import ManagesNodes, managed
 from etcdtui.providers.orchestrated import Orchestrated
 
 MIN_HEALTHY_PERIOD = 5.0
@@ -144,7 +144,7 @@ class _NodeChange:
         node_steps = [self._stop(self._guards("stopping"), self._start())] if running else []
         if not version:
             return [*node_steps, self._start()]
-        releases = upgradable(provider)
+        releases = managed(provider)
         before = releases.node_release(node.name)
         undo = switch_step(releases, node, before, None) if before else None
         node_steps.append(switch_step(releases, node, version, undo, start=running))
@@ -169,7 +169,7 @@ class _NodeChange:
     def _start(self, version: str = "", undo: Step | None = None) -> Step:
         name = self.node.name
         if version:
-            call = f"with etcd {version}: {upgradable(self.provider).describe_start_with(name, version)}"
+            call = f"with etcd {version}: {managed(self.provider).describe_start_with(name, version)}"
         else:
             call = startable(self.provider).describe_start(name)
         return replace(nodes.bare_start(name, call, self._settled(version), SETTLE_TIMEOUT), undo=undo)
@@ -184,7 +184,7 @@ class _NodeChange:
 
     def _upgrade(self, provider: Orchestrated, version: str) -> Step:
         """Return a single step that switches the version and restarts, so that its undo is also one step."""
-        before = provider.node_release(self.node.name) if isinstance(provider, Upgradable) else ""
+        before = managed(self.provider).node_release(self.node.name)
         undo = None
         if before and before != version:
             undo = self._upgrade_step(provider, before)
@@ -211,7 +211,7 @@ def _can_switch_back(version: str) -> Check:
 
 
 def switch_step(
-    provider: Upgradable, node: Node, version: str, undo: Step | None, *, start: bool = False
+    provider: ManagesNodes, node: Node, version: str, undo: Step | None, *, start: bool = False
 ) -> Step:
     """Return the step that sets the etcd version for a stopped node's next start.
 

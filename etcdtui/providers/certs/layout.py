@@ -58,19 +58,3 @@ class HasTlsFiles(Protocol):
 
     def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
         """Sign data with a key of a node. A key on a host does not leave it."""
-
-
-@runtime_checkable
-class HasKubeadm(Protocol):
-    """A provider whose nodes may have kubeadm."""
-
-    def kubeadm_renew(self, node: str, name: str) -> None:
-        """Run ``kubeadm certs renew NAME``."""
-
-
-@runtime_checkable
-class MountsTlsFiles(Protocol):
-    """A provider whose nodes see a changed file only after a delay."""
-
-    def refresh_mounts(self, node: str) -> None:
-        """Ask for the node's files to be updated now. Never raises."""

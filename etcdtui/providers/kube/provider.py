@@ -21,6 +21,7 @@ from etcdtui.model.events import Event, Severity
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
+from etcdtui.providers.capabilities import managed
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import Api, ApiError
@@ -433,9 +434,8 @@ class KubeProvider(KubePods):
 
     def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
         from etcdtui.providers.certs.issue import sign_with
-        from etcdtui.providers.node_files import node_files
 
-        return sign_with(node_files(self).read_file(node, key_path) or b"", data)
+        return sign_with(managed(self).read_file(node, key_path) or b"", data)
 
     def refresh_mounts(self, node: str) -> None:
         from etcdtui.providers.kube.statefulset.tls_files import refresh_mounts

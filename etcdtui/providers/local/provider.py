@@ -77,7 +77,7 @@ class LocalLogs:
 
 
 class LocalReleases:
-    """`LocalProvider` mixin that implements `Upgradable` and `CanCheckV2Store`."""
+    """`LocalProvider` mixin that switches etcd versions and checks the v2 store."""
 
     directory: Path
     _cluster: LocalCluster

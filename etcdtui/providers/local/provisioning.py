@@ -18,7 +18,7 @@ from etcdtui.providers.local.ports import free_ports, port_of
 
 
 class LocalProvisioning:
-    """`LocalProvider` mixin that implements `Growable`."""
+    """`LocalProvider` mixin that prepares and decommissions nodes."""
 
     directory: Path
     _cluster: LocalCluster

@@ -83,7 +83,7 @@ class LocalFiles:
 
 
 class LocalSettings(LocalFiles):
-    """`LocalProvider` mixin that implements `CanChangeSettings`. All nodes share the cluster's flags."""
+    """`LocalProvider` mixin that changes etcd's settings. All nodes share the cluster's flags."""
 
     def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
         self.check_files(node, [CLUSTER_FILE])

@@ -25,7 +25,7 @@ from etcdtui.providers.sole_member import RecoveryTools, SoleMember
 
 
 class LocalRecovery(LocalArchive):
-    """`LocalProvider` mixin that recovers from quorum loss; see `CanForceNewCluster`."""
+    """`LocalProvider` mixin that recovers from quorum loss; see `HasOfflineTools`."""
 
     directory: Path
     _cluster: LocalCluster

@@ -89,7 +89,7 @@ class NodeCapabilities:
     def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
         return self._host(node).log.follow(stop, lines)
 
-    # -- DataInspectable, Archivable, Restorable, CanForceNewCluster -------------------------------------
+    # -- data ------------------------------------------------------------------------------------------
 
     def inspect_data(self, node: str) -> StoredData:
         return self._host(node).data_dir.inspect()
@@ -175,7 +175,7 @@ class NodeCapabilities:
 
         return restore_files(self._host(node).files, paths, backup_id)
 
-    # -- CanChangeSettings, HasAddresses -----------------------------------------------------------------
+    # -- settings and addresses ------------------------------------------------------------------------
 
     def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
         from etcdtui.providers.ssh.host import reconfigure
@@ -213,7 +213,7 @@ class NodeCapabilities:
 
         return reconfigure.resolve(self._host(node), name)
 
-    # -- Upgradable, CanCheckV2Store -----------------------------------------------------------------------
+    # -- versions --------------------------------------------------------------------------------------
 
     def releases(self) -> tuple[Release, ...]:
         from etcdtui.providers.ssh.host.releases import find_everywhere

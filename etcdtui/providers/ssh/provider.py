@@ -498,7 +498,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         hosts = self.hosts().values()
         return {host: host.etcd.data_dir or host.etcd.service or host.etcd.unit for host in hosts}
 
-    # -- Growable --------------------------------------------------------------------------------------
+    # -- new members -----------------------------------------------------------------------------------
 
     @cached_property
     def _provisioning(self) -> Provisioning:

@@ -14,7 +14,7 @@ from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.log_line import stamp_of
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.capabilities import Upgradable
+from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.ui.logfeed import LogFeed
 from tests.labs.hosts.clusters import ASIDE, LOG_FILE, MANIFEST_FILE, MIXED, OLDER, LabCluster
@@ -317,7 +317,7 @@ def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(hosts: Lab, tm
     with opened(lab, tmp_path) as seen:
         seen.settled()
         assert {status.version for status in seen.session.state().answers} == {DEBIAN}
-        assert isinstance(seen.provider, Upgradable)
+        assert isinstance(seen.provider, ManagesNodes)
         assert [release.version for release in seen.provider.releases()] == [DEBIAN, *BUILT.values()]
         with Writer(seen.provider.seeds(), reach=seen.provider.dial) as writer:
             follow_upgrade_path(seen.session)

@@ -93,7 +93,7 @@ def stateful(place: Place) -> list[dict[str, Any]]:
     ]  # fmt: skip
 
 
-def restorable(place: Place) -> dict[str, dict[str, Any]]:
+def managed(place: Place) -> dict[str, dict[str, Any]]:
     """Return the objects that must come back, by UID; none while the API server does not serve them."""
     try:
         items = place.get(f"{KINDS},widgets.{place.name}.example.com")["items"]
@@ -124,7 +124,7 @@ def test_whole_namespace(
     secret = etcd.get(f"/registry/secrets/{place.name}/web".encode(), 5)
     assert secret is not None
     assert secret.value.startswith(ENCRYPTED)
-    before, snapshot, member = restorable(place), tmp_path / "backup.db", tmp_path / "member"
+    before, snapshot, member = managed(place), tmp_path / "backup.db", tmp_path / "member"
     assert len(before) > WIDGETS
     snapshot.write_bytes(b"".join(etcd.snapshot(60)))
     subprocess.run(
@@ -137,7 +137,7 @@ def test_whole_namespace(
         place.run("delete", "namespace", place.name, timeout=600)
         place.run("delete", "crd", crd, timeout=600)
         assert run("undelete", "/registry/", *source, *only, "--yes") == 0
-        wait_until(lambda: before.keys() <= restorable(place).keys(), "all objects are back", 180, 1)
+        wait_until(lambda: before.keys() <= managed(place).keys(), "all objects are back", 180, 1)
         place.wait_ready(2)
         now = {item["metadata"]["uid"]: item["metadata"] for item in place.get(OWNERS)["items"]}
         owners = {owner["uid"] for item in now.values() for owner in item.get("ownerReferences", ())}

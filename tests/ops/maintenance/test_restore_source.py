@@ -22,12 +22,12 @@ from etcdtui.ops.recovery.disk_space import missing_space
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.providers.data_dir import Disk, StoredData, measure
 from tests.ops.rolling.test_checks import says
-from tests.ops.worlds import CLUSTER, PlanningProvider, simple
+from tests.ops.worlds import CLUSTER, ManagingProvider, PlanningProvider, simple
 
 NODES = ("n1", "n2", "n3")
 
 
-class Disks(PlanningProvider):
+class Disks(ManagingProvider):
     """A provider with `free` megabytes on each node, or in total if the nodes share a disk."""
 
     def __init__(self, free: int, *, shared: bool = False) -> None:
@@ -160,7 +160,7 @@ def test_missing_disk_space_is_detected_before_any_node_stops(saved: Path) -> No
     assert missing_space(PlanningProvider(), NODES, 10**15) == ""
 
 
-class TwoDisks(PlanningProvider):
+class TwoDisks(ManagingProvider):
     """A provider with separate disks for the data and for the snapshot copy. Sizes are in megabytes."""
 
     def __init__(self, data: int, copy: int) -> None:

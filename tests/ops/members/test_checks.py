@@ -14,11 +14,10 @@ from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, RESTART_GRACE, member_name_in
-from etcdtui.ops.members.executors import growable
-from etcdtui.providers.capabilities import Growable
+from etcdtui.providers.capabilities import ManagesNodes, managed
 from tests.model.test_membership import at, seen, since
 from tests.ops.random_worlds import peer
-from tests.ops.worlds import PlanningProvider
+from tests.ops.worlds import ManagingProvider
 
 NOBODY = ClusterState("lab", members_error="no answer")
 OLD_LIST = replace(seen(3), members_error="no answer")
@@ -223,9 +222,9 @@ def test_growing_requires_a_provider_that_can_stop_nodes() -> None:
     class Prepares:
         name, kind = "lab", "paper"
 
-    calls = {call: lambda *_: "" for call in vars(Growable) if not call.startswith("_")}
+    calls = {call: lambda *_: "" for call in vars(ManagesNodes) if not call.startswith("_")}
     grows: Any = type("Grows", (Prepares,), calls)()
-    with pytest.raises(NotOffered, match="lab: paper providers cannot prepare nodes"):
-        growable(grows)
-    stops = type("Stops", (PlanningProvider,), calls)()
-    assert growable(stops) is stops
+    with pytest.raises(NotOffered, match="lab: paper providers cannot manage nodes"):
+        managed(grows)
+    stops = type("Stops", (ManagingProvider,), calls)()
+    assert managed(stops) is stops

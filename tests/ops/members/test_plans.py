@@ -23,10 +23,10 @@ from etcdtui.ops.engine.verifications import VERIFICATIONS, run_check
 from etcdtui.ops.members import steps
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.capabilities import HasHosts, NewNode
 from tests.ops.random_worlds import GrowingProvider, Seat, World, client, peer
 from tests.ops.test_plans import Bare
-from tests.ops.worlds import simple
+from tests.ops.worlds import simple, stubs
 
 BY_ID = {a.id: a for a in ACTIONS if a.group == "members" and a.id != "move-leader"}
 KEYS = {
@@ -106,7 +106,7 @@ def test_member_joins_as_a_learner_with_its_node() -> None:
     assert undo == ["", "member.remove", "node.retire", "member.remove", "", "member.remove", "", ""]
 
 
-class Hosts(GrowingProvider):
+class Hosts(GrowingProvider, stubs(HasHosts)):
     """A provider with a fixed list of available hosts."""
 
     def available_nodes(self) -> tuple[NewNode, ...]:

@@ -20,6 +20,7 @@ from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.recovery import steps
 from etcdtui.ops.recovery.executors import REVISION_BUMP
+from etcdtui.providers.capabilities import HasOfflineTools, is_managed
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.sole_member import SoleMember
 from tests.model.test_membership import seen
@@ -28,7 +29,7 @@ from tests.ops.members.test_checks import with_node
 from tests.ops.random_worlds import peer
 from tests.ops.recovery.test_orchestrated_plans import TogetherProvider
 from tests.ops.rolling.test_checks import says
-from tests.ops.worlds import CLUSTER, OrchestratedProvider, PlanningProvider
+from tests.ops.worlds import CLUSTER, ManagingProvider, OrchestratedProvider, PlanningProvider, stubs
 
 STOPPED, FAILED, UNKNOWN = RunState.STOPPED, RunState.FAILED, RunState.UNKNOWN
 DOWN = seen(3, down=(1, 2, 3))
@@ -200,7 +201,7 @@ def test_stop_steps_put_the_leader_last_and_can_be_undone() -> None:
     assert [step.verb for step in steps.dry_run_step(TogetherProvider())] == ["restore.rehearse"]
 
 
-class Archives(Disks):
+class Archives(Disks, ManagingProvider):
     """A fake provider whose methods return a description of their arguments."""
 
     def describe_archive(self, node: str, archive_id: str) -> str:
@@ -258,8 +259,8 @@ def test_executors_pass_their_arguments_to_the_provider(
     step = steps.archive_step(site, seen(3).nodes[0], "p1")
     assert step.undo is not None and step.undo.verb == "data.unshelve"
     assert steps.archive_step(site, seen(3).nodes[0], "p1", undo=False).undo is None
-    assert (steps.can_recover(site), steps.can_recover(PlanningProvider())) == (True, False)
-    able = (site, TogetherProvider(), OrchestratedProvider())
+    assert (is_managed(site), is_managed(PlanningProvider())) == (True, False)
+    able = (site, TogetherProvider(), PlanningProvider())
     assert [steps.can_force_new_cluster(capable) for capable in able] == [False, True, False]
 
 
@@ -279,7 +280,7 @@ def test_restore_records_the_initial_revision_except_for_pods() -> None:
     assert not hasattr(restored(pods), "args") and not pods.asked
 
 
-class Forces(Archives):
+class Forces(Archives, stubs(HasOfflineTools)):
     """A fake provider that records its calls."""
 
     def __init__(self, held: StoredData) -> None:

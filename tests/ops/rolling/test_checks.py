@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -19,6 +20,7 @@ from etcdtui.ops.rolling.checks import NODE_FAILURE_GRACE, is_healthy
 from tests.model.test_membership import at, seen
 from tests.ops.members.test_checks import follows, with_node
 from tests.ops.scripted import Cluster, clock, cluster
+from tests.ops.worlds import PlanningProvider
 
 __all__ = ["clock", "cluster"]
 
@@ -301,9 +303,9 @@ def test_downgrade_is_refused_without_a_leader(cluster: Cluster) -> None:
 
 
 @pytest.mark.parametrize("verb", ["release.switch", "release.install", "node.renew", "data.check-v2"])
-def test_executor_raises_not_offered_without_the_capability(cluster: Cluster, verb: str) -> None:
+def test_executor_raises_not_offered_without_the_capability(verb: str) -> None:
     with pytest.raises(NotOffered):
-        EXECUTORS[verb]({"node": "n1", "version": "3.5.9"}, cluster)
+        EXECUTORS[verb]({"node": "n1", "version": "3.5.9"}, SimpleNamespace(provider=PlanningProvider()))
 
 
 def test_learner_is_healthy_once_it_knows_the_leader() -> None:

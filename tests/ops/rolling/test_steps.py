@@ -15,7 +15,7 @@ from etcdtui.providers.base import Provider
 from tests.model.test_membership import seen
 from tests.ops.members.test_checks import with_node
 from tests.ops.rolling.test_checks import says
-from tests.ops.worlds import OrchestratedProvider, PlanningProvider
+from tests.ops.worlds import ManagingProvider, OrchestratedProvider, PlanningProvider
 
 
 class Releases:
@@ -53,7 +53,7 @@ class Pods(Releases, OrchestratedProvider):
         return f"restart {node} with {version}"
 
 
-class Hosts(Releases, PlanningProvider):
+class Hosts(Releases, ManagingProvider):
     """A fake provider that stops and starts nodes separately."""
 
 
@@ -125,7 +125,7 @@ def test_rolling_change_needs_managed_nodes_and_a_capable_provider() -> None:
     nowhere = tuple(replace(row, node=None) for row in seen(3).rows)
     with pytest.raises(UsageError, match="no member runs on a node of this profile"):
         plan_order(replace(seen(3), rows=nowhere))
-    with pytest.raises(NotOffered, match="paper providers cannot switch etcd versions"):
+    with pytest.raises(NotOffered, match="paper providers cannot manage nodes"):
         made(seen(3), PlanningProvider(), "3.5.9")
     assert plan_order(seen(3), 5.0).stable_for == 5.0
 

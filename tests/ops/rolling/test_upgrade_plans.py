@@ -22,13 +22,13 @@ from etcdtui.ops.engine.guards import GUARDS, evaluate
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling import actions
-from etcdtui.providers.capabilities import Release
+from etcdtui.providers.capabilities import HasHosts, Release
 from tests.etcd.test_newer_fields import HEADER, number, serving, text
 from tests.ops.rolling.test_plans import verbs
-from tests.ops.worlds import PlanningProvider, simple
+from tests.ops.worlds import ManagingProvider, PlanningProvider, simple, stubs
 
 
-class ReleasesProvider(PlanningProvider):
+class ReleasesProvider(ManagingProvider):
     """A fake provider that lists releases but can only plan, not switch."""
 
     def __init__(self, *versions: str) -> None:
@@ -113,7 +113,7 @@ def test_impossible_upgrades_are_refused_with_a_reason(
         actions.plan_upgrade(Request(versions(*now), provider, options={"version": target}))
 
 
-class Packaged(ReleasesProvider):
+class Packaged(ReleasesProvider, stubs(HasHosts)):
     """A provider that can install releases, but whose nodes run a packaged etcd that cannot be switched."""
 
     def describe_switch(self, node: str, version: str) -> str:

@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import RunState
-from etcdtui.providers.capabilities import Growable, NewNode
+from etcdtui.providers.capabilities import ManagesNodes, NewNode
 from etcdtui.providers.local.demo import attach_demo, open_demo
 from etcdtui.providers.local.ports import port_of
 from etcdtui.providers.local.provider import LocalProvider
@@ -54,7 +54,7 @@ def join(provider: LocalProvider, place: NewNode) -> None:
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_node_is_added_and_decommissioned(tmp_path: Path, version: str) -> None:
     with demo(tmp_path, 1, version=version) as provider:
-        assert isinstance(provider, Growable)
+        assert isinstance(provider, ManagesNodes)
         wait_healthy(provider)
         etcdctl(provider, "put", "color", "blue")
         (place,) = provider.propose_nodes(1)

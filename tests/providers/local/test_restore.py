@@ -13,7 +13,7 @@ import pytest
 from etcdtui.errors import EtcdError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.storage.database import read_file
-from etcdtui.providers.capabilities import Restorable, Upgradable
+from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.local.binaries import version_of
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
@@ -36,8 +36,7 @@ def snapshot_of(provider: LocalProvider, path: Path) -> str:
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_three_nodes_are_restored_into_a_new_cluster(tmp_path: Path, version: str) -> None:
     with demo(tmp_path / "c", 3, version=version) as provider:
-        assert isinstance(provider, Restorable)
-        assert isinstance(provider, Upgradable)
+        assert isinstance(provider, ManagesNodes)
         wait_healthy(provider)
         etcdctl(provider, "put", "color", "blue")
         file = snapshot_of(provider, tmp_path / "saved.db")

@@ -240,7 +240,7 @@ class DataDir:
         return f"a helper pod starts, with {tool[1]}"
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        """Return the free space on a running pod's volume; see `HasDisks`.
+        """Return the free space on a running pod's volume; see `ManagesNodes`.
 
         Queries the kubelet first, then a shell in the pod. Returns no disks if neither is available.
         """
@@ -372,7 +372,7 @@ class DataDir:
         return self._inspect(self._pods.create(node))
 
     def data_files(self, node: str) -> ShellFiles:
-        """Return the database and WAL files on a stopped pod's volume; see `HasDataFiles`."""
+        """Return the database and WAL files on a stopped pod's volume; see `ManagesNodes`."""
         return self._files(self._pods.create(node))
 
     def write_data_file(self, node: str, name: str, content: bytes) -> None:

@@ -36,7 +36,7 @@ _CONTAINER_FIELDS = ("command", "args", "env")
 
 
 class Reconfiguration:
-    """Implements `HasNodeFiles` and `CanChangeSettings` for one StatefulSet."""
+    """Changes the files and settings of one StatefulSet."""
 
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
@@ -108,7 +108,7 @@ class Reconfiguration:
         reader = self._client.reader()
         return reader.set_path if kind == _SET else f"{reader.core}/{kind}s/{name}"
 
-    # -- CanChangeSettings -----------------------------------------------------------------
+    # -- settings --------------------------------------------------------------------------
 
     def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
         edits = self._edits(node, changes)

@@ -115,7 +115,7 @@ def _real_path(host: Host, path: str) -> str:
 
 
 def apply(files: Files, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
-    """See `CanChangeSettings.apply_settings`."""
+    """See `ManagesNodes.apply_settings`."""
     host = files.host
     source = settings.read(host)
     edits = _edits(host, source, changes)
@@ -136,7 +136,7 @@ def apply(files: Files, changes: Changes, paths: Sequence[str], backup_id: str) 
 
 
 def revert(files: Files, paths: Sequence[str], backup_id: str) -> str:
-    """See `CanChangeSettings.revert_settings`."""
+    """See `ManagesNodes.revert_settings`."""
     host = files.host
     if COMMAND_LINE not in paths:
         result = restore_files(files, [_real_path(host, path) for path in paths], backup_id)

@@ -72,7 +72,7 @@ def describe_copy(host: EtcdHost, archive_id: str, sole: SoleMember) -> str:
 
 
 def copy_archived(host: EtcdHost, archive_id: str, *, keep: bool, bump: int) -> str:
-    """Copy the archived data back as the data of a single-member cluster; see `CanForceNewCluster`."""
+    """Copy the archived data back as the data of a single-member cluster; see `HasOfflineTools`."""
     host.require_stopped("copied")
     path = host.data_dir.path()
     if not host.data_dir.holds_member():

@@ -97,6 +97,6 @@ def sign(host: EtcdHost, key_path: str, data: bytes) -> bytes:
 
 
 def kubeadm_renew(host: EtcdHost, name: str) -> None:
-    """See `HasKubeadm`."""
+    """See `HasHosts`."""
     result = host.shell.sudo(["kubeadm", "certs", "renew", name], timeout=KUBEADM_TIMEOUT)
     checked(result, f"{host.name}: kubeadm certs renew {name}")
