@@ -21,7 +21,7 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Changed, Context, executor
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Changed, Context, Lock, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.maintenance.executors import voter
@@ -101,7 +101,7 @@ def authenticated(context: Context) -> Authenticated:
     return context.provider
 
 
-@executor("auth.root")
+@executor("auth.root", Lock.CLUSTER)
 def _root(args: Args, context: Context) -> str:
     """Create the root user. Args: ``kept`` (ID of the password)."""
     api, root = voter(context), Credentials(ROOT, executors.get_secret(args["kept"]))
@@ -123,7 +123,7 @@ def _root(args: Args, context: Context) -> str:
     return f"{result}, with the role root"
 
 
-@executor("auth.user")
+@executor("auth.user", Lock.CLUSTER)
 def _user(args: Args, context: Context) -> str:
     """Create an additional user. Args: ``user``, ``kept`` (ID of the password), ``access``, ``prefix``."""
     api, name = voter(context), args["user"]
@@ -147,7 +147,7 @@ def _user(args: Args, context: Context) -> str:
     return f"{sanitize(name)} {result}, with a role of the same name"
 
 
-@executor("auth.enable")
+@executor("auth.enable", Lock.CLUSTER)
 def _enable(args: Args, context: Context) -> str:
     """Enable authentication and verify it by logging in as root. Args: ``kept`` (ID of the password)."""
     api, provider = voter(context), authenticated(context)
@@ -183,7 +183,7 @@ def _switch(context: Context, call: Callable[[float], None], *, on: bool) -> Non
             raise OutcomeUnknown(error.message, error.hint) from error
 
 
-@executor("auth.disable")
+@executor("auth.disable", Lock.CLUSTER)
 def _disable_now(_args: Args, context: Context) -> str:
     api = voter(context)
     if not api.auth_is_on(CALL_TIMEOUT):

@@ -14,7 +14,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import auth
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.executors import Context, executor, report_progress
+from etcdtui.ops.engine.executors import Context, Lock, executor, report_progress
 from etcdtui.ops.engine.guards import Answer, evaluate, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult, verification
@@ -113,7 +113,7 @@ def _resize(args: Args, context: Context) -> str:
     return orchestrated(context.provider).resize(args["members"])
 
 
-@executor("found.look")
+@executor("found.look", Lock.NONE)
 @executor("found.do")
 def _run_step(args: Args, context: Context) -> str:
     """Run one of the provider's bootstrap steps. Args: ``piece`` (the step ID)."""

@@ -16,7 +16,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, get_secret, put_secret
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Lock, executor, get_secret, put_secret
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.maintenance.executors import voter
@@ -106,7 +106,7 @@ def _writes_accepted(args: Args, state: ClusterState) -> Answer:
     return Answer(True, figures.sentence())
 
 
-@executor("key.put")
+@executor("key.put", Lock.CLUSTER)
 def _put(args: Args, context: Context) -> str:
     """Write a key.
 
@@ -123,7 +123,7 @@ def _put(args: Args, context: Context) -> str:
     return f"{sanitize(args['key'])} written"
 
 
-@executor("key.delete")
+@executor("key.delete", Lock.CLUSTER)
 def _delete(args: Args, context: Context) -> str:
     """Delete a key. Args: ``key``, ``mod_revision``."""
     api, key = voter(context), to_bytes(args["key"])

@@ -22,7 +22,7 @@ from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION,
 from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.versions import parse_version
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Lock, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.maintenance import steps as maintenance_steps
@@ -323,7 +323,7 @@ def _update_profile(provider: Provider, changes: Changes) -> tuple[tuple[Step, .
     return profile_step(provider, {f"settings.{name}": value for name, value in typed.items()})
 
 
-@executor("profile.update")
+@executor("profile.update", Lock.CLUSTER)
 def _write_profile(args: Args, context: Context) -> str:
     """Write values into the profile's `bootstrap` section. Args: ``values``."""
     provider = context.provider

@@ -21,7 +21,7 @@ from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
-from etcdtui.ops.engine.executors import FRESH_TIMEOUT, READ_ONLY_VERBS, only_reads
+from etcdtui.ops.engine.executors import FRESH_TIMEOUT, only_reads
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_if_temporary
@@ -39,7 +39,7 @@ _SEVERITY = {
 }
 
 
-_CHECKING = READ_ONLY_VERBS | {"restore.rehearse", "node.require-data"}
+_CHECKING = {"restore.rehearse", "node.require-data"}
 _REPLACING_VERBS = frozenset({"node.restore", "data.copy"})
 _RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-all", "stop-all"})
 _REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
@@ -48,7 +48,7 @@ _REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
 
 def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
     """Return the changes that a plan makes. Titles and checks are omitted: they differ between releases."""
-    changing = (step for step in plan.steps if step.verb not in _CHECKING)
+    changing = (step for step in plan.steps if step.verb not in _CHECKING and not only_reads([step]))
     return [(step.verb, step.args.get("node"), step.args.get("member")) for step in changing]
 
 

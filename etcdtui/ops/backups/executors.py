@@ -10,7 +10,7 @@ from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.save_snapshot import SaveResult
 from etcdtui.ops.backups.store import SnapshotStore
-from etcdtui.ops.engine.executors import Context, executor, report_progress
+from etcdtui.ops.engine.executors import Context, Lock, executor, report_progress
 from etcdtui.ops.engine.plan import Args
 from etcdtui.providers.orchestrated import orchestrated
 
@@ -22,8 +22,8 @@ def progress_reporter(expected: str) -> Callable[[int], None]:
     return lambda size: report_progress(f"{si_bytes(size)} of {expected}")
 
 
-@executor("snapshot.save")
-@executor(SAVE_TO_STORE)
+@executor("snapshot.save", Lock.NONE)
+@executor(SAVE_TO_STORE, Lock.NONE)
 def _save(args: Args, context: Context) -> str:
     """Save a snapshot of a member and apply the retention.
 

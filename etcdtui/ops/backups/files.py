@@ -23,7 +23,7 @@ from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.address import is_address, split
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.store import SnapshotStore
-from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.executors import Context, Lock, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.ops.engine.store import PlanStore
 
@@ -189,7 +189,7 @@ def forget_steps(path: Path) -> tuple[Step, ...]:
     return (Step(verb=_DELETE_COPY, args={"name": path.name}, title=title, call=f"rm {path}"),)
 
 
-@executor(_DELETE_COPY)
+@executor(_DELETE_COPY, Lock.CLUSTER)
 def _delete_copy(args: Args, _context: Context) -> str:
     """Delete a cached copy. Args: ``name`` of its file."""
     copy = _cache() / Path(args["name"]).name

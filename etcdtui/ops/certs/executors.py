@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.executors import Context, Lock, executor
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.reconfigure import producer
 
@@ -18,7 +18,7 @@ def _files(node: str, args: Args, context: Context) -> Mapping[str, bytes]:
     return (files.new_leaves if "leaves" in args else files.new_bundles)(node, args, context)
 
 
-@executor("certs.local")
+@executor("certs.local", Lock.CLUSTER)
 def _local(args: Args, context: Context) -> str:
     """Replace files on this machine. Args: ``paths``, ``backup``, and ``args`` unless it restores them."""
     from etcdtui.ops.certs.files import change_here
@@ -26,7 +26,7 @@ def _local(args: Args, context: Context) -> str:
     return change_here(_files("", args["args"], context) if "args" in args else None, args, context)
 
 
-@executor("certs.round")
+@executor("certs.round", Lock.CLUSTER)
 def _round(args: Args, context: Context) -> str:
     from etcdtui.ops.certs.files import record_round
 

@@ -13,6 +13,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar, copy_context
+from enum import IntEnum
 from typing import Protocol, Self
 
 from etcdtui.errors import GuardRefused, NotOffered, PlanStale, StepCancelled, UsageError
@@ -93,21 +94,20 @@ FRESH_TIMEOUT = 6.0
 CALL_TIMEOUT = 8.0
 """Timeout in seconds for an etcd request. etcd itself gives up after 5 s plus two election timeouts."""
 
-EXECUTORS: dict[str, Executor] = {}
 
-READ_ONLY_VERBS = frozenset(
-    {
-        "wait",
-        "data.check-v2",
-        "found.look",
-        "snapshot.save",
-        "backup.save",
-        "snapshot.check",
-        "hash.compare",
-        "keys.count",
-    }
-)
-"""Verbs that do not modify the cluster. A plan that uses only these verbs needs no lock."""
+class Lock(IntEnum):
+    """The lock that a step needs. A plan takes the strongest lock of its steps."""
+
+    NONE = 0
+    """The step does not modify the cluster."""
+    CLUSTER = 1
+    """The change lock, a key in etcd. Enough for a step that leaves the nodes alone."""
+    NODES = 2
+    """The change lock and the lock on the nodes, which holds even if etcd goes down."""
+
+
+EXECUTORS: dict[str, Executor] = {}
+_LOCKS: dict[str, Lock] = {}
 
 SLOW_STOP_THRESHOLD = 2.0
 """Delay in seconds before a slow stop is explained. Without watching clients, etcd stops within 1 s."""
@@ -116,10 +116,11 @@ REPORT_INTERVAL = 0.5
 """Minimum interval in seconds between progress reports of a step."""
 
 
-def executor(verb: str) -> Callable[[Executor], Executor]:
+def executor(verb: str, lock: Lock = Lock.NODES) -> Callable[[Executor], Executor]:
+    """Register the executor of a verb with the lock that it needs, by default the strongest."""
 
     def enter(function: Executor) -> Executor:
-        EXECUTORS[verb] = function
+        EXECUTORS[verb], _LOCKS[verb] = function, lock
         return function
 
     return enter
@@ -145,9 +146,13 @@ def other_member(step: Step, state: ClusterState) -> Member | None:
     return row.member if row is not None and row.member is not None and row.member.id != member else None
 
 
+def required_lock(steps: Iterable[Step]) -> Lock:
+    return max((_LOCKS.get(step.verb, Lock.NODES) for step in steps), default=Lock.NONE)
+
+
 def only_reads(steps: Iterable[Step]) -> bool:
     """Return whether none of the steps modifies the cluster."""
-    return all(step.verb in READ_ONLY_VERBS for step in steps)
+    return required_lock(steps) is Lock.NONE
 
 
 _listener: ContextVar[Callable[[str], None] | None] = ContextVar("listener", default=None)
@@ -285,7 +290,7 @@ def _kill(args: Args, context: Context) -> str:
     return killable(context.provider).kill_node(args["node"])
 
 
-@executor("wait")
+@executor("wait", Lock.NONE)
 def _wait(_args: Args, _context: Context) -> str:
     """Do nothing. The waiting happens in the step's verification."""
     return ""

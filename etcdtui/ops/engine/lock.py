@@ -32,14 +32,13 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine import store
 from etcdtui.ops.engine.audit import who
-from etcdtui.ops.engine.executors import Context
+from etcdtui.ops.engine.executors import Context, Lock, required_lock
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.store import Owner
 from etcdtui.providers import base
 from etcdtui.providers.base import Lockable, Provider, boottime
 
-_NODE_VERB_PREFIXES = ("node.", "nodes.", "data.", "release.", "found.", "restore.")
 REQUEST_TIMEOUT = 1.5
 """Timeout in seconds for each lock request to etcd."""
 T = TypeVar("T")
@@ -126,7 +125,7 @@ class NodeLock:
         self._provider = provider if isinstance(provider, Lockable) else None
         self._holder = holder.encode().decode()
         self._lock: base.NodeLock | None = None
-        self.wanted = any(step.verb.startswith(_NODE_VERB_PREFIXES) for step in plan.steps)
+        self.wanted = required_lock(plan.steps) is Lock.NODES
         """Whether the plan acts on nodes, so that etcd may go down while it runs."""
         self.problem = ""
         """The reason why locking failed; empty if it succeeded or the provider has no node lock."""

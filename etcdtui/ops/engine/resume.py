@@ -24,8 +24,8 @@ from etcdtui.ops.engine.verifications import run_check
 
 _REBUILDS = ("restore", "recover-quorum", "salvage")
 _SAVES = {"snapshot.save", "backup.save"}
-_READ_ONLY_VERBS = executors.READ_ONLY_VERBS - _SAVES | {"restore.rehearse", "node.require-data", "v2.save"}
-"""Steps that leave nothing to undo."""
+_NOTHING_TO_UNDO = {"restore.rehearse", "node.require-data", "v2.save"}
+"""Steps that need a lock but leave nothing to undo."""
 _NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.switch")
 """Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
 _SKIPPED_ON_REPEAT = ("node-running", "node-stopped", "no-member")
@@ -367,10 +367,15 @@ def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -
         # The member was never added or is already gone, so the plan only verifies that.
         check = Check("member-gone", {**gone.args, "member": gone.args["member"] or 0})
         steps = (wait_step(f"check: {gone.title}", check, 30.0),)
-    lasting = [step for step in executed if step.own_undo is None and step.verb not in _READ_ONLY_VERBS]
+    changes = [
+        step
+        for step in executed
+        if step.verb in _SAVES or not (step.verb in _NOTHING_TO_UNDO or executors.only_reads([step]))
+    ]
+    lasting = [step for step in changes if step.own_undo is None]
     plan = interrupted.entry.plan
     if not steps:
-        if all(step.verb in _READ_ONLY_VERBS for step in executed):
+        if not changes:
             raise UsageError("nothing was changed yet", f"etcdtui forget {interrupted.id}, or resume it")
         raise UsageError(
             f"nothing of {sanitize(plan.title)!r} can be undone",

@@ -12,7 +12,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.engine.executors import FRESH_TIMEOUT, Context, executor
+from etcdtui.ops.engine.executors import FRESH_TIMEOUT, Context, Lock, executor
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.maintenance.executors import COMPACTED
 
@@ -45,7 +45,7 @@ def compare_others_step(row: EndpointRow) -> Step:
     )
 
 
-@executor("hash.compare")
+@executor("hash.compare", Lock.NONE)
 def _compare(args: Args, context: Context) -> str:
     """Compare HashKV of all voters up to their lowest revision. Raises Refused if they differ.
 
@@ -119,7 +119,7 @@ def count_step(cluster_id: int, keys: int | None, revisions: list[int], file: Pa
     )
 
 
-@executor("keys.count")
+@executor("keys.count", Lock.NONE)
 def _count(args: Args, context: Context) -> str:
     """Check that all voters belong to the cluster and have the same number of keys.
 

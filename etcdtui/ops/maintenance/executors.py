@@ -17,6 +17,7 @@ from etcdtui.ops.engine.executors import (
     EXECUTORS,
     FRESH_TIMEOUT,
     Context,
+    Lock,
     executor,
     report_progress,
 )
@@ -50,7 +51,7 @@ def voter(context: Context) -> EtcdWriter:
 # -- compacting ------------------------------------------------------------------------------
 
 
-@executor("store.compact")
+@executor("store.compact", Lock.CLUSTER)
 def _compact(args: Args, context: Context) -> str:
     """Compact the history. Args: see `compact_step`."""
     revision, api = args["revision"], voter(context)
@@ -100,7 +101,7 @@ def _compact_others(revision: int, context: Context) -> str:
 # -- defragmenting ---------------------------------------------------------------------------
 
 
-@executor("member.defrag")
+@executor("member.defrag", Lock.CLUSTER)
 def _defrag(args: Args, context: Context) -> str:
     """Defragment a member, transferring leadership first if it is the leader. Args: ``member`` (ID)."""
     state = context.fresh(FRESH_TIMEOUT)
@@ -185,7 +186,7 @@ def _applied(api: EtcdWriter) -> int:
 # -- alarms and test writes ------------------------------------------------------------------
 
 
-@executor("alarm.disarm")
+@executor("alarm.disarm", Lock.CLUSTER)
 def _disarm(args: Args, context: Context) -> str:
     """Disarm all active alarms of one type. Args: ``kind``."""
     api, kind = voter(context), args["kind"]
@@ -196,7 +197,7 @@ def _disarm(args: Args, context: Context) -> str:
     return f"alarm {kind} disarmed on {names}" if raised else "nothing to disarm"
 
 
-@executor("write.prove")
+@executor("write.prove", Lock.CLUSTER)
 def _verify_writes(args: Args, context: Context) -> str:
     """Write the probe key, read it back and delete it. Args: ``value``."""
     api, key, value = voter(context), PROBE.encode(), str(args["value"]).encode()

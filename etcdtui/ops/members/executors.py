@@ -23,6 +23,7 @@ from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     FRESH_TIMEOUT,
     Context,
+    Lock,
     executor,
     report_member,
     report_progress,
@@ -54,7 +55,7 @@ Kubernetes DNS can return a pod's old address for 30 s. etcd counts a new connec
 # -- the membership ------------------------------------------------------------------------
 
 
-@executor("member.add")
+@executor("member.add", Lock.CLUSTER)
 def _add(args: Args, context: Context) -> str:
     """Call Cluster.MemberAdd on the leader.
 
@@ -97,7 +98,7 @@ def _add(args: Args, context: Context) -> str:
     return f"added {name} as a {'learner' if args['learner'] else 'voter'}"
 
 
-@executor("member.promote")
+@executor("member.promote", Lock.CLUSTER)
 def _promote(args: Args, context: Context) -> str:
     """Call Cluster.MemberPromote on the leader. Args: the member."""
     state = context.fresh(FRESH_TIMEOUT)
@@ -116,7 +117,7 @@ def _promote(args: Args, context: Context) -> str:
     return f"promoted {name}"
 
 
-@executor("member.remove")
+@executor("member.remove", Lock.CLUSTER)
 def _remove(args: Args, context: Context) -> str:
     """Call Cluster.MemberRemove on another member and confirm the removal with all responding members.
 
@@ -146,7 +147,7 @@ def _remove(args: Args, context: Context) -> str:
     return f"{moved}removed {name}, confirmed by {confirmed_by}"
 
 
-@executor("member.update")
+@executor("member.update", Lock.CLUSTER)
 def _update(args: Args, context: Context) -> str:
     """Call Cluster.MemberUpdate on the leader. Args: ``member``, ``peer_urls``."""
     state = context.fresh(FRESH_TIMEOUT)

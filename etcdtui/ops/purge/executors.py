@@ -17,6 +17,7 @@ from etcdtui.ops import deleted_keys
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     Context,
+    Lock,
     executor,
     raise_if_cancelled,
     report_progress,
@@ -65,7 +66,7 @@ def _refuse_new_risks(selection: Selection, reviewed: Mapping[str, int]) -> None
         raise PlanStale(f"new since the review: {'; '.join(describe_risks(new))}", "run purge again")
 
 
-@executor(SAVE)
+@executor(SAVE, Lock.CLUSTER)
 def _save(args: Args, context: Context) -> str:
     """Select the reviewed keys again and save them.
 
@@ -97,7 +98,7 @@ def _save(args: Args, context: Context) -> str:
     return f"{count_keys(count)} saved to {path}{changed}"
 
 
-@executor(DELETE)
+@executor(DELETE, Lock.CLUSTER)
 def _delete(args: Args, context: Context) -> str:
     """Delete the keys of a file, except those that have changed. Safe to repeat. Args: as `_save`."""
     path = Path(args["file"])

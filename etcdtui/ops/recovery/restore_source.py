@@ -13,7 +13,7 @@ from etcdtui.ops.backups.executors import progress_reporter
 from etcdtui.ops.backups.save_snapshot import file_for
 from etcdtui.ops.backups.snapshots import NO_CHECKSUM, Origin, SnapshotError, SnapshotStatus, snapshot_status
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.executors import Context, Lock, executor
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.recovery.disk_space import missing_space, space_checks
 from etcdtui.providers.data_dir import StoredData
@@ -63,7 +63,7 @@ def restore_source(
     return RestoreSource(Path(args["path"]), status, origin, check, consequences)
 
 
-@executor("snapshot.check")
+@executor("snapshot.check", Lock.NONE)
 def _check(args: Args, context: Context) -> str:
     """Verify a snapshot file again. Args: ``path``; ``sha256``, as it was when planned.
 

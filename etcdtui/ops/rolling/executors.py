@@ -11,6 +11,7 @@ from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     FRESH_TIMEOUT,
     Context,
+    Lock,
     executor,
     report_progress,
 )
@@ -20,7 +21,7 @@ from etcdtui.providers.capabilities import managed, offline_tools, on_hosts
 from etcdtui.providers.orchestrated import orchestrated
 
 
-@executor("leader.move")
+@executor("leader.move", Lock.CLUSTER)
 def _move_leader(args: Args, context: Context) -> str:
     """Call Maintenance.MoveLeader on the leader.
 
@@ -78,7 +79,7 @@ def _upgrade(args: Args, context: Context) -> str:
     return orchestrated(context.provider).upgrade_node(args["node"], args["version"])
 
 
-@executor("data.check-v2")
+@executor("data.check-v2", Lock.NONE)
 def _check_v2(args: Args, context: Context) -> str:
     """Check that a node holds no data of the v2 API. Args: ``node``."""
     return offline_tools(context.provider).check_v2_store(args["node"])
@@ -105,7 +106,7 @@ def _enabled_downgrade(context: Context) -> str:
     return downgrade_target(state)
 
 
-@executor("downgrade.validate")
+@executor("downgrade.validate", Lock.CLUSTER)
 def _validate(args: Args, context: Context) -> str:
     """Call Maintenance.Downgrade VALIDATE, which changes nothing. Args: ``version``."""
     if target := _enabled_downgrade(context):
@@ -114,7 +115,7 @@ def _validate(args: Args, context: Context) -> str:
     return f"the cluster, at version {sanitize(version)}, can be downgraded to {args['version']}"
 
 
-@executor("downgrade.enable")
+@executor("downgrade.enable", Lock.CLUSTER)
 def _enable(args: Args, context: Context) -> str:
     """Call Maintenance.Downgrade ENABLE. Args: ``version`` (major.minor)."""
     if target := _enabled_downgrade(context):
@@ -125,7 +126,7 @@ def _enable(args: Args, context: Context) -> str:
     return f"the downgrade to {args['version']} is enabled"
 
 
-@executor("downgrade.cancel")
+@executor("downgrade.cancel", Lock.CLUSTER)
 def _cancel(_args: Args, context: Context) -> str:
     """Call Maintenance.Downgrade CANCEL on a member that reports the downgrade (it has the newer version)."""
     if not _enabled_downgrade(context):

@@ -9,7 +9,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.executors import Context, executor, report_progress
+from etcdtui.ops.engine.executors import Context, Lock, executor, report_progress
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.engine.store import PlanStore
@@ -97,7 +97,7 @@ def _fits(args: Args, state: ClusterState) -> Answer:
     return Answer(True, f"{si_bytes(args['bytes'])} fit into the database")
 
 
-@executor(VERB)
+@executor(VERB, Lock.CLUSTER)
 def _write_back(args: Args, context: Context) -> str:
     """Write the keys of a file. Args: ``chosen``, its name; ``keys``, their number."""
     api, chosen = voter(context), ChosenKeys(args["chosen"])

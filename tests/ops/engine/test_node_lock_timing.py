@@ -5,15 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import NodeError, NodesLocked
-from etcdtui.ops.engine import store
+from etcdtui.ops.engine import executors, store
 from etcdtui.ops.engine.audit import AuditLog
-from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock
-from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.executors import Lock, executor
+from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock, find
+from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.ops.engine.runner import run
 from tests.ops.engine.test_lock_timing import taken as takes_the_key
 from tests.ops.engine.test_runner_timing import planned
@@ -149,3 +151,26 @@ def test_plan_fails_if_the_node_lock_is_taken_over(nodes: Nodes) -> None:
     result = run(again, nodes, lock=LOCK)
     assert (result.outcome, nodes.sent[:2]) == (FAILED, ALONE[:2])
     assert "another console has locked the nodes: ops@bastion has" in result.message
+
+
+@pytest.mark.parametrize(
+    ("verb", "declared", "locks"),
+    [
+        ("node.look", (Lock.NONE,), (False, False)),
+        ("node.label", (Lock.CLUSTER,), (True, False)),
+        ("note.write", (Lock.NODES,), (True, True)),
+        ("note.write", (), (True, True)),
+    ],
+)
+def test_plan_holds_the_locks_that_its_executors_declare(nodes: Nodes, verb, declared, locks) -> None:
+    held = []
+
+    def record(_args, context) -> str:
+        held.append((find(context, LOCK.key)[0] is not None, nodes.holder == "us"))
+        return ""
+
+    steps = (Step("wait", {}, "wait", ""), Step(verb, {}, "step", ""))
+    with patch.dict(executors.EXECUTORS), patch.dict(executors._LOCKS):
+        executor(verb, *declared)(record)
+        run(replace(planned(nodes, "restart-node"), steps=steps), nodes, lock=LOCK)
+    assert held == [locks]
