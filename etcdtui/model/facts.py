@@ -173,8 +173,8 @@ class ClusterFacts:
     unchecked: tuple[Unchecked, ...] = ()
     certificate_count: int = 0
     """The number of different certificates that were read. `condensed` preserves it."""
-    kubernetes_compacts: bool = False
-    """Whether kube-apiserver's compaction key exists. Only read if the store looks uncompacted."""
+    kubernetes_compacts: bool | None = False
+    """Whether kube-apiserver's compaction key exists in an uncompacted store; None if the read failed."""
     valid_since: float | None = None
     """Unix time since which no certificate has had a fatal problem; None while one has."""
 

@@ -134,7 +134,7 @@ RULES = (
          "the database uses 80 % of its quota, or will reach the quota within 4 hours",
          "At the quota etcd rejects writes.", "op-guide/maintenance/"),
     Rule("compaction",
-         "nothing compacts the store, and it has 100,000 old revisions or uses 10 % of its quota",
+         "an uncompacted store has 100,000 old revisions or 10 % of its quota, or auto-compaction differs",
          "Auto-compaction is off by default, so the database grows until NOSPACE.", "op-guide/maintenance/"),
     Rule("snapshots",
          "a scheduled snapshot is overdue: 30 minutes late for `every: 6h`, 2 hours for `24h`",

@@ -6,10 +6,11 @@ import shlex
 from collections.abc import Iterator, Mapping
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
+from etcdtui.model.durations import parse_duration
 from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts, MemberSettings
 from etcdtui.model.findings.base import critical, not_checked, ok, warning
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.settings.effective import GO_DURATION, differences
+from etcdtui.model.settings.effective import differences
 from etcdtui.model.settings.setting import describe
 from etcdtui.model.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
@@ -22,6 +23,7 @@ OVERDUE_QUOTA_SHARE = 0.5
 """The higher threshold for a store that was compacted before, because a periodic job may compact it."""
 KEPT_REVISIONS = 1000
 USELESS_RETENTION_HOURS = 720
+_LEADER_ONLY = "Only the leader compacts the store, and it uses its own settings."
 _RETENTION, _MODE = "auto-compaction-retention", "auto-compaction-mode"
 
 
@@ -161,44 +163,58 @@ def uncompacted_history(state: ClusterState) -> tuple[int, int] | None:
 
 
 def compaction(state: ClusterState) -> Iterator[Finding]:
-    """Report a store whose history grows because neither etcd nor Kubernetes compacts it."""
-    facts = state.facts
+    """Report a store that nothing compacts, now or after an election: only the leader's setting counts."""
+    facts, leader = state.facts, state.leader_row
     if facts is None or facts.kubernetes_compacts:
         return
-    manual = f"set {_RETENTION}=1h and {_MODE}=periodic on all members, and restart them one at a time"
-    enable = _set(f"{_RETENTION}=1h {_MODE}=periodic")
-    members = list(facts.settings.values())
-    enabled = [own for own in members if own.get(_RETENTION, "0") not in ("", "0", "0s")]
-    flaws = [_retention_flaw(own) for own in enabled]
-    if not all(flaws):
-        return
-    history = uncompacted_history(state)
-    if history is None:
-        if any(own.get(_MODE) == "revision" for own in enabled):
-            yield warning(COMPACTION, f"auto-compaction never runs: {flaws[0]}", enable, manual=manual)
-        return
-    compacted, old = history
-    is_known_off = bool(members) and all(own.is_complete for own in members)
-    if compacted and not is_known_off:
-        return
-    reason = (
-        flaws[0] if flaws else "auto-compaction is off" if is_known_off else "it has never been compacted"
-    )
-    yield warning(
-        COMPACTION,
-        f"the store is not being compacted and keeps {old:,} old revisions: {reason}",
-        enable,
-        Remedy("compact", options=(("keep", str(min(KEPT_REVISIONS, old // 10))),)),
-        cause=f"The database grows until NOSPACE. To prevent that, {manual}.",
-        manual=manual,
-    )
+    flaws = {name: flaw for name, own in facts.settings.items() if (flaw := compaction_flaw(own)) is not None}
+    working = [facts.settings[name] for name, flaw in flaws.items() if not flaw]
+    retention, mode = (working[0].get(_RETENTION), working[0].get(_MODE)) if working else ("1h", "")
+    values = sanitize(f"{_RETENTION}={retention}", 100), sanitize(f"{_MODE}={mode or 'periodic'}", 100)
+    enable = _set(" ".join(values))
+    manual = f"set {' and '.join(values)} on all members, and restart them one at a time"
+    compacted, old = uncompacted_history(state) or (0, 0)
+    if leader is not None and leader.name in flaws:
+        reason = flaws[leader.name] and f"on the leader {sanitize(leader.name, 60)}, {flaws[leader.name]}"
+    else:
+        reason = "" if compacted or working else "it has never been compacted"
+    broken = {name: flaw for name, flaw in flaws.items() if flaw}
+    if old and reason and facts.kubernetes_compacts is None:
+        yield not_checked(COMPACTION, "could not read whether Kubernetes compacts the store")
+    elif old and reason:
+        yield warning(
+            COMPACTION,
+            f"the store is not being compacted and keeps {old:,} old revisions: {reason}",
+            enable,
+            Remedy("compact", options=(("keep", str(min(KEPT_REVISIONS, old // 10))),)),
+            cause=f"The database grows until NOSPACE. To prevent that, {manual}.",
+            manual=manual,
+        )
+    elif broken and (working or any(_MODE in flaw for flaw in broken.values())):
+        when = f" while {sanitize(' or '.join(broken), 200)} is the leader" if working else ""
+        text = f"auto-compaction never runs{when}: {'; '.join(dict.fromkeys(broken.values()))}"
+        yield warning(COMPACTION, text, enable, cause=_LEADER_ONLY, manual=manual)
+    elif len({(own.get(_MODE) or "periodic", _retention_hours(own)) for own in working}) > 1:
+        listed = _by_value(differences(facts.settings, _RETENTION, "0"))
+        text = f"the members have different values of {_RETENTION} or {_MODE}: {listed}"
+        yield warning(COMPACTION, text, enable, cause=_LEADER_ONLY, manual=manual)
 
 
-def _retention_flaw(own: MemberSettings) -> str:
-    """Return the reason that an auto-compaction setting has no effect; empty if it works."""
-    retention = own.values[_RETENTION]
+def compaction_flaw(own: MemberSettings) -> str | None:
+    """Return the reason that a member does not compact as the leader; empty if it does, None if unknown."""
+    retention, hours = own.values.get(_RETENTION), _retention_hours(own)
+    if hours is None or (retention is None and not own.is_complete):
+        return None
+    if retention is None or not hours:
+        return "auto-compaction is off"
+    is_number = retention.value.isdecimal()
     if own.get(_MODE) == "revision":
-        is_duration = GO_DURATION.fullmatch(retention.value)
-        return f"{describe(retention)} is a duration, but {_MODE} is revision" if is_duration else ""
-    is_long = retention.value.isdecimal() and int(retention.value) >= USELESS_RETENTION_HOURS
+        return "" if is_number else f"{describe(retention)} is a duration, but {_MODE} is revision"
+    is_long = is_number and hours >= USELESS_RETENTION_HOURS
     return f"{describe(retention)} means {retention.value} hours, not revisions" if is_long else ""
+
+
+def _retention_hours(own: MemberSettings) -> float | None:
+    text = own.get(_RETENTION) or "0"
+    number = parse_duration(text)
+    return number if number is None or text.isdecimal() else number / 3600

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
-from etcdtui.model.settings.values import compacts
+from etcdtui.model.findings.settings import compaction_flaw
 from etcdtui.model.space import MIN_FREE, MIN_FREE_PERCENT, DefragRule, defrag_order, space_of, summary
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
 from etcdtui.ops.backups.actions import plan_save
@@ -380,15 +380,18 @@ def plan_free_space(request: Request) -> Plan:
 def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[str, ...]:
     """Warn that the alarm will return, unless etcd or Kubernetes is known to compact the store."""
     provider, cause = request.provider, "if nothing compacts the store"
+    # Only the leader compacts, and any voter can become the leader.
+    nodes = [voter.node.name for voter in request.state.voters if voter.node is not None]
     with contextlib.suppress(EtcdtuiError):
         if request.reader and request.reader(row.endpoint).get(b"compact_rev_key", CALL_TIMEOUT):
             return ()
     with contextlib.suppress(EtcdtuiError):
-        if request.reader and row.node is not None and isinstance(provider, HasNodeConfig):
-            settings = provider.node_config(row.node.name).settings
-            if compacts(settings):
+        if request.reader and nodes and isinstance(provider, HasNodeConfig):
+            flaws = {node: compaction_flaw(provider.node_config(node).settings) for node in nodes}
+            if set(flaws.values()) == {""}:
                 return ()
-            cause = "because auto-compaction is off" if settings.is_complete else cause
+            if broken := [node for node in nodes if flaws[node]]:
+                cause = f"because auto-compaction is off on {sanitize(', '.join(broken))}"
     command = "etcdtui settings set auto-compaction-mode=periodic auto-compaction-retention=1h"
     return (f"the alarm will return {cause}: run `{command}`",)
 

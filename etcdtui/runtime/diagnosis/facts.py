@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.facts import ClusterFacts, Role
@@ -126,13 +126,16 @@ class FactsWatcher:
             with contextlib.suppress(EtcdtuiError):
                 self._provider.renew_credentials()
 
-    def _is_kubernetes(self, state: ClusterState) -> bool:
+    def _is_kubernetes(self, state: ClusterState) -> bool | None:
         """Return whether kube-apiserver compacts the store. Only asks if the store looks uncompacted."""
         leader = state.leader_row
         if leader is not None and uncompacted_history(state) is not None:
-            with contextlib.suppress(EtcdtuiError):
+            try:
                 reader = self._reader_of(leader.endpoint)
                 return reader.get(_KUBERNETES_COMPACTION_KEY, HANDSHAKE_TIMEOUT) is not None
+            except EtcdtuiError as error:
+                # Kubernetes does not use etcd's roles.
+                return False if isinstance(error, NotPermitted) else self._facts.kubernetes_compacts or None
         return self._facts.kubernetes_compacts
 
 
