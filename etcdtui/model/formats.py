@@ -1,12 +1,16 @@
-"""Format versions of the small JSON records that etcdtui stores.
+"""Format versions of the small JSON records and the Kubernetes annotations that etcdtui stores.
 
-A record without a ``format`` key has format 1. The key is only written from format 2 on, because older
-releases reject or drop some of these records if they contain an unknown key.
+Data without a number has format 1. Some records omit the 1, because older releases reject unknown keys.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
+
+from etcdtui.errors import ProviderError
+
+FORMAT_ANNOTATION = "etcdtui/format"
 
 
 def newer(record: Mapping[str, object]) -> str:
@@ -15,3 +19,23 @@ def newer(record: Mapping[str, object]) -> str:
     if not isinstance(number, int) or number <= 1:
         return ""
     return f"written by a newer etcdtui (format {number}, this one reads up to 1)"
+
+
+def require_known_format(record: Mapping[str, object], source: object) -> None:
+    """Raise ProviderError if the record that was read from `source` has a newer format."""
+    if why := newer(record):
+        raise ProviderError(f"{source}: {why}", "upgrade etcdtui")
+
+
+def with_format(values: Mapping[str, str | None]) -> dict[str, str | None]:
+    """Add the format to a patch of an object's own annotations. In a pod template it would restart pods."""
+    return {**values, FORMAT_ANNOTATION: "1" if any(values.values()) else None}
+
+
+def read_annotations(resource: Mapping[str, Any]) -> Mapping[str, str]:
+    """Return the annotations of a Kubernetes object. Raises ProviderError if ours have a newer format."""
+    values: Mapping[str, str] = resource["metadata"].get("annotations") or {}
+    if (number := values.get(FORMAT_ANNOTATION, "")[:9]).isdecimal():
+        source = f"annotations of {resource.get('kind', 'object')} {resource['metadata']['name']}"
+        require_known_format({"format": int(number)}, source)
+    return values

@@ -7,10 +7,12 @@ unrelated cluster, it may be stopped and replaced.
 from __future__ import annotations
 
 import contextlib
+import json
 from collections.abc import Iterable
 from pathlib import Path
 
 from etcdtui import paths
+from etcdtui.model.formats import require_known_format
 
 
 def record_successor(old_ids: Iterable[int], new_id: int) -> None:
@@ -18,7 +20,7 @@ def record_successor(old_ids: Iterable[int], new_id: int) -> None:
     for old_id in set(old_ids) - {new_id}:
         with contextlib.suppress(OSError):
             _file(old_id).parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-            paths.replace_file(_file(old_id), f"{new_id:x}\n")
+            paths.replace_file(_file(old_id), json.dumps({"format": 1, "successor": f"{new_id:x}"}))
 
 
 def was_replaced_by(old_id: int, current_id: int | None) -> bool:
@@ -27,8 +29,12 @@ def was_replaced_by(old_id: int, current_id: int | None) -> bool:
     while old_id != current_id and old_id not in visited:
         visited.add(old_id)
         try:
-            old_id = int(_file(old_id).read_text(), 16)
-        except (OSError, ValueError):
+            text = _file(old_id).read_text()
+            # A file without a format number holds only the ID.
+            record = json.loads(text) if text.startswith("{") else {"successor": text}
+            require_known_format(record, _file(old_id))
+            old_id = int(record["successor"], 16)
+        except (OSError, ValueError, KeyError, TypeError):
             return False
     return old_id == current_id
 

@@ -14,7 +14,9 @@ from typing import Any
 
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
-from etcdtui.model.formats import newer
+from etcdtui.model.formats import (
+    require_known_format,
+)
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import minor_version
@@ -183,8 +185,7 @@ def _move_back(archived: Path, data_dir: Path) -> None:
 
 def start_settings(note: dict[str, Any], archive: Path) -> dict[str, str]:
     """Return the start settings from a `NOTE` file. Raises ProviderError if it is damaged or too new."""
-    if why := newer(note):
-        raise ProviderError(f"{archive / NOTE}: {why}", "upgrade etcdtui")
+    require_known_format(note, archive / NOTE)
     if any(not isinstance(note.get(key), str) for key in _START_SETTINGS):
         raise ProviderError(f"{archive / NOTE}: damaged", "move the data back manually")
     return {key: note[key] for key in _START_SETTINGS}

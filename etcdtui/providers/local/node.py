@@ -18,7 +18,9 @@ import psutil
 
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import Node, RunState
-from etcdtui.model.formats import newer
+from etcdtui.model.formats import (
+    require_known_format,
+)
 from etcdtui.model.text import sanitize
 from etcdtui.providers.local import logs, ports
 from etcdtui.providers.local.cluster_file import JsonFile, NodeSpec, locked, write_json
@@ -50,8 +52,7 @@ class Run:
     @classmethod
     def from_json(cls, raw: Mapping[str, Any], path: Path) -> Run:
         """Parse the contents of a run file. Raises ProviderError if it is damaged or too new."""
-        if why := newer(raw):
-            raise ProviderError(f"{path}: {why}", "upgrade etcdtui")
+        require_known_format(raw, path)
         try:
             return cls(**{key: value for key, value in raw.items() if key != "format"})
         except TypeError as error:

@@ -73,12 +73,15 @@ def test_stop_does_not_overwrite_a_concurrent_replica_change(
 
 
 def test_stop_all_saves_the_replica_count_for_start_all(console: Console, three: Place) -> None:
+    template = three.get("statefulset", "etcd")["spec"]["template"]
     plan = console.prepare("stop-all")
     result = console.session.execute(plan, override="test")
     assert result.outcome.value == "done", result.message
     wait_until(lambda: not three.pods(), "no pod is left", 30, 0.5)
     with_annotation = three.get("statefulset", "etcd")["metadata"]["annotations"]
     assert with_annotation["etcdtui/stopped-from"] == "3"
+    assert with_annotation["etcdtui/format"] == "1"
+    assert three.get("statefulset", "etcd")["spec"]["template"] == template
     assert [n.run_state for n in console.session.fresh(5).nodes] == [RunState.STOPPED] * 3
     console.do("start-all")
     assert len(three.members()) == 3

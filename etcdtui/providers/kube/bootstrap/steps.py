@@ -16,6 +16,7 @@ from typing import Any
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap import Tls
+from etcdtui.model.formats import read_annotations, with_format
 from etcdtui.model.settings.etcd_config import is_token_of, token_of, unique_token
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.bootstrap import BootstrapStep, check_unchanged, is_bootstrapped, settings_in
@@ -131,7 +132,7 @@ class Installation:
             for path in paths(self.manifests):
                 existing = self.api.find(path)
                 if existing is not None and _is_marked(existing):
-                    self.api.patch(path, {"metadata": {"annotations": {MARK: None}}})
+                    self.api.patch(path, {"metadata": {"annotations": with_format({MARK: None})}})
         return result
 
     def _objects(self) -> list[Json]:
@@ -359,11 +360,11 @@ def _with_mark(manifest: Json, existing: Json | None) -> Json:
     """Add the bootstrap annotation to a manifest, unless the object existed before this bootstrap."""
     if existing is not None and not _is_marked(existing):
         return manifest
-    return {**manifest, "metadata": {**manifest["metadata"], "annotations": {MARK: UNFINISHED}}}
+    return {**manifest, "metadata": {**manifest["metadata"], "annotations": with_format({MARK: UNFINISHED})}}
 
 
 def _is_marked(existing: Json) -> bool:
-    return (existing["metadata"].get("annotations") or {}).get(MARK) == UNFINISHED
+    return read_annotations(existing).get(MARK) == UNFINISHED
 
 
 _PATHS = {

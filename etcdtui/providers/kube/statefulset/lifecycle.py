@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.model.formats import with_format
 from etcdtui.model.settings.config_file import of_file
 from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.settings.scripts import of_command
@@ -370,7 +371,10 @@ class Lifecycle:
     @staticmethod
     def _patch(replicas: int, stopped_from: int | None) -> dict[str, Any]:
         kept = str(stopped_from) if stopped_from is not None and stopped_from > replicas else None
-        return {"metadata": {"annotations": {STOPPED_FROM: kept}}, "spec": {"replicas": replicas}}
+        return {
+            "metadata": {"annotations": with_format({STOPPED_FROM: kept})},
+            "spec": {"replicas": replicas},
+        }
 
     def describe_replicas(self, replicas: int, stopped_from: int | None = None) -> str:
         """Describe the API call of `scale_to`. Raises ProviderError if an autoscaler would revert it."""

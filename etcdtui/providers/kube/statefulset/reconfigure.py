@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from etcdtui.errors import NodeError
+from etcdtui.model.formats import read_annotations, with_format
 from etcdtui.model.settings.arguments import changed_flags, of_argv
 from etcdtui.model.settings.config_file import changed_file
 from etcdtui.model.settings.setting import variable_of
@@ -58,6 +59,7 @@ class Reconfiguration:
             data = self._client.reader().api.find(self._url(kind, name))
             if data is None or data.get("immutable"):
                 raise NodeError(f"{node}: {kind} {name} {'is immutable' if data else 'does not exist'}")
+            read_annotations(data)  # refuses a newer format
 
     def replace_files(self, node: str, files: Mapping[str, bytes], backup_id: str) -> str:
         del node
@@ -243,8 +245,7 @@ def _contents(kind: str, data: Json) -> dict[str, str]:
 
 def _backup(kind: str, data: Json, backup_id: str) -> Contents:
     if kind != "secret":
-        annotations = data["metadata"].get("annotations") or {}
-        return dict(json.loads(annotations.get(f"etcdtui/before-{backup_id}", "{}")))
+        return dict(json.loads(read_annotations(data).get(f"etcdtui/before-{backup_id}", "{}")))
     suffix, entries = f".before-{backup_id}", _contents(kind, data).items()
     return {key.removesuffix(suffix): text or None for key, text in entries if key.endswith(suffix)}
 
@@ -256,7 +257,8 @@ def _body(kind: str, data: Json, new: Contents, backup: Contents, backup_id: str
         keys: Iterable[str] = {*_backup(kind, data, backup_id), *backup}
         copies = {f"{key}.before-{backup_id}": (backup[key] or "") if key in backup else None for key in keys}
         return {**body, "data": {**new, **copies}}
-    body["metadata"]["annotations"] = {f"etcdtui/before-{backup_id}": json.dumps(backup) if backup else None}
+    saved = json.dumps(backup) if backup else None
+    body["metadata"]["annotations"] = with_format({f"etcdtui/before-{backup_id}": saved})
     if kind != _SET:
         return {**body, "data": dict(new)}
     if text := new.get("container"):

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from etcdtui.model.formats import read_annotations
 from etcdtui.providers.kube.statefulset.owners import Owner, last_scaled_by, owners_of
 from etcdtui.providers.kube.statefulset.resources import (
     CLIENT,
@@ -209,7 +210,7 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
     container, scripts = resolve_container(data), member_scripts(data, files)
     ports = ports_of(container)
     config_map, config_file = file_at(next(iter(options(container, "config-file")), "/"), pod, container)
-    annotations = meta.get("annotations") or {}
+    annotations = read_annotations(data)
     annotation = str(annotations.get(STOPPED_FROM, ""))
     strategy, retention = spec.get("updateStrategy") or {}, spec.get("persistentVolumeClaimRetentionPolicy")
     return EtcdSet(
