@@ -24,7 +24,6 @@ from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT, FAULTY, binaries, missing
 
 __all__ = ["kube", "place", "pytest_terminal_summary"]
-pytest_plugins = ["tests.support.rerun"]
 
 # Use the same examples in every run and no deadline, so that a slow machine causes no random failures.
 settings.register_profile(

@@ -14,7 +14,6 @@ from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import prefix_range
-from tests.support.rerun import never_rerun
 from tests.support.timeouts import scaled_timeout
 
 PREFIX = b"writer/"
@@ -62,7 +61,6 @@ class Writer:
         pause: float = 0.02,
         prefix: bytes = PREFIX,
     ) -> None:
-        never_rerun()
         self._prefix = prefix
         self._urls = list(urls)
         self._current = current
