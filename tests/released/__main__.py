@@ -24,6 +24,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.paths import cache_dir
+from tests.released import stored
 
 HERE = Path(__file__).parent
 PARSER = r"""
@@ -160,8 +161,8 @@ class Release:
         argv = ("scale", "5", "--yes", "--local", "--dir", str(self.data))
         with self.start(*argv, stdout=subprocess.DEVNULL) as console:
             while console.poll() is None:
-                stored = [json.loads(file.read_text()) for file in self.state("plans/*.json")]
-                if any(state["mark"] == "begun" for plan in stored for state in plan["states"][2:]):
+                plans = [json.loads(file.read_text()) for file in self.state("plans/*.json")]
+                if any(state["mark"] == "begun" for plan in plans for state in plan["states"][2:]):
                     console.kill()
                 time.sleep(0.01)
 
@@ -252,6 +253,8 @@ def record(checkout: Path, folder: Path, home: Path) -> None:
             release.cluster(*words, "--save", str(home / f"{name}.json"))
             write(f"plan-{name}.json", (home / f"{name}.json").read_text())
         release.cluster("snapshot", "save")
+        if "purge" in commands:
+            stored.record_deletions(release, folder, write)
         release.interrupt()
         for file in release.state("plans/*.json"):
             write("interrupted.json", json.loads(file.read_text()))
@@ -266,6 +269,9 @@ def record(checkout: Path, folder: Path, home: Path) -> None:
         write("cluster.json", (release.data / "cluster.json").read_text())
     finally:
         release.run("demo", "--stop", "--dir", str(release.data))
+    if "certs rotate-ca" in commands:
+        stored.record_rotation(release, folder)
+        stored.record_annotations(release, write)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,80 @@
+"""Makes a release write the data that only special operations store. Needs the Kubernetes lab."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+
+from tests.ops.certs import test_real as tls
+from tests.ops.certs.support import Authority
+from tests.support.etcd import etcdctl
+from tests.support.kube import lab_up, namespace, wait_until
+
+KEYS = {"a": "one", "b/ü": "two\nlines", "empty": ""}
+"""The keys below each deleted prefix."""
+
+
+def _require(result: tuple[int, str]) -> str:
+    code, text = result
+    assert code == 0, text
+    return text
+
+
+def _configure(release, profile) -> str:
+    file = release.home / "profiles.yaml"
+    file.write_text(json.dumps({"profiles": {"p": profile}}))
+    return f"--config={file}"
+
+
+def record_deletions(release, folder, write) -> None:
+    """Record the keys that `del` and `purge` save, and the successor of the cluster after a restore."""
+    urls = [json.loads(_require(release.cluster("status", "-o", "json")))[0]["endpoint"]]
+
+    def get(prefix):
+        return json.loads(etcdctl(urls, "get", "--prefix", prefix, "-w", "json"))
+
+    before = {}
+    for command, flags in (("del", ["--prefix"]), ("purge", [])):
+        for key, value in KEYS.items():
+            etcdctl(urls, "put", f"/{command}/{key}", value)
+        before[command] = get(f"/{command}/")
+        _require(release.run(command, f"/{command}/", *flags, "--yes", "--endpoints", urls[0]))
+        (file,) = release.state("deleted/*.keys")
+        shutil.move(file, folder / f"{command}.keys")
+    etcdctl(urls, "snapshot", "save", str(release.home / "saved.db"))
+    _require(release.cluster("restore", "saved.db", "--yes", "--override", release.data.name))
+    shutil.copytree(release.state("successors")[0], folder / "successors", dirs_exist_ok=True)
+    write("etcdctl.json", {**before, "restored": get("/del/")})
+
+
+def record_rotation(release, folder) -> None:
+    """Record a CA rotation after its first round."""
+    root = release.home / "tls"
+    root.mkdir()
+    with tls.running(root, 1, Authority()) as cluster:
+        (config,) = cluster.cli.root.glob("config/etcdtui/*.yaml")
+        _require(release.run("certs", "rotate-ca", "p", "--yes", "--override=p", f"--config={config}"))
+    # Copied as it is: replacing a short host name would damage the certificates.
+    shutil.copyfile(release.state("pki/p/rotation.json")[0], folder / "rotation.json")
+
+
+def record_annotations(release, write) -> None:
+    """Record the objects of a cluster during its bootstrap, and after `settings set` and `stop-all`."""
+    with lab_up() as kube, namespace(kube) as place:
+        plan = {"members": 1, "image": kube.image(), "tls": "none", "run_as_user": 0, "storage": "1Gi"}
+        access = {"kubeconfig": kube.kubeconfig, "context": kube.context, "namespace": place.name}
+        words = ("p", "--yes", _configure(release, {"kind": "kube", **access, "bootstrap": plan}))
+
+        def objects():
+            items = place.get("statefulsets,configmaps")["items"]
+            return {item["kind"]: item for item in items if item["metadata"]["name"] != "kube-root-ca.crt"}
+
+        with release.start("bootstrap", *words, stdin=subprocess.DEVNULL) as console:
+            wait_until(lambda: "StatefulSet" in objects() or console.poll() is not None, "created", 120, 0.1)
+            stages = {"unfinished": objects()}
+        assert console.returncode == 0
+        stages["running"] = objects()
+        _require(release.run("settings", "set", "max-wals=6", *words, "--override=p"))
+        _require(release.run("stop-all", *words, "--override=p"))
+        write("kubernetes.json", {**stages, "stopped": objects()})

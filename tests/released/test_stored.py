@@ -1,0 +1,94 @@
+"""Today's code reads all of the data that `stored.py` made a release write, and refuses newer formats."""
+
+import json
+import shutil
+from base64 import b64decode
+from contextlib import closing
+from types import SimpleNamespace
+
+import pytest
+
+from etcdtui import paths
+from etcdtui.errors import ProviderError
+from etcdtui.ops.certs.files import Rotation
+from etcdtui.ops.certs.inventory import store_directory
+from etcdtui.ops.deleted_keys import DeletedKeysFile, is_deleted_keys_file
+from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
+from etcdtui.providers.kube.bootstrap.steps import _is_marked, _with_mark
+from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
+from etcdtui.providers.kube.statefulset.reconfigure import _backup, _body
+from etcdtui.providers.kube.statefulset.spec import read_set
+from tests.released.test_releases import RELEASES, read
+
+
+@pytest.fixture(params=RELEASES[3:], ids=lambda path: path.name)
+def release(request):
+    """The first three releases have no such recordings."""
+    return request.param
+
+
+@pytest.mark.parametrize("command", ["del", "purge"])
+def test_saved_keys_equal_what_etcdctl_read_before_the_deletion(release, command):
+    before, file = read(release / "etcdctl.json")[command], release / f"{command}.keys"
+    numbers = ("create_revision", "mod_revision", "version", "lease")
+    expected = [
+        (b64decode(kv["key"]), b64decode(kv.get("value", "")), *(kv.get(name, 0) for name in numbers))
+        for kv in before["kvs"]
+    ]
+    assert is_deleted_keys_file(file)
+    with closing(DeletedKeysFile(file)) as saved:
+        assert list(saved.keys(b"")) == expected
+        assert int(saved.origin.cluster_id, 16) == before["header"]["cluster_id"]
+        assert command in saved.origin.command
+
+
+def test_rotation_keeps_its_progress_and_cas(release, tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
+    provider, stored = SimpleNamespace(name="p"), read(release / "rotation.json")
+    store_directory(provider).mkdir(parents=True)
+    shutil.copy(release / "rotation.json", store_directory(provider))
+    rotation = Rotation.load(provider)
+    assert (rotation.rounds, rotation.cas, rotation.needs_restart) == (1, stored["cas"], False)
+
+
+def test_released_successor_links_to_a_new_one_unless_its_format_is_newer(release):
+    old, new = (read(release / "etcdctl.json")[name]["header"]["cluster_id"] for name in ("del", "restored"))
+    assert not was_replaced_by(old, new)
+    folder = shutil.copytree(release / "successors", paths.state_dir() / "successors")
+    record_successor([new], 7)
+    assert was_replaced_by(old, 7)
+    assert read(folder / f"{new:x}")["format"] == 1
+    (folder / f"{new:x}").write_text('{"format": 2}')
+    with pytest.raises(ProviderError, match=f"successors/{new:x}: written by a newer etcdtui"):
+        was_replaced_by(old, 7)
+
+
+def test_annotations_keep_their_meaning(release):
+    stages = read(release / "kubernetes.json")
+    assert all(map(_is_marked, stages["unfinished"].values()))
+    assert not any(map(_is_marked, stages["running"].values()))
+    assert read_set(stages["stopped"]["StatefulSet"]).stopped == ("etcd-0",)
+    changed = stages["stopped"]["ConfigMap"]
+    (name,) = (name for name in changed["metadata"]["annotations"] if name.startswith("etcdtui/before-"))
+    backup = _backup("configmap", changed, name.removeprefix("etcdtui/before-"))
+    assert changed["data"] | backup == stages["running"]["ConfigMap"]["data"] != changed["data"]
+
+
+@pytest.mark.parametrize("reader", [read_set, _is_marked, lambda data: _backup("statefulset", data, "1")])
+def test_annotations_in_a_newer_format_are_refused(release, reader):
+    data = read(release / "kubernetes.json")["stopped"]["StatefulSet"]
+    unnumbered = reader(data)
+    data["metadata"]["annotations"]["etcdtui/format"] = "1"
+    assert reader(data) == unnumbered
+    data["metadata"]["annotations"]["etcdtui/format"] = "2"
+    with pytest.raises(ProviderError, match="annotations of StatefulSet etcd: written by a newer etcdtui"):
+        reader(data)
+
+
+def test_format_is_written_outside_the_pod_template(release):
+    data = read(release / "kubernetes.json")["running"]["StatefulSet"]
+    contents = {"container": "{}"}
+    changed = _body("statefulset", data, contents, contents, "1")
+    for patch in (Lifecycle._patch(0, 1), _with_mark(data, None), changed):
+        assert patch["metadata"]["annotations"]["etcdtui/format"] == "1"
+        assert "etcdtui/format" not in json.dumps(patch["spec"])
