@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-slow test-without-go test-busy test-labs test-discovery check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -36,6 +36,12 @@ test-without-go: $(DEV) tools compiled
 test-busy: $(DEV) tools compiled
 	@for core in $$(seq $$(nproc)); do setsid sh -c "while kill -0 $$$$ 2>/dev/null; do :; done" & done; \
 	for run in $$(seq $(or $(RUNS),10)); do echo "run $$run"; $(MAKE) --no-print-directory test || exit; done
+
+# The quick tests while etcd flushes its database late and is paused at random. Needs root, for the cgroup freezer.
+# Selected folders, or other pauses: make test-disturbed TESTS=tests/ops SEED=7
+test-disturbed: ONLY := and not slow
+test-disturbed: $(DEV) tools compiled
+	GOMAXPROCS=1 GOGC=400 $(QUICK) -p tests.support.disturbances --pause-seed=$(SEED)
 
 # This test restarts the API server, so no other Kubernetes test may run at the same time.
 RESTARTS_API_SERVER := tests/labs/kube/test_undelete_whole.py
