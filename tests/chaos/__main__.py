@@ -71,7 +71,7 @@ def carry_out(args: argparse.Namespace, staging: Staging) -> int:
         with keep.open("a", encoding="utf-8") as file:
             file.write(json.dumps(asdict(outcome)) + "\n")
         sign = "ok  " if outcome.ok else "FAIL"
-        message = outcome.problem or outcome.settled
+        message = outcome.problem or "; ".join(outcome.quorum_losses) or outcome.settled
         if not outcome.ok and outcome.history:
             message += f" [{'; '.join(outcome.history)}]"
         print(

@@ -7,11 +7,9 @@ from random import Random
 
 import pytest
 
-from tests.chaos.operations import OPERATIONS
+from tests.chaos.operations import OPERATIONS, Operation
 from tests.chaos.trial import Fault, Point, attempt
-from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT
-from tests.support.writer import ELECTIONS
 
 LONG = pytest.mark.long
 SELECTED = (
@@ -31,5 +29,14 @@ def test_no_writes_are_lost_after_a_fault(
     outcome = attempt(tmp_path, BY_NAME[name], size, version, point, Random(1))
     assert outcome.hit, "the plan ended before the fault came"
     assert (outcome.problem, outcome.lost, outcome.stray) == ("", 0, 0), outcome
-    # An election can take longer on a busy machine.
-    assert outcome.without_quorum < scaled_timeout(ELECTIONS)
+    assert outcome.quorum_losses == []
+
+
+@pytest.mark.timeout(150)
+@pytest.mark.slow
+def test_step_that_takes_the_quorum_away_fails_the_trial(tmp_path: Path) -> None:
+    argv = ["stop", "n2", "--override", "demo"]
+    reckless = Operation("stop a second voter", lambda _: argv, lambda s: s.kill_for_good("n3"), stops=True)
+    outcome = attempt(tmp_path, reckless, 3, CURRENT, Point(), Random(1))
+    assert (outcome.problem, outcome.quorum_losses) == ("", ["n2, n3 down, of 3 voters"])
+    assert not outcome.ok

@@ -17,6 +17,7 @@ from typing import Any
 
 from etcdtui.model.quorum import quorum_of
 from tests.chaos.operations import Operation
+from tests.chaos.quorum import watching_quorum
 from tests.chaos.stage import Stage, staged, writing
 from tests.providers.local.support import wait_until
 from tests.support.writer import Tally, Writer
@@ -85,7 +86,9 @@ class Outcome:
     stray: int = 0
     """1 if the members, nodes or learners differ from the expected state."""
     without_quorum: float = 0.0
-    """Seconds for which the cluster had no quorum."""
+    """The longest gap between writes in seconds, if it exceeds `MAX_ELECTION_GAP`. It depends on the load."""
+    quorum_losses: list[str] = field(default_factory=list)
+    """The voters that were down whenever the rest was not a majority."""
     problem: str = ""
     history: list[str] = field(default_factory=list)
     """The commands that were run after the fault, with their results."""
@@ -95,7 +98,7 @@ class Outcome:
     @property
     def ok(self) -> bool:
         """Whether the trial passed."""
-        return not (self.problem or self.lost or self.stray or self.without_quorum)
+        return not (self.problem or self.lost or self.stray or self.without_quorum or self.quorum_losses)
 
 
 def points(durations: list[float], random: Random, *, machines: bool = False) -> Iterator[Point]:
@@ -146,11 +149,14 @@ def attempt(
                     stage.keep_data()
                 operation.prepare(stage)
                 argv = operation.argv(stage)
-                _disturb(stage, argv, point, outcome)
-                # Clients start writing as soon as any member serves, even during recovery.
-                with meanwhile(stage) as clients:
-                    _settle(stage, point, outcome, random)
-                    _revive(stage, operation, outcome)
+                must_serve = _must_serve(stage, operation, point)
+                with watching_quorum(stage, writer) if must_serve else contextlib.nullcontext(()) as losses:
+                    _disturb(stage, argv, point, outcome)
+                    # Clients start writing as soon as any member serves, even during recovery.
+                    with meanwhile(stage) as clients:
+                        _settle(stage, point, outcome, random)
+                        _revive(stage, operation, outcome)
+                outcome.quorum_losses = sorted(losses)
                 _judge(stage, operation, (writer, clients), outcome)
         except (AssertionError, TimeoutError) as error:
             outcome.problem = outcome.problem or f"{type(error).__name__}: {error}"
@@ -327,11 +333,15 @@ def _judge(stage: Stage, operation: Operation, writers: tuple[Writer, Writer], o
     outcome.written = tally.acknowledged + later.acknowledged
     # Rerunning the operation uses an override, which accepts the loss of later writes.
     outcome.lost = len(tally.lost) + (0 if operation.again and not through else len(later.lost))
-    hurt = outcome.point.fault not in (Fault.NONE, Fault.CONSOLE)
-    # With two voters, or a fourth that has not started, the fault alone breaks the quorum.
-    spared = min(stage.size, target) >= 3 and stage.size - 1 >= quorum_of(stage.size + operation.unstarted)
-    ours = spared or not hurt
-    if operation.online and ours and tally.longest_gap > MAX_ELECTION_GAP:
+    if _must_serve(stage, operation, outcome.point) and tally.longest_gap > MAX_ELECTION_GAP:
         outcome.without_quorum = tally.longest_gap
     if operation.check is not None:
         operation.check(stage, through)
+
+
+def _must_serve(stage: Stage, operation: Operation, point: Point) -> bool:
+    """Return whether only a step of the plan could take the quorum away."""
+    # With two voters, or a fourth that has not started, the fault alone breaks the quorum.
+    smallest = min(stage.size, stage.size + operation.grows)
+    spared = smallest >= 3 and stage.size - 1 >= quorum_of(stage.size + operation.unstarted)
+    return operation.online and (spared or point.fault in (Fault.NONE, Fault.CONSOLE))

@@ -8,19 +8,20 @@ import signal
 from dataclasses import replace
 from pathlib import Path
 from typing import cast
+from unittest.mock import Mock
 
 import pytest
 
 from etcdtui.cli import session as cli_session
 from etcdtui.cli.verdict import problems
 from etcdtui.model.cluster import ClusterState, Reading, State
+from etcdtui.runtime.diagnosis import health
 from etcdtui.runtime.session import Session
 from tests.cli.command import Cli, one_line
 from tests.cli.test_command_signals import ended, started
 from tests.model.build import down, node, snapshot, up
 from tests.support.etcd import EtcdCluster, running
 from tests.support.pki import make_pki
-from tests.support.timeouts import scaled_timeout
 
 COLUMNS = {
     "state", "name", "endpoint", "id", "version", "db_size", "is_leader", "is_learner", "raft_term",
@@ -100,22 +101,41 @@ def test_unresponsive_endpoint_is_reported_within_the_timeout(tmp_path: Path, cl
     assert "is down" in one_line(done)
 
 
-def test_health_respects_its_timeout(tmp_path: Path, cli: Cli) -> None:
+def test_health_respects_its_timeout(tmp_path: Path, cli: Cli, monkeypatch: pytest.MonkeyPatch) -> None:
     """With two members frozen, the linearizable read on the third member cannot reach a quorum."""
+    timeouts, waits, open_reader = [], [], Session.reader
+
+    def spy(session, url):
+        def get(key, timeout):
+            timeouts.append((url, timeout))
+            return open_reader(session, url).get(key, timeout)
+
+        return Mock(wraps=open_reader(session, url), get=get)
+
+    def run_to_the_end(reads, _name, seconds):
+        waits.append(seconds)
+        for read in reads:
+            read()
+
+    monkeypatch.setattr(health, "run_all", run_to_the_end)
+    monkeypatch.setattr(Session, "reader", spy)
     with running(tmp_path, 3) as cluster:
         for process in cluster.procs[:2]:
             process.freeze()
         try:
             ends = ",".join(cluster.urls)
-            done = cli("health", "--endpoints", ends, "--command-timeout", "300ms", "-o", "json")
+            done = cli.here("health", "--endpoints", ends, "--command-timeout", "300ms", "-o", "json")
         finally:
             for process in cluster.procs[:2]:
                 process.thaw()
     assert done.returncode == 5
     report = json.loads(done.stdout)
     assert [endpoint["health"] for endpoint in report] == [False] * 3
-    # The defaults would be etcdctl's: 2 s to connect and 5 s to read. "took" is null for an unfinished read.
-    assert max(endpoint["took"] or 0 for endpoint in report) < scaled_timeout(1.9)
+    # The defaults would be etcdctl's: 2 s to connect and 5 s to read.
+    assert {url for url, _ in timeouts} == set(cluster.urls)
+    assert max(timeout for _, timeout in timeouts) <= 0.3
+    assert max(waits) < 1.9
+    assert None not in [endpoint["took"] for endpoint in report]
 
 
 def test_wait_exits_when_the_condition_holds_or_at_the_deadline(demo: Cli) -> None:

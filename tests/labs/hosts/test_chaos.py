@@ -9,9 +9,8 @@ import pytest
 
 from tests.chaos.hosts import HostStaging
 from tests.chaos.operations import OPERATIONS
-from tests.chaos.trial import MAX_ELECTION_GAP, Fault, Point, attempt
+from tests.chaos.trial import Fault, Point, attempt
 from tests.labs.hosts.lab import Lab
-from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT
 
 SEED = 11
@@ -37,6 +36,5 @@ def test_no_write_is_lost_after_a_fault(
     outcome = attempt(tmp_path, BY_NAME[name], 3, CURRENT, point, random, staging)
     assert outcome.hit, "the plan ended before the fault came"
     assert (outcome.problem, outcome.lost, outcome.stray) == ("", 0, 0)
-    # An election can take longer on a busy machine.
-    assert outcome.without_quorum < scaled_timeout(MAX_ELECTION_GAP)
+    assert outcome.quorum_losses == []
     assert outcome.written > 30
