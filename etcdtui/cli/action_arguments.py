@@ -16,6 +16,7 @@ from etcdtui.config.profiles import split_user
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.health import Finding
+from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import flag_name
 from etcdtui.model.settings.values import is_setting
 from etcdtui.model.text import sanitize
@@ -45,6 +46,8 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
     command = add_command(commands, name, _lower_first(action.help))
     command.examples = action.examples
     command.set_defaults(action=action.id)
+    if action.id.startswith("settings-"):
+        command.takes_flag = lambda word: "=" in word or is_setting(flag_name(word))
     if action.scope is Scope.NODE:
         command.add_argument("node", metavar="NODE", help="name, member ID or endpoint")
     for field in action.fields:
@@ -155,9 +158,16 @@ def options(args: argparse.Namespace) -> dict[str, Any]:
 
 def _without_profile(args: argparse.Namespace, words: list[str]) -> str:
     """Join a list of words. argparse has added the optional PROFILE to it, so move that to `args`."""
-    if len(words) > 1 and "=" not in words[-1] and not is_setting(flag_name(words[-1])):
+    own, before = (list(split_assignments("\n".join(part))) for part in (words, words[:-1]))
+    is_value = args.action == "settings-set" and own[: len(before)] != before
+    if (
+        len(words) > 1
+        and not is_value
+        and not re.search("=|: ", words[-1])
+        and not is_setting(flag_name(words[-1]))
+    ):
         *words, args.profile = words
-    return " ".join(words)
+    return " ".join(re.sub(r"\s#.*", "", word) for word in words)
 
 
 def _read_secret(field: Field, file: str | None, needed: bool) -> str | None:

@@ -33,7 +33,13 @@ class Parser(argparse.ArgumentParser):
         """The subcommand to use if the first argument is none, as in ``settings prod``."""
         self.examples: tuple[str, ...] = ()
         """Command lines for `--help` and the manual page, without ``etcdtui``. A test parses them."""
+        self.takes_flag: Callable[[str], bool] = lambda _: False
+        """Whether an unknown flag is a positional argument, such as a pasted flag of etcd."""
         self._intermixing = False
+
+    def _parse_optional(self, word: str) -> Any:
+        is_own = word.partition("=")[0] in self._option_string_actions
+        return None if not is_own and self.takes_flag(word) else super()._parse_optional(word)
 
     def parse_args(self, args: Any = None, namespace: Any = None) -> Any:
         """Parse a full command line. Old command and flag names from earlier releases are accepted too."""

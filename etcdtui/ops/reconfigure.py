@@ -14,6 +14,7 @@ from enum import StrEnum
 
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError
 from etcdtui.model.cluster import RunState, State
+from etcdtui.model.settings.setting import Changes
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
@@ -31,7 +32,6 @@ from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.providers.base import STOP_TIMEOUT, Credentialed
 from etcdtui.providers.capabilities import managed
-from etcdtui.providers.node_files import Changes
 from etcdtui.providers.orchestrated import Orchestrated
 
 VERB = "node.reconfigure"

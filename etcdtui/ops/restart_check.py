@@ -2,25 +2,41 @@
 
 from __future__ import annotations
 
+import contextlib
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import ContextVar
 from dataclasses import replace
 
-from etcdtui.errors import GuardRefused
-from etcdtui.model.cluster import ClusterState
-from etcdtui.model.facts import CertificateFact, ClusterFacts, Role, shared_problems
+from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.facts import CertificateFact, Role, Unchecked, shared_problems
+from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 from etcdtui.providers.facts import read_facts
 from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.providers.trial_start import CanTrySettings
 
 READ_TIMEOUT = 20.0
 MAX_REASONS = 3
 _RESTARTING_ACTIONS = ("restart-node", "rolling-restart", "upgrade", "downgrade")
 _RESTARTING_VERBS = ("node.stop", "node.restart", "node.renew")
 _UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
+_may_try = ContextVar("may_try", default=True)
+
+
+@contextlib.contextmanager
+def without_trials() -> Iterator[None]:
+    """Skip trial starts in this thread. A diagnosis plans its remedies, but must start nothing on a node."""
+    token = _may_try.set(False)
+    try:
+        yield
+    finally:
+        _may_try.reset(token)
 
 
 def check_restart(
@@ -29,7 +45,7 @@ def check_restart(
     nodes: Iterable[str],
     *,
     changes_version: bool = False,
-    changed: Iterable[str] = (),
+    changed: Changes | None = None,
 ) -> tuple[str, ...]:
     """Return the lines for the review: what passed, and what could not be checked.
 
@@ -52,10 +68,20 @@ def check_restart(
         *(problem.message for problem in shared_problems(needed, state.wall_time) if problem.is_fatal),
         *(
             problem
-            for problem in _setting_problems(facts, names, changes_version)
-            if not any(re.search(rf"[ -]{re.escape(name)}(?![\w-])", problem) for name in changed)
+            for problem in _setting_problems(
+                {name: own.problems for name, own in facts.settings.items() if name in names}, changes_version
+            )
+            if not any(re.search(rf"[ -]{re.escape(name)}(?![\w-])", problem) for name in changed or ())
         ),
     ]
+    if not reasons and _may_try.get() and isinstance(provider, CanTrySettings):
+        rejections, untried = _ask_etcd(
+            provider, [row for row in rows if row.name in facts.settings], changed or {}
+        )
+        reasons = _setting_problems(rejections, changes_version)
+        facts = replace(facts, unchecked=(*facts.unchecked, *untried))
+        if reasons and changed:
+            raise UsageError("; ".join(reasons[:MAX_REASONS]), "nothing was changed")
     if reasons:
         more = f" (and {len(reasons) - MAX_REASONS} more)" if len(reasons) > MAX_REASONS else ""
         raise GuardRefused(
@@ -68,6 +94,24 @@ def check_restart(
     return tuple(f"warning: not checked: {check} of {text}" for check, text in lines) or (
         f"the {checked} allow a restart",
     )
+
+
+def _ask_etcd(
+    provider: CanTrySettings, rows: Sequence[EndpointRow], changes: Changes
+) -> tuple[dict[str, list[str]], list[Unchecked]]:
+    """Run the trial starts in parallel. Return etcd's errors by member, and the trials that could not run."""
+    with ThreadPoolExecutor(thread_name_prefix="etcdtui-trial") as pool:
+        trials = {
+            row.name: pool.submit(provider.try_settings, row.node.name, changes) for row in rows if row.node
+        }
+    rejections, untried = {}, []
+    for name, trial in trials.items():
+        try:
+            if reason := trial.result():
+                rejections[name] = [f"etcd rejects the settings: {sanitize(reason, 400)}"]
+        except EtcdtuiError as error:
+            untried.append(Unchecked("trial start", name, sanitize(error.message, 200)))
+    return rejections, untried
 
 
 def check_resumed(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
@@ -90,10 +134,10 @@ def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], memb
     return fact.member in restarted or (fact.role.is_peer and fact.member in peers)
 
 
-def _setting_problems(facts: ClusterFacts, restarted: set[str], changes_version: bool) -> list[str]:
+def _setting_problems(problems: Mapping[str, Sequence[str]], changes_version: bool) -> list[str]:
     members_by_problem: dict[str, list[str]] = {}
-    for name, settings in facts.settings.items():
-        for problem in settings.problems if name in restarted else ():
+    for name, own in problems.items():
+        for problem in own:
             # The flags were parsed by the current binary, but the next one may know more.
             flag = _UNKNOWN_FLAG.search(problem)
             if not (changes_version and flag and is_version_specific(flag[1])):

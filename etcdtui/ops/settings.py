@@ -17,7 +17,8 @@ from etcdtui.model import metrics
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.settings import values
-from etcdtui.model.settings.setting import flag_name
+from etcdtui.model.settings.pasted import split_assignments
+from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
 from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.versions import parse_version
@@ -34,7 +35,7 @@ from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.providers.base import HasLogs, Provider
 from etcdtui.providers.capabilities import is_managed, managed
 from etcdtui.providers.node_config import HasNodeConfig
-from etcdtui.providers.node_files import Changes, FileEdit
+from etcdtui.providers.node_files import FileEdit
 
 LOG_LINES = 500
 _LOGGED = ("snapshot-count", "heartbeat-interval", "election-timeout", "max-request-bytes", "pre-vote", MODE)
@@ -127,10 +128,9 @@ def _summary(changes: Changes) -> str:
 def plan_set(request: Request) -> Plan:
     """Plan to give settings new values on all members."""
     changes: dict[str, str | None] = {}
-    for word in split_words(request.options["settings"]):
-        given, equals, text = word.partition("=")
-        values.check_name(name := flag_name(given))
-        if not equals or not text:
+    for name, text in split_assignments(request.options["settings"]):
+        values.check_name(name)
+        if not text:
             raise UsageError(f"{name}: a value is missing", f"write {name}=VALUE, or use `settings unset`")
         if changes.setdefault(name, value := values.parse_value(name, text)) != value:
             raise UsageError(f"{name} is given twice")
@@ -139,11 +139,13 @@ def plan_set(request: Request) -> Plan:
 
 def plan_unset(request: Request) -> Plan:
     """Plan to return settings to their defaults on all members."""
-    names = [flag_name(word) for word in split_words(request.options["names"])]
+    names = [name for word in request.options["names"].split() for name, _ in split_assignments(word)]
     return _plan(request, UNSET.id, f"unset {sanitize(', '.join(names))}", dict.fromkeys(names))
 
 
 def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
+    if not changes:
+        raise UsageError("nothing to change was given")
     provider, state = request.provider, request.state
     rolling = rolling_steps.plan_order(state)
     _require_all_nodes(state)
@@ -183,7 +185,7 @@ def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
         *v2_warnings,
         *rolling_steps.order_sentences(rolling),
         *review_lines(provider, edits),
-        *_warnings(changes),
+        *values.change_warnings(changes, max((status.db_size for status in state.answers), default=0)),
         *profile_notes,
         *alarm_notes,
         *check_restart(provider, state, edits, changed=changes),
@@ -231,11 +233,6 @@ def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes:
             "move them to the v3 API (Patroni: `etcd3:`), then run ETCDCTL_API=2 etcdctl rm -r KEY",
         )
     return ("warning: v2 keys were not checked: clients lose access to any that exist",) * (keys is None)
-
-
-def _warnings(changes: Changes) -> Iterator[str]:
-    if int(changes.get(QUOTA) or 0) > values.MAX_SUGGESTED_QUOTA:
-        yield "warning: etcd suggests a quota of at most 8 GiB; the members need that much memory and disk"
 
 
 def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[str]:

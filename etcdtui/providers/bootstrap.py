@@ -8,9 +8,9 @@ from typing import Any, Protocol, runtime_checkable
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap import GENERATED_SETTINGS
+from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings
 from etcdtui.model.text import sanitize
-from etcdtui.model.untrusted import read_yaml
 
 Progress = Callable[[str], None]
 """Callback for the progress of a step. It may be called often and from any thread."""
@@ -112,15 +112,6 @@ _FIRST_START_SETTINGS = frozenset(
 """Settings that etcd only reads at its first start, so they may differ on an existing member."""
 
 
-def settings_in(text: str) -> dict[str, Any]:
-    """Parse an etcd configuration file. Returns an empty dict if it is invalid."""
-    try:
-        parsed = read_yaml(text)
-    except ValueError:
-        return {}
-    return parsed if isinstance(parsed, dict) else {}
-
-
 def is_bootstrapped(settings: Settings) -> bool:
     """Return whether ``initial-cluster-state`` is ``existing``."""
     return settings.get(_STATE) == "existing"
@@ -155,14 +146,14 @@ def check_unchanged(existing: Mapping[str, str], planned: Mapping[str, str]) -> 
 
     Raises ProviderError if the cluster exists and its members or their settings differ from the plan.
     """
-    have = {name: settings_in(text) for name, text in existing.items()}
+    have = {name: load_or_empty(text) for name, text in existing.items()}
     if not any(map(is_bootstrapped, have.values())):
         return
     if missing := [name.removesuffix(".yaml") for name in planned if name not in have]:
         text = f"the cluster exists without {', '.join(missing)}; a bootstrap does not add members"
         raise ProviderError(text, "add them with `etcdtui scale`, or set `members` to the existing number")
     for name, text in planned.items():
-        if is_bootstrapped(have[name]) and (changed := changes(have[name], settings_in(text))):
+        if is_bootstrapped(have[name]) and (changed := changes(have[name], load_or_empty(text))):
             member = name.removesuffix(".yaml")
             raise ProviderError(
                 f"{member} was set up with {changed}; a bootstrap does not change that",

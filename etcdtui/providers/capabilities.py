@@ -11,8 +11,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
+from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.base import HasNodes, Provider, StartStop
-from etcdtui.providers.node_files import Changes, FileEdit, HasNodeFiles
+from etcdtui.providers.node_files import FileEdit, HasNodeFiles
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd

@@ -10,9 +10,6 @@ from etcdtui.errors import NodeError
 MIN_FREE_BYTES = 1 << 20
 """Space that a file system needs for the new files and their backups."""
 
-Changes = Mapping[str, str | None]
-"""New values by etcd flag name. None removes the setting."""
-
 
 class HasNodeFiles(Protocol):
     """Replaces files of nodes, or of this machine. All methods raise ProviderError.

@@ -6,20 +6,21 @@ import pytest
 
 from etcdtui.etcd.errors import exit_reason
 from etcdtui.model.log_line import read_line
-from etcdtui.model.untrusted import LineReader, read_json, read_yaml
+from etcdtui.model.settings.config_file import load
+from etcdtui.model.untrusted import LineReader, read_json
 
 DEEP = "[" * 200_000
-GROWING = "a: &a [x, x]\nb: &b [*a, *a]\nc: [*b, *b]\n"
+GROWING = "a0: &a0 x\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(30))
 
 
 def test_deep_oversized_or_aliased_input_is_refused() -> None:
     for text in (DEEP, "[\n" * 5000, GROWING, "x" * (1 << 20), "a: [1"):
         with pytest.raises(ValueError, match=r"."):
-            read_yaml(text)
+            load(text)
     for text in (DEEP, "{", '"' + "x" * (17 << 20) + '"'):
         with pytest.raises(ValueError, match=r"."):
             read_json(text)
-    assert read_yaml("name: a\nlisten-peer-urls: http://x:2380\n") == {
+    assert load("name: a\nlisten-peer-urls: http://x:2380\n") == {
         "name": "a",
         "listen-peer-urls": "http://x:2380",
     }

@@ -8,8 +8,9 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.config_file import of_file
-from etcdtui.model.settings.scripts import of_command
+from etcdtui.model.settings.scripts import of_script
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.versions import ignored, learners_allowed, refused
 from etcdtui.model.versions import parse_version
@@ -31,7 +32,7 @@ SCRIPT = [
     ],
 )
 def test_flags_are_found_in_scripts_too(minor: tuple[int, int], words: tuple[str, ...]) -> None:
-    assert refused(of_command(SCRIPT, "x"), minor) == words
+    assert refused(of_script(" ".join(SCRIPT), "x"), minor) == words
 
 
 def test_unknown_file_keys_are_ignored_and_bad_values_refused() -> None:
@@ -58,11 +59,11 @@ def test_unknown_file_keys_are_ignored_and_bad_values_refused() -> None:
     ],
 )
 def test_flag_support_depends_on_the_patch_version(text: str, release: tuple[int, ...], told: bool) -> None:
-    assert bool(refused(of_command(["etcd", text], "x"), release)) is told
+    assert bool(refused(of_argv(["etcd", *text.split()], "x"), release)) is told
 
 
 def test_lowest_max_learners_setting_applies() -> None:
-    two, three = (of_command(["etcd", f"--max-learners={n}"], "x") for n in (2, 3))
+    two, three = (of_argv(["etcd", f"--max-learners={n}"], "x") for n in (2, 3))
     assert learners_allowed([two, three]) == 2
     assert learners_allowed([two, ()]) == learners_allowed([]) == 1
 

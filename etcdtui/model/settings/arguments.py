@@ -3,61 +3,52 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
-from etcdtui.model.settings.setting import Setting
+from etcdtui.model.settings.setting import Changes, Setting
 
 FORCE_NEW_CLUSTER = "force-new-cluster"
 """This flag applies to a single start and is never treated as part of a node's settings."""
 FORCE_NEW_CONFIG_SUFFIX = f".{FORCE_NEW_CLUSTER}"
 """Suffix of the temporary configuration file for a start with ``--force-new-cluster``."""
+_FLAG = re.compile(r"--?[A-Za-z]")
 
 
-def parse_flags(argv: Sequence[str]) -> dict[str, str]:
-    """Return etcd's flags in a command line: ``--name=x``, ``--name x``, ``-name x``."""
-    out: dict[str, str] = {}
+def _split(argv: Sequence[str]) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield the name, the value and the words of each argument. The name is empty if it is not a flag."""
     rest = list(argv[1:])
     while rest:
         word = rest.pop(0)
-        if not word.startswith("-"):
-            continue
         name, equals, value = word.lstrip("-").partition("=")
-        if not equals:
-            value = rest.pop(0) if rest and not rest[0].startswith("-") else "true"
-        out[name] = value
-    return out
+        if not _FLAG.match(word):
+            yield "", "", [word]
+        elif equals or not rest or _FLAG.match(rest[0]):
+            yield name, value if equals else "true", [word]
+        else:
+            yield name, rest[0], [word, rest.pop(0)]
+
+
+def parse_flags(argv: Sequence[str]) -> dict[str, str]:
+    """Return the flags after the binary: ``--name=x``, ``--name x``, ``-name x``. The last value wins."""
+    return {name: value for name, value, _ in _split(argv) if name}
 
 
 def of_argv(argv: Sequence[str], where: str) -> tuple[Setting, ...]:
-    """Return the flags of an exact command line, whose first word is the binary."""
-    settings, rest = [], list(argv[1:])
-    while rest:
-        word = rest.pop(0)
-        if word.startswith("-"):
-            name, equals, value = word.lstrip("-").partition("=")
-            if not equals:
-                value = rest.pop(0) if rest and not re.match(r"--?[a-z]", rest[0]) else "true"
-            settings.append(Setting(name, value, where, is_flag=True))
-    return tuple(settings)
+    return tuple(Setting(name, value, where, is_flag=True) for name, value in parse_flags(argv).items())
 
 
-def changed_flags(argv: Sequence[str], changes: Mapping[str, str | None]) -> list[str]:
+def changed_flags(argv: Sequence[str], changes: Changes) -> list[str]:
     """Apply changes to a command line. New flags are appended."""
-    out, rest, left = list(argv[:1]), list(argv[1:]), dict(changes)
-    while rest:
-        word = rest.pop(0)
-        name, equals, _ = word.lstrip("-").partition("=")
-        if not word.startswith("-") or name not in changes:
-            out.append(word)
-            continue
-        if not equals and rest and not rest[0].startswith("-"):
-            rest.pop(0)
-        if (value := left.pop(name, None)) is not None:
+    out, left = list(argv[:1]), dict(changes)
+    for name, _, words in _split(argv):
+        if name not in changes:
+            out += words
+        elif (value := left.pop(name, None)) is not None:
             out.append(f"--{name}={value}")
     return out + [f"--{name}={value}" for name, value in left.items() if value is not None]
 
 
 def without_force_new(argv: Sequence[str]) -> tuple[str, ...]:
     """Remove ``--force-new-cluster`` and its temporary configuration file from a command line."""
-    kept = (word for word in argv if word.lstrip("-").partition("=")[0] != FORCE_NEW_CLUSTER)
+    kept = changed_flags(argv, {FORCE_NEW_CLUSTER: None})
     return tuple(word.removesuffix(FORCE_NEW_CONFIG_SUFFIX) for word in kept)

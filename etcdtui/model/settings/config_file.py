@@ -7,16 +7,19 @@ import itertools
 import json
 import re
 from collections.abc import Mapping
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any
 
 from etcdtui.model.settings.etcd_config import as_yaml
-from etcdtui.model.settings.setting import Setting
+from etcdtui.model.settings.setting import FILE_KEYS, Setting
 from etcdtui.model.tls_settings import flatten_tls
-from etcdtui.model.untrusted import MAX_YAML_LENGTH
 
+MAX_YAML_LENGTH = 512 << 10
+"""Limit in characters. YAML parses 100 times slower than JSON, and configuration files are small."""
 MAX_YAML_NODES = 100_000
 """Maximum number of values after expanding YAML aliases. Protects against "billion laughs" files."""
+_NESTED = re.compile(r"(peer-)?((?:client-)?(?:cert|key)-file|trusted-ca-file|client-cert-auth|auto-tls)")
+"""The flags that belong in a transport security section. etcd ignores them at the top level."""
 
 
 def load(text: str) -> dict[str, Any]:
@@ -102,28 +105,33 @@ def _loader() -> Any:
     return Loader
 
 
-def settings_of(text: str) -> dict[str, str]:
-    """Return a config file's settings by etcd flag name. Empty if the file is invalid."""
-    try:
-        content = load(text)
-    except ValueError:
-        return {}
+def load_or_empty(text: str) -> dict[str, Any]:
+    """Parse a config file. Empty if it is invalid."""
+    with contextlib.suppress(ValueError):
+        return load(text)
+    return {}
+
+
+def of_file(content: Mapping[str, object], where: str) -> tuple[Setting, ...]:
+    """Convert a config file's keys to settings that are named like the flags."""
     # Keys are case-insensitive. If both spellings are present, the lower-case key wins.
-    named = {str(key).lower(): content[key] for key in sorted(content, key=str)}
-    security = named.get("client-transport-security")
-    values = {**named, **(security if isinstance(security, dict) else {})}
-    return {str(key): _text(value) for key, value in values.items() if value is not None and _is_plain(value)}
-
-
-def _is_plain(value: object) -> bool:
-    return isinstance(value, str | int | float) or (
-        isinstance(value, list) and all(isinstance(item, str) for item in value)
+    keys = (key for key in sorted(content, key=str) if not _NESTED.fullmatch(str(key)))
+    flat = flatten_tls({key: content[key] for key in keys})
+    flat |= {name: flat.pop(key, None) for name, key in FILE_KEYS.items()}
+    return tuple(
+        Setting(key, _text(flat[key]), where) for key in flat if not isinstance(flat[key], dict | None)
     )
+
+
+@lru_cache(maxsize=64)
+def settings_of(text: str) -> Mapping[str, str]:
+    """Return a config file's values by flag name; empty if it is invalid. Cached, because polls call it."""
+    return {setting.name: setting.value for setting in of_file(load_or_empty(text), "")}
 
 
 def _text(value: Any) -> str:
     if isinstance(value, list):
-        return ",".join(value)
+        return ",".join(map(str, value))
     if isinstance(value, float) and value.is_integer():
         value = int(value)
     return str(value).lower() if isinstance(value, bool) else str(value)
@@ -169,8 +177,21 @@ def regenerate_config(text: str, changes: Mapping[str, object]) -> str:
 
 
 def _apply_changes(text: str, changes: Mapping[str, object]) -> dict[str, Any]:
-    held = {name: value for name, value in load(text).items() if str(name).lower() not in changes}
-    return held | {name: value for name, value in changes.items() if value is not None}
+    content = load(text)
+    for name, value in changes.items():
+        if nested := _NESTED.fullmatch(name):
+            section = f"{nested[1] or 'client-'}transport-security"
+            content[section] = _with_value(content.get(section), nested[2], value)
+        else:
+            content = _with_value(content, name, value)
+    return content
+
+
+def _with_value(mapping: Any, name: str, value: object) -> dict[str, Any]:
+    if not isinstance(mapping, dict | None):
+        raise ValueError(f"the section of {name} is not a mapping")
+    kept = {key: old for key, old in (mapping or {}).items() if str(key).lower() != name}
+    return kept if value is None else kept | {name: value}
 
 
 def _edit_in_place(text: str, node: Any, changes: Mapping[str, object]) -> str:
@@ -198,17 +219,3 @@ def _edit_in_place(text: str, node: Any, changes: Mapping[str, object]) -> str:
         else:
             text = text[: text.rfind("\n", 0, begin) + 1] + text[end:].partition("\n")[2]
     return text
-
-
-def of_file(settings: Mapping[str, object], where: str) -> tuple[Setting, ...]:
-    """Convert a config file's keys to settings that are named like the flags."""
-    flat = flatten_tls(settings)
-    return tuple(Setting(key, _as_text(value), where) for key, value in flat.items() if value is not None)
-
-
-def _as_text(value: object) -> str:
-    if isinstance(value, list):
-        return ",".join(map(str, value))
-    if isinstance(value, float) and value.is_integer():
-        return str(int(value))
-    return str(value).lower() if isinstance(value, bool) else str(value)

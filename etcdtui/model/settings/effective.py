@@ -5,12 +5,13 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
 from etcdtui.model.advertised import parse_ip
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
-from etcdtui.model.settings.config_file import settings_of
+from etcdtui.model.settings.config_file import load, load_or_empty, of_file, settings_of
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.text import sanitize
@@ -21,12 +22,53 @@ _INTEGERS = (
     "quota-backend-bytes", "snapshot-count", "heartbeat-interval", "election-timeout", "max-request-bytes",
     "max-txn-ops", "max-snapshots", "max-wals",
 )  # fmt: skip
+_LISTENERS = ("listen-peer-urls", "listen-client-urls", "listen-client-http-urls", "listen-metrics-urls")
 _CHOICES = {"auto-compaction-mode": ("periodic", "revision"), "initial-cluster-state": ("new", "existing")}
 _INTEGER = re.compile(r"[+-]?(\d[\d_]*|0[xX][\da-fA-F]+)")
 GO_DURATION = re.compile(r"(\d*\.?\d+(ns|us|µs|ms|s|m|h))+")
 _UNRESOLVED = re.compile(r"[$`]")
 ReadFile = Callable[[str], str]
 """Returns the text of a file on the node, or an empty string if it cannot be read."""
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Launch:
+    """The sources of the settings for a node's next start. They can contain passwords."""
+
+    given: tuple[Setting, ...] = ()
+    """The variables, followed by the flags."""
+    argv: tuple[str, ...] = ()
+    """The command line, if it is known exactly and its binary can be run."""
+    config_path: str = ""
+    config_text: str = ""
+    is_complete: bool = True
+    problems: tuple[str, ...] = ()
+
+    def declared(self) -> tuple[Setting, ...]:
+        """Return all settings that etcd parses. It parses its flags even if it has a configuration file."""
+        given = {s.name: s for s in self.given if s.is_flag or not self.config_path}
+        return (*given.values(), *of_file(load_or_empty(self.config_text), self.config_path))
+
+    def has_values(self, values: Mapping[str, str]) -> bool:
+        """Return whether the flags and variables are these, except for the ones of the first start."""
+        own = {setting.name: setting.value for setting in self.given}
+        return all(
+            not value or name.startswith("initial-cluster") for name, value in own.items() ^ values.items()
+        )
+
+    def effective(self) -> MemberSettings:
+        given, problems, path = self.given, self.problems, sanitize(self.config_path, 200)
+        if path and not self.config_text:
+            problems += (f"the configuration file {path} is missing or empty",) * self.is_complete
+        try:
+            given = of_file(load(self.config_text), self.config_path) if path else given
+        except ValueError as error:
+            given, problems = (
+                (),
+                problems + (f"{path} is invalid: {sanitize(str(error), 200)}",) * self.is_complete,
+            )
+        settings = resolve(given, is_complete=self.is_complete and bool(given or not path))
+        return replace(settings, problems=(*problems, *settings.problems))
 
 
 def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSettings:
@@ -61,7 +103,7 @@ def is_enabled(settings: MemberSettings, name: str) -> bool:
 def listen_addresses(settings: MemberSettings) -> dict[str, Setting]:
     """Return the IP addresses that etcd must be able to bind, each with its setting. Omits loopback."""
     addresses = {}
-    for name in ("listen-peer-urls", "listen-client-urls", "listen-metrics-urls"):
+    for name in _LISTENERS:
         for _, host, _ in _split(settings.get(name)):
             address = parse_ip(host)
             if address is not None and not address.is_loopback and not address.is_unspecified:
@@ -83,7 +125,7 @@ def startup_problems(settings: MemberSettings) -> Iterator[str]:
             yield f"{describe(values[name])} must be {' or '.join(choices)}"
     if not all(re.fullmatch(r"(TLS_[A-Z0-9_]+)?", name) for name in settings.get("cipher-suites").split(",")):
         yield f"{describe(values['cipher-suites'])} must be cipher names, without quotes or spaces"
-    for name in ("listen-peer-urls", "listen-client-urls"):
+    for name in _LISTENERS:
         for scheme, host, _ in _split(settings.get(name)):
             if scheme.startswith("http") and host not in ("", "localhost") and parse_ip(host) is None:
                 yield f"{describe(values[name])} must use an IP address, not a host name"
@@ -120,9 +162,7 @@ def moved_peer_urls(settings: MemberSettings, listed: Sequence[str]) -> tuple[st
 
     etcd reads ``--initial-advertise-peer-urls`` only at its first start, so the flag alone may be outdated.
     """
-    advertised = [
-        url.strip() for url in settings.get("initial-advertise-peer-urls").split(",") if url.strip()
-    ]
+    advertised = split_urls(settings.get("initial-advertise-peer-urls"))
     listeners = list(_split(settings.get("listen-peer-urls")))
     if not listed or not listeners or set(advertised) & set(listed):
         return ()
@@ -132,7 +172,7 @@ def moved_peer_urls(settings: MemberSettings, listed: Sequence[str]) -> tuple[st
             may_match = own_host == host or address is None or address.is_unspecified or not parse_ip(host)
             if (scheme, port) == (own_scheme, own_port) and may_match:
                 return ()
-    return tuple(advertised)
+    return advertised
 
 
 def rejoin_problems(settings: MemberSettings, peer_urls: Sequence[str], members: int) -> Iterator[str]:
@@ -162,7 +202,7 @@ def differences(members: Mapping[str, MemberSettings], name: str, default: str) 
 
 def _split(urls: str) -> Iterator[tuple[str, str, int | None]]:
     """Yield scheme, host and port of each valid URL in a comma-separated list."""
-    for url in filter(None, map(str.strip, urls.split(","))):
+    for url in split_urls(urls):
         try:
             parts = urlsplit(url)
             yield parts.scheme, parts.hostname or "", parts.port
@@ -184,14 +224,10 @@ def read_settings(
     Args:
         cwd: etcd's working directory, used to resolve relative paths. Empty if unknown.
     """
-    given = parse_flags(argv)
-    values = parse_variables(env)
-    for source in (given, values):
-        source.pop(FORCE_NEW_CLUSTER, None)
-    if file := given.get("config-file") or values.get("config-file"):
-        out = settings_of(read(posixpath.join(cwd, file)))
-    else:
-        out = {**values, **given}
+    out = parse_variables(env) | parse_flags(argv)
+    out.pop(FORCE_NEW_CLUSTER, None)
+    if file := out.get("config-file"):
+        out = dict(settings_of(read(posixpath.join(cwd, file))))
     if cwd and (out or not file):
         out.setdefault("data-dir", f"{out.get('name') or 'default'}.etcd")
         for key in ("data-dir", "wal-dir"):

@@ -5,16 +5,17 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping
 
-from etcdtui.model.settings.setting import Setting
+from etcdtui.model.settings.setting import Setting, flag_name
+
+
+def of_environment(env: Mapping[str, str], where: str) -> tuple[Setting, ...]:
+    """Convert variables to settings, e.g. ``ETCD_DATA_DIR`` to ``data-dir``."""
+    return tuple(Setting(flag_name(key), env[key], where) for key in env if key.startswith("ETCD_"))
 
 
 def parse_variables(env: Mapping[str, str]) -> dict[str, str]:
-    """Convert environment variables to etcd settings, e.g. ``ETCD_DATA_DIR`` to ``data-dir``."""
-    return {
-        key.removeprefix("ETCD_").lower().replace("_", "-"): value
-        for key, value in env.items()
-        if key.startswith("ETCD_") and value
-    }
+    """Return the values by flag name. etcd ignores empty variables."""
+    return {setting.name: setting.value for setting in of_environment(env, "") if setting.value}
 
 
 def environment_lines(text: str) -> Iterator[tuple[str, str, str]]:
@@ -72,12 +73,3 @@ def read_environment_file(text: str) -> dict[str, str]:
 def parse_environment_file(text: str) -> dict[str, str]:
     """Return the ``ETCD_*`` variables of an environment file."""
     return {key: value for key, value in read_environment_file(text).items() if key.startswith("ETCD_")}
-
-
-def of_environment(variables: Mapping[str, str], where: str) -> tuple[Setting, ...]:
-    """Convert ``ETCD_*`` variables to settings."""
-    return tuple(
-        Setting(key.removeprefix("ETCD_").lower().replace("_", "-"), value, where)
-        for key, value in variables.items()
-        if key.startswith("ETCD_")
-    )

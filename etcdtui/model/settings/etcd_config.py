@@ -22,6 +22,7 @@ from etcdtui.model.bootstrap import (
     MemberPlan,
     Tls,
 )
+from etcdtui.model.settings.setting import FILE_KEYS
 
 Settings = Mapping[str, Any]
 """Settings by their configuration file names. The two transport security settings are nested mappings."""
@@ -254,7 +255,7 @@ def as_flags(settings: Settings) -> tuple[str, ...]:
             before = "peer-" if key == PEER_TLS else ""
             out += [_flag(f"{before}{name}", inner) for name, inner in value.items()]
         else:
-            out.append(_flag(key, value))
+            out.append(_flag(next((flag for flag in FILE_KEYS if FILE_KEYS[flag] == key), key), value))
     return tuple(out)
 
 

@@ -2,9 +2,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 from etcdtui.model.text import sanitize
+
+Changes = Mapping[str, str | None]
+"""New values by etcd flag name. None removes the setting."""
+FILE_KEYS = {"experimental-snapshot-catchup-entries": "experimental-snapshot-catch-up-entries"}
+"""The keys of a configuration file that are not spelled like their flags."""
 
 
 @dataclass(frozen=True, slots=True)

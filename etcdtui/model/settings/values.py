@@ -10,12 +10,12 @@ from dataclasses import replace
 from etcdtui.errors import UsageError
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.settings.effective import GO_DURATION, startup_problems
-from etcdtui.model.settings.setting import Setting
+from etcdtui.model.settings.setting import FILE_KEYS, Changes, Setting
 from etcdtui.model.settings.versions import is_version_specific, refused
 from etcdtui.model.text import sanitize
 
 QUOTA, RETENTION, MODE = "quota-backend-bytes", "auto-compaction-retention", "auto-compaction-mode"
-DEFAULT_QUOTA, MAX_SUGGESTED_QUOTA = 2 << 30, 8 << 30
+DEFAULT_QUOTA = 2 << 30
 USELESS_RETENTION_HOURS = 720
 _EXPERIMENTAL = "experimental-"
 _NAMES_BY_TYPE = {
@@ -84,12 +84,20 @@ _EXAMPLES = {
 _FORMS = {
     RETENTION: ("", "a duration such as 1h, or a number"),
     "listen-metrics-urls": (r"((https?|unixs?)://[^,/]+:\d+(,|$))+", "URLs such as http://127.0.0.1:2381"),
-    "cors": (r"((\*|https?://[^,/]+)(,|$))+", "* or origins such as https://example.com"),
-    "auth-token": (r"simple|jwt(,[\w-]+=[^,]+)+", "simple, or jwt with options"),
-    "feature-gates": (r"(\w+=(true|false)(,|$))+", "a list such as InitialCorruptCheck=true"),
-    "cipher-suites": (r"(TLS_[A-Z\d_]+(,|$))+", "names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"),
 }
-"""The pattern and the description of text values that have a structure."""
+"""The pattern and the description of text values that have a structure that a trial start does not check."""
+_WORKING_RANGES = {
+    "max-request-bytes": ("256KiB", "etcd rejects every larger write", "10MiB", "large writes delay others"),
+    QUOTA: ("16MiB", "NOSPACE will soon block all writes", "8GiB", "members need that much memory and disk"),
+    "max-txn-ops": ("16", "etcd rejects every larger transaction", "", ""),
+    "max-concurrent-streams": ("100", "a client's watches can block its other requests", "", ""),
+    "snapshot-count": ("100", "members write snapshots constantly", "1000000", "the raft log fills memory"),
+    "heartbeat-interval": ("10", "the unit is milliseconds", "", ""),
+    "election-timeout": ("100", "every slow disk write will cause an election", "", ""),
+    "auth-token-ttl": ("10", "tokens expire before clients can use them", "", ""),
+    "bcrypt-cost": ("4", "etcd ignores it", "14", "each login takes seconds of CPU time"),
+}  # fmt: skip
+"""The lowest and the highest value that work well, each with the consequence of passing it."""
 
 
 def is_setting(name: str) -> bool:
@@ -184,7 +192,7 @@ def file_values(changes: Mapping[str, str | None], present: Container[str]) -> d
         "boolean": lambda text: text == "true", "list": lambda text: text.split(","),
     }  # fmt: skip
     values: dict[str, object] = {
-        name: value and convert.get(TYPES.get(name, ""), str)(value)  # type: ignore[operator]
+        FILE_KEYS.get(name, name): value and convert.get(TYPES.get(name, ""), str)(value)  # type: ignore[operator]
         for name, value in changes.items()
     }
     if changes.get(RETENTION) and MODE not in changes and MODE not in present:
@@ -203,7 +211,7 @@ def with_changes(settings: MemberSettings, changes: Mapping[str, str | None]) ->
 def change_problems(
     settings: MemberSettings, changes: Mapping[str, str | None], version: tuple[int, ...] | None
 ) -> Iterator[str]:
-    """Yield the reasons why changes would keep etcd from starting, or would have no effect."""
+    """Yield the reasons why changes would have no effect or are known to fail. etcd judges the rest."""
     after = with_changes(settings, changes)
     new = {name: value for name, value in changes.items() if value is not None}
     for name, value in new.items():
@@ -212,20 +220,31 @@ def change_problems(
             is_renamed = other in TYPES and not refused([Setting(other, value, "", is_flag=True)], version)
             instead = f"; use {other}" if is_renamed else ""
             yield f"etcd {'.'.join(map(str, version))} does not support {name}={value}{instead}"
-        elif other in after.values:
-            yield f"{name} and {other} cannot both be set; unset {other} first"
     before = set(startup_problems(replace(settings, is_complete=True)))
     yield from (problem for problem in startup_problems(after) if problem not in before)
     if changes.keys() & {RETENTION, MODE}:
         yield from _compaction_problems(after.get(RETENTION, "0"), after.get(MODE), MODE in new)
-    if changes.keys() & {"tls-min-version", "tls-max-version", "cipher-suites"}:
-        if after.get("tls-min-version") > after.get("tls-max-version", "TLS1.3"):
-            yield "tls-min-version is higher than tls-max-version"
-        elif after.get("tls-min-version") == "TLS1.3" and after.get("cipher-suites"):
-            yield "cipher-suites cannot be set with tls-min-version=TLS1.3"
     for name in ("max-request-bytes", "max-txn-ops"):
         if new.get(name) == "0":
             yield f"{name}=0 would make etcd reject requests"
+
+
+def change_warnings(changes: Changes, db_size: int) -> Iterator[str]:
+    """Yield a warning for each value that etcd accepts, but that is unlikely to work."""
+    for name, (low, if_lower, high, if_higher) in _WORKING_RANGES.items():
+        value = int(changes.get(name) or 0)
+        if 0 < value < int(parse_value(name, low)):
+            yield f"warning: {name}={value} is below {low}: {if_lower}"
+        elif high and value > int(parse_value(name, high)):
+            yield f"warning: {name}={value} is above {high}: {if_higher}"
+        elif name == QUOTA and 0 < value * 0.8 < db_size:
+            yield f"warning: the database already uses {db_size / value:.0%} of this quota: {if_lower}"
+    for name, text in changes.items():
+        if name.startswith("grpc-keepalive") or name.endswith(("-check-time", RETENTION)):
+            if 0 < _nanoseconds(text or "") < _NANOSECONDS["s"]:
+                yield f"warning: {name}={text} is less than a second"
+        elif name in ("log-outputs", "listen-metrics-urls") and "/" in (text or ""):
+            yield f"warning: not checked: whether etcd can open {text}"
 
 
 def compacts(settings: MemberSettings) -> bool:

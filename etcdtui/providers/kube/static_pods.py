@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, fields
 from typing import Any, ClassVar
@@ -20,7 +19,7 @@ from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
 from etcdtui.providers.kube.provider import KubePods
 from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
-from etcdtui.providers.kube.statefulset.resources import command_of, etcd_container
+from etcdtui.providers.kube.statefulset.resources import etcd_container, options
 from etcdtui.providers.kube.statefulset.selection import SELECTOR, SYSTEM, is_static
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
@@ -104,9 +103,7 @@ def _manifest_name(pod: Json) -> str:
 
 def _flag(pod: Json, name: str) -> str:
     """Return the value of a flag on a pod's etcd command line, or an empty string."""
-    command = " ".join(command_of(etcd_container(pod["spec"].get("containers") or []) or {}))
-    match = re.search(rf"--{name}[= ](\S+)", command)
-    return match[1] if match else ""
+    return next(iter(options(etcd_container(pod["spec"].get("containers") or []) or {}, name)), "")
 
 
 def _client_url(pod: Json) -> str:

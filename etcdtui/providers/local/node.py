@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import itertools
 import os
 import shutil
 import signal
@@ -21,6 +20,7 @@ from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.formats import (
     require_known_format,
 )
+from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.text import sanitize
 from etcdtui.providers.local import logs, ports
 from etcdtui.providers.local.cluster_file import JsonFile, NodeSpec, locked, write_json
@@ -119,10 +119,7 @@ def find_process(run: Run, data_dir: Path) -> psutil.Process | None:
 
 def uses_data_dir(command: Sequence[str], data_dir: Path) -> bool:
     """Return whether a command line sets ``--data-dir`` to this directory."""
-    wanted = str(data_dir)
-    if f"--data-dir={wanted}" in command:
-        return True
-    return any(flag == "--data-dir" and value == wanted for flag, value in itertools.pairwise(command))
+    return parse_flags(command).get("data-dir") == str(data_dir)
 
 
 def search_process(data_dir: Path) -> psutil.Process | None:

@@ -42,7 +42,6 @@ from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.local.recovery import LocalRecovery
 
 if TYPE_CHECKING:
-    from etcdtui.model.settings.setting import Setting
     from etcdtui.providers.node_config import NodeConfig
 
 
@@ -125,13 +124,6 @@ class LocalReleases:
         return read_config(
             self._cluster.command(node), self.directory / CLUSTER_FILE, check_flags=has_options
         )
-
-    def node_settings(self, node: str) -> tuple[Setting, ...]:
-        """Return the cluster's extra flags, which are the same for all nodes."""
-        from etcdtui.model.settings.scripts import of_command
-
-        self._cluster.node(node)
-        return of_command(self._cluster.spec.options, str(self.directory / CLUSTER_FILE))
 
     def describe_v2_check(self, node: str) -> str:
         from etcdtui.providers import v2store

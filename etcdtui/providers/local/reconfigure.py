@@ -6,6 +6,7 @@ import contextlib
 import os
 import shutil
 import stat
+import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -13,10 +14,13 @@ from pathlib import Path
 import psutil
 
 from etcdtui.errors import NodeError
-from etcdtui.model.settings.arguments import changed_flags, of_argv
+from etcdtui.model.settings.arguments import changed_flags, of_argv, parse_flags
+from etcdtui.model.settings.effective import Launch
+from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, JsonFile, locked, write_json
-from etcdtui.providers.node_files import MIN_FREE_BYTES, Changes, FileEdit, mode_of_new_file
+from etcdtui.providers.node_files import MIN_FREE_BYTES, FileEdit, mode_of_new_file
+from etcdtui.providers.trial_start import SHELL, run_trial
 
 
 class LocalFiles:
@@ -117,10 +121,28 @@ class LocalSettings(LocalFiles):
             backup.unlink()
         return f"restored the flags in {file}"
 
+    def node_settings(self, node: str) -> tuple[Setting, ...]:
+        return of_argv(self._cluster.command(node), str(self.directory / CLUSTER_FILE))
+
+    def try_settings(self, node: str, changes: Changes) -> str:
+        launch = Launch(self.node_settings(node))
+        if not changes and (
+            not self._cluster.spec.options or launch.has_values(self.running_settings(node) or {})
+        ):
+            return ""
+
+        def run(script: bytes) -> str:
+            result = subprocess.run(
+                ["/bin/sh", "-c", SHELL], input=script, cwd=self.directory, capture_output=True, check=False
+            )
+            return (result.stdout or result.stderr).decode(errors="replace")
+
+        return run_trial(self._cluster.command(node)[0], launch, changes, run)
+
     def running_settings(self, node: str) -> Mapping[str, str] | None:
         with contextlib.suppress(psutil.Error):
             if process := self._cluster.node(node).process():
-                return {flag.name: flag.value for flag in of_argv(process.cmdline(), "")}
+                return parse_flags(process.cmdline())
         return None
 
     def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:

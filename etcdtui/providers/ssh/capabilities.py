@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
@@ -9,6 +10,7 @@ from typing import TYPE_CHECKING
 from etcdtui import paths
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.events import Severity
+from etcdtui.model.settings.setting import Changes
 from etcdtui.model.versions import version_key
 from etcdtui.providers.capabilities import Release
 
@@ -17,7 +19,7 @@ if TYPE_CHECKING:
     from etcdtui.model.settings.setting import Setting
     from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.node_config import NodeConfig
-    from etcdtui.providers.node_files import Changes, FileEdit
+    from etcdtui.providers.node_files import FileEdit
     from etcdtui.providers.sole_member import SoleMember
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.releases import Releases
@@ -264,7 +266,19 @@ class NodeCapabilities:
         return read_config(self._host(node))
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
-        return self._host(node).releases.settings()
+        from etcdtui.providers.ssh.host.node_config import read_launch
+
+        host = self._host(node)
+        with contextlib.suppress(NodeError):
+            return read_launch(host, host.probe(full=True), {}).declared()
+        # The files may be readable only after the prompt for the sudo password.
+        host.shell.unlock()
+        return read_launch(host, host.probe(full=True), {}).declared()
+
+    def try_settings(self, node: str, changes: Changes) -> str:
+        from etcdtui.providers.ssh.host.trial_start import try_settings
+
+        return try_settings(self._host(node), changes)
 
     def describe_switch(self, node: str, version: str) -> str:
         return self._host(node).releases.describe_switch(version)

@@ -17,6 +17,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
 from etcdtui.ops.registry import actions_for
+from etcdtui.ops.restart_check import without_trials
 from etcdtui.providers.base import Provider
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.worker import Worker, run_all
@@ -56,7 +57,8 @@ class RemedyPlanner:
         if missing := {field.name for field in action.fields if field.required} - options.keys():
             form = (prompt for prompt in prompts(action, request) if prompt.kind is not Kind.SECRET)
             options |= {prompt.name: prompt.proposal for prompt in form if prompt.name in missing}
-        plan = action.plan(replace(request, options=values(action, options)))
+        with without_trials():
+            plan = action.plan(replace(request, options=values(action, options)))
         refusals = [verdict for verdict in guards.review(plan, state) if not verdict.ok]
         for verdict in refusals:
             if not (remedy.override and verdict.overridable):

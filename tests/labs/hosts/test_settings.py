@@ -50,7 +50,11 @@ def test_settings_are_changed_in_the_source_that_counts(hosts, tmp_path, layouts
     run = command(tmp_path)
     with cluster_of(hosts, tmp_path, layouts, version) as (cluster, _), Application(cluster):
         changes = ("quota-backend-bytes=3GiB", "auto-compaction-retention=1h", "grpc-keepalive-timeout=30s")
-        assert "3221225472" in run("settings", "set", *changes, "p", "--dry-run")
+        review = run("settings", "set", *changes, "p", "--dry-run")
+        assert "3221225472" in review and "allow a restart" in review
+        refusal = run("settings", "set", "--cipher-suites=TLS_NOPE", "p", "--yes", code=2)
+        assert all(word in refusal for word in ("n1", "n2", "n3", "etcd rejects", "TLS_NOPE"))
+        assert not any("etcdtui-trial" in machine.run("ls", "/tmp") for machine in hosts.nodes)
         run("settings", "set", *changes, "p", "--yes")
         assert quotas(hosts) == [3 << 30] * 3
         shown = json.loads(run("settings", "p", "-o", "json"))
@@ -92,9 +96,9 @@ def test_bad_input_is_refused_and_a_failed_member_is_rolled_back(hosts, tmp_path
             # The first follower fails: the process, then the unit with a configuration file.
             run("move-leader", leader, "p", "-y")
             assert "; rolled back: restored" in run(
-                "settings", "set", "auth-token=jwt,priv-key=missing", "p", "-y", code=1
+                "settings", "set", "log-outputs=/missing/etcd.log", "p", "-y", code=1
             )
-            assert "priv-key" not in run("settings", "p")
+            assert "/missing" not in run("settings", "p")
             cluster.wait_healthy()
             run("undo", "p", "-y")
 

@@ -3,6 +3,7 @@
 import pytest
 import yaml
 
+from etcdtui.errors import UsageError
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.member_config import settings_report
 from tests.labs.kube.support import console_on
@@ -20,12 +21,14 @@ pytestmark = [
 PODS = ["etcd-0", "etcd-1", "etcd-2"]
 
 
-def deploy(place, source, version):
+def deploy(place, source, version, *, has_shell=True):
     """Start three members whose settings are in one kind of source."""
     settings = yaml.safe_load(place.etcd_file("$(POD_NAME)", PODS))
     objects = {item["kind"]: item for item in place.manifests("config-files")}
     container = objects["StatefulSet"]["spec"]["template"]["spec"]["containers"][0]
-    container["image"] = image(release(version))
+    container["image"] = image(release(version)).replace(
+        "etcd:", "etcd:" if has_shell else "etcd-distroless:"
+    )
     flags = [f"--{name}={value}" for name, value in settings.items()]
     variables = {f"ETCD_{name.upper().replace('-', '_')}": str(value) for name, value in settings.items()}
     data = {f"{pod}.yaml": place.etcd_file(pod, PODS) for pod in PODS} if source == "files" else {}
@@ -62,7 +65,7 @@ def test_settings_are_changed_pod_by_pod(place, tmp_path, source, version):
             if source == "flags":
                 before = place.get("statefulset", "etcd")["spec"]["template"]
                 result = session.execute(
-                    console.prepare("settings-set", settings="auth-token=jwt,priv-key=missing")
+                    console.prepare("settings-set", settings="log-outputs=/missing/etcd.log")
                 )
                 assert result.outcome is Outcome.FAILED and "rolled back" in result.message, result.message
                 assert place.get("statefulset", "etcd")["spec"]["template"] == before
@@ -77,3 +80,15 @@ def test_settings_are_changed_pod_by_pod(place, tmp_path, source, version):
     for pod in PODS:
         log = place.run("logs", pod)
         assert "3221225472" in log and '"election-timeout":"1.5s"' in log
+
+
+@pytest.mark.parametrize(("source", "has_shell"), [("variables", True), ("files", False), ("flags", False)])
+def test_etcd_in_the_pod_judges_a_change(place, tmp_path, source, has_shell):
+    deploy(place, source, "3.6", has_shell=has_shell)
+    with console_on(place, tmp_path) as console:
+        console.ready(3)
+        assert "allow a restart" in " ".join(
+            console.prepare("settings-set", settings="max-wals=6").consequences
+        )
+        with pytest.raises(UsageError, match=r"etcd rejects.*Nope"):
+            console.prepare("settings-set", settings="feature-gates=Nope=true")

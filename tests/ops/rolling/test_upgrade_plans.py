@@ -12,8 +12,8 @@ import pytest
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, Refused, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import Alarm, ClusterState
+from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.environment import of_environment
-from etcdtui.model.settings.scripts import of_command
 from etcdtui.model.settings.setting import Setting
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.audit import AuditLog
@@ -157,7 +157,7 @@ def test_upgrade_gates_check_health_alarms_and_the_minimum_35_patch() -> None:
 def test_unsupported_settings_are_detected_at_planning() -> None:
     provider = ReleasesProvider("3.5.36", "3.6.17", "3.7.4")
     provider.settings = (
-        *of_command(["etcd", "--name=n1", "--enable-v2=true"], "etcd.service"),
+        *of_argv(["etcd", "--name=n1", "--enable-v2=true"], "etcd.service"),
         *of_environment({"ETCD_PROXY": "off", "HOME": "/"}, "/etc/default/etcd"),
     )
     with pytest.raises(GuardRefused, match=r"^etcd 3\.6 does not start .*: n1, n2, n3: --enable-v2 \(etcd"):
@@ -167,7 +167,7 @@ def test_unsupported_settings_are_detected_at_planning() -> None:
     assert (
         plan.consequences[0] == "warning: etcd 3.6 ignores settings of n1, n2, n3: proxy (/etc/default/etcd)"
     )
-    provider.settings = of_command(["etcd", "--max-learners", "2"], "etcd.service")
+    provider.settings = of_argv(["etcd", "--max-learners", "2"], "etcd.service")
     with pytest.raises(GuardRefused, match=r"^etcd 3\.5 does not start .*: --max-learners \(etcd"):
         actions.plan_downgrade(Request(versions(*("3.6.17",) * 3), provider))
 

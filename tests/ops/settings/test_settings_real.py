@@ -33,11 +33,14 @@ def test_quota_is_raised_under_nospace_and_a_member_that_does_not_start_is_rolle
         with pytest.raises(AlreadyDone):
             prepare(session, "settings-set", options={"settings": changes})
 
-        result = do(
-            session, "settings-set", override=provider.name, settings="auth-token=jwt,priv-key=missing"
-        )
+        with pytest.raises(UsageError, match="n1: etcd rejects the settings"):
+            prepare(session, "settings-set", options={"settings": "auth-token=jwt,priv-key=missing"})
+        plan = prepare(session, "settings-set", options={"settings": "max-request-bytes=10"})
+        assert "max-request-bytes=10 is below 256KiB" in " ".join(plan.consequences)
+
+        result = do(session, "settings-set", override=provider.name, settings="log-outputs=/missing/etcd.log")
         assert result.outcome is Outcome.FAILED and "rolled back: restored" in result.message, result.message
-        assert "auth-token" not in session.provider.running_settings("n1")
+        assert "log-outputs" not in session.provider.running_settings("n1")
         assert session.writer(member).get(b"0", 5) is not None
         rule = {"min_free_percent": 0, "min_free_bytes": 0}
         assert "only voter" in defragment_if_needed(session, **rule)

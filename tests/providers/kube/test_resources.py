@@ -505,7 +505,7 @@ class _Objects:
     name, set_path, core = "etcd", "set", "core"
 
     def __init__(self, objects: Mapping[str, Any]) -> None:
-        self.api, self.get = self, objects.__getitem__
+        self.api, self.get, self.find = self, objects.__getitem__, objects.get
 
 
 def test_settings_are_read_from_the_template_and_the_pod_config_file() -> None:

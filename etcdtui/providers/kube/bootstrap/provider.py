@@ -16,13 +16,13 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.bootstrap import KubeBootstrap, Tls, problems, sentence
 from etcdtui.model.cluster import Node
 from etcdtui.model.health import Finding
+from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.bootstrap import (
     BootstrapStep,
     PreflightResult,
     Progress,
     is_bootstrapped,
-    settings_in,
 )
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight, steps
@@ -50,7 +50,7 @@ Json = dict[str, Any]
 
 def _other_settings(text: str) -> dict[str, Any] | None:
     """Return a config file's settings except `_FIRST_START`; None if it is not marked as bootstrapped."""
-    settings = settings_in(text)
+    settings = load_or_empty(text)
     if not is_bootstrapped(settings):
         return None
     return {key: value for key, value in settings.items() if key not in _FIRST_START}

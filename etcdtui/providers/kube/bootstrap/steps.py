@@ -17,9 +17,10 @@ from typing import Any
 from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap import Tls
 from etcdtui.model.formats import read_annotations, with_format
+from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import is_token_of, token_of, unique_token
 from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.bootstrap import BootstrapStep, check_unchanged, is_bootstrapped, settings_in
+from etcdtui.providers.bootstrap import BootstrapStep, check_unchanged, is_bootstrapped
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, tls_secrets
@@ -153,7 +154,7 @@ class Installation:
         after = self.manifests.config_map(bootstrapped=True)["data"]
         check_unchanged(existing, after)
         desired["data"] = {
-            key: after[key] if is_bootstrapped(settings_in(existing.get(key, ""))) else text
+            key: after[key] if is_bootstrapped(load_or_empty(existing.get(key, ""))) else text
             for key, text in desired["data"].items()
         }
         return desired
@@ -332,7 +333,7 @@ def _with_token(manifests: Manifests, existing: Mapping[str, str]) -> Manifests:
     if manifests.plan.token:
         return manifests
     planned = token_of(manifests.plan, manifests.cluster)
-    tokens = (str(settings_in(text).get("initial-cluster-token")) for text in existing.values())
+    tokens = (str(load_or_empty(text).get("initial-cluster-token")) for text in existing.values())
     previous = next((token for token in tokens if is_token_of(token, planned)), "")
     token = previous or unique_token(planned, secrets.randbits(32))
     return Manifests(replace(manifests.plan, token=token), manifests.name, manifests.namespace)

@@ -155,7 +155,9 @@ def execute(
     return EtcdctlResult(code, out[STDOUT].decode(errors="replace"), out[STDERR].decode(errors="replace"))
 
 
-def run_until(container: Container, command: Sequence[str], text: str, timeout: float) -> tuple[bool, str]:
+def run_until(
+    container: Container, command: Sequence[str], text: str, timeout: float, stdin: bytes = b""
+) -> tuple[bool, str]:
     """Run a command in a TTY, and send Ctrl+C once it has printed `text`.
 
     A TTY is the only way to stop a process in a container that has no shell.
@@ -165,6 +167,7 @@ def run_until(container: Container, command: Sequence[str], text: str, timeout: 
     query = [("container", container.name), ("stdin", "true"), ("stdout", "true"), ("tty", "true")]
     out, printed, label = bytearray(), False, f"{container.pod}: {command[0]}"
     with _running(container, command, query) as remote:
+        _send(remote, [stdin] if stdin else [], timeout)
         for channel, data in _receive(remote, label, time.monotonic() + timeout, timeout):
             if channel != STDOUT:
                 continue

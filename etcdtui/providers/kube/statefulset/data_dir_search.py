@@ -5,12 +5,16 @@ from __future__ import annotations
 import contextlib
 import re
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any, NamedTuple
 
 from etcdtui.errors import NotOffered, ProviderError
+from etcdtui.model.settings.config_file import load_or_empty, of_file
+from etcdtui.model.settings.scripts import of_script
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.websocket import execute
-from etcdtui.providers.kube.statefulset.joining import config_maps_of, setting_pattern
+from etcdtui.providers.kube.statefulset.joining import config_maps_of
+from etcdtui.providers.kube.statefulset.node_config import config_map_data
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import POD, expand_variables, resolve_container
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
@@ -99,18 +103,17 @@ def dirs_from_log(text: str) -> Dirs | None:
 
 def _dirs_from_config_maps(client: KubeProviderBase, data: Json) -> Iterator[Dirs]:
     """Yield the directories set in ConfigMaps, whether in scripts, files or environment variables."""
-    reader, container = client.reader(), resolve_container(data)
-
-    def read(config_map: str) -> Mapping[str, str]:
-        return (reader.api.find(f"{reader.core}/configmaps/{config_map}") or {}).get("data") or {}
-
+    container, read = resolve_container(data), partial(config_map_data, client)
     texts = [text for name in config_maps_of(data) for text in read(name).values()]
     for source in container.get("envFrom") or ():
         if name := (source.get("configMapRef") or {}).get("name"):
             texts += [f"{source.get('prefix') or ''}{key}={value}" for key, value in read(name).items()]
-    wal = any(setting_pattern("wal-dir").search(text) for text in texts)
-    for text in texts:
-        for match in setting_pattern("data-dir").finditer(text):
-            path = expand_variables(match["value"], container)
-            if path.startswith("/") and "$" not in path:
-                yield Dirs(path, wal)
+    given = [
+        setting for text in texts for setting in (*of_file(load_or_empty(text), ""), *of_script(text, ""))
+    ]
+    wal = any(setting.name == "wal-dir" and setting.value for setting in given)
+    for path in (
+        expand_variables(setting.value, container) for setting in given if setting.name == "data-dir"
+    ):
+        if path.startswith("/") and "$" not in path:
+            yield Dirs(path, wal)

@@ -7,13 +7,13 @@ affected.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.settings.scripts import changed_script, script_values
 from etcdtui.model.settings.setting import variable_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
@@ -89,13 +89,13 @@ def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Ch
     if scripts.at_start or scripts.at_end:
         raise NotOffered(f"{name}: its pods add and remove members automatically", "scale the cluster")
     text = " ".join(command_of(container))
-    in_command = any(_replaced(text, flag, "") is not None for flag in settings)
+    in_command = any(script_values(text, flag) for flag in settings)
     if in_command or (
         (command_name_of(container) == "" or starts_etcd(container)) and "--config-file" not in text
     ):
         return Change(_update_container(container, settings))
     matching = {
-        config_map: {key: text for key, text in entries.items() if _replaced(text, CLUSTER, "") is not None}
+        config_map: {key: text for key, text in entries.items() if script_values(text, CLUSTER)}
         for config_map, entries in files.items()
     }
     if sum(map(len, matching.values())) != 1:
@@ -121,7 +121,7 @@ def _text_of(data: Json, files: Files, name: str) -> str:
     if given := options(container, name):
         return given[0]
     texts = (text for entries in files.values() for text in entries.values())
-    value = next((match["value"] for text in texts if (match := setting_pattern(name).search(text))), "")
+    value = next((value for text in texts for value in script_values(text, name)), "")
     return expand_variables(value, container)
 
 
@@ -139,36 +139,10 @@ def peer_url_of(data: Json, files: Files, etcd: EtcdSet) -> str:
     return f"{given.partition('://')[0]}://{etcd.host(POD)}:{etcd.peer_port}" if "://" in given else ""
 
 
-def setting_pattern(name: str) -> re.Pattern[str]:
-    """Return a regex that matches a setting as a flag, an environment variable or a config file line."""
-    head = rf"(?<![\w-])--?{name}(?:=|\s+)|^[ \t]*{name}:[ \t]*|\b{variable_of(name)}="
-    return re.compile(rf"""(?P<head>{head})["']?(?P<value>(?:\$\([^)]*\)|[^\s"'\\])+)""", re.MULTILINE)
-
-
-def _replaced(text: str, name: str, value: str) -> str | None:
-    """Replace the value of a setting in the text. Return None if the text does not contain the setting."""
-    if (match := setting_pattern(name).search(text)) is None:
-        return None
-    return text[: match.start("value")] + value + text[match.end("value") :]
-
-
 def _update_text(text: str, settings: Mapping[str, str]) -> str:
-    """Update the settings in a file.
-
-    Missing settings are inserted before `CLUSTER`, which the file must contain.
-    """
+    """Update the settings in a file that contains `CLUSTER`."""
     for name, value in settings.items():
-        changed = _replaced(text, name, value)
-        if changed is None and (beside := setting_pattern(CLUSTER).search(text)) is not None:
-            head = beside["head"]
-            if head.lstrip().startswith("-"):
-                added = f"--{name}={value} "
-            else:
-                variable = f"{variable_of(name)}={value} "
-                indent = head[: len(head) - len(head.lstrip())]
-                added = variable if head.startswith("ETCD_") else f"{indent}{name}: {value}\n"
-            changed = text[: beside.start()] + added + text[beside.start() :]
-        text = changed if changed is not None else text
+        text = changed_script(text, name, value, beside=CLUSTER)
     return text
 
 
@@ -191,8 +165,8 @@ def _set_flag(words: list[str], name: str, value: str) -> bool:
         if word in (f"--{name}", f"-{name}") and index + 1 < len(words):
             words[index + 1] = value
             return True
-        if (changed := _replaced(word, name, value)) is not None:
-            words[index] = changed
+        if script_values(word, name):
+            words[index] = changed_script(word, name, value)
             return True
     return False
 

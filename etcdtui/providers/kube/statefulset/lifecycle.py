@@ -9,13 +9,8 @@ from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.formats import with_format
-from etcdtui.model.settings.config_file import of_file
-from etcdtui.model.settings.environment import of_environment
-from etcdtui.model.settings.scripts import of_command
-from etcdtui.model.settings.setting import Setting
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import version_key
-from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError
@@ -26,10 +21,6 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     short_call,
 )
 from etcdtui.providers.kube.statefulset.resources import (
-    POD,
-    command_of,
-    container_of,
-    environment,
     mentions_etcd,
 )
 from etcdtui.providers.kube.statefulset.spec import DATA_DIR, STOPPED_FROM, EtcdSet
@@ -412,21 +403,6 @@ class Lifecycle:
     def node_release(self, node: str) -> str:
         del node
         return image_version(self._client.state().etcd.image)
-
-    def node_settings(self, node: str) -> tuple[Setting, ...]:
-        """Return the etcd settings from the pod template and from the pod's config file.
-
-        Raises ProviderError.
-        """
-        reader = self._client.reader()
-        container = container_of(reader.api.get(reader.set_path))
-        etcd, source = self._client.state().etcd, f"StatefulSet {reader.name}"
-        settings = of_command(command_of(container), source)
-        if not etcd.config_map:
-            return settings + of_environment(environment(container), source)
-        files = reader.api.get(f"{reader.core}/configmaps/{etcd.config_map}").get("data") or {}
-        text = files.get(etcd.config_file.replace(POD, node), "")
-        return settings + of_file(settings_in(text), f"ConfigMap {etcd.config_map}")
 
     def describe_switch(self, node: str, version: str) -> str:
         del node

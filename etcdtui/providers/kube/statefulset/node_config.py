@@ -3,29 +3,24 @@
 from __future__ import annotations
 
 import contextlib
-import re
-from collections.abc import Iterator
-from dataclasses import replace
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from etcdtui.errors import NodeError
-from etcdtui.model.settings.arguments import of_argv
-from etcdtui.model.settings.config_file import of_file
-from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.environment import of_environment
-from etcdtui.model.settings.scripts import of_command
+from etcdtui.model.settings.scripts import of_script
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.values import TYPES
-from etcdtui.model.text import sanitize
+from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.tls_settings import FILE_KINDS
-from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.connection.api import ApiError
-from etcdtui.providers.kube.statefulset.joining import setting_pattern
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
     command_name_of,
     command_of,
+    command_settings,
     environment,
     resolve_container,
 )
@@ -38,6 +33,14 @@ _UNREAD = TlsFile(
 
 
 def read_config(provider: KubeProviderBase, node: str, *, is_static: bool = False) -> NodeConfig:
+    launch = read_launch(provider, node, is_static=is_static)
+    settings = launch.effective()
+    if not launch.config_path and any(setting.name == "config-file" for setting in launch.given):
+        raise NodeError(f"{node}: its configuration file is not in a ConfigMap")
+    return NodeConfig(settings, dict.fromkeys(tls_paths(settings), _UNREAD))
+
+
+def read_launch(provider: KubeProviderBase, node: str, *, is_static: bool = False) -> Launch:
     """Return the settings in the StatefulSet's template, or in a static pod. Raises ProviderError."""
     reader, state = provider.reader(), provider.state()
     owner: Any
@@ -53,45 +56,35 @@ def read_config(provider: KubeProviderBase, node: str, *, is_static: bool = Fals
     unread_sources, inherited = False, tuple[Setting, ...]()
     for source in container.get("envFrom") or ():
         if (name := source.get("configMapRef", {}).get("name")) and not source.get("prefix"):
-            data = (reader.api.find(f"{reader.core}/configmaps/{name}") or {}).get("data") or {}
-            inherited += of_environment(data, f"ConfigMap {name}")
+            inherited += of_environment(config_map_data(provider, name), f"ConfigMap {name}")
         else:
             unread_sources = True
     is_exact = command_name_of(container) == "etcd"
-    flags = of_argv(argv, where) if is_exact else of_command(argv, where)
+    flags = command_settings({"command": argv}, where)
     has_hidden_variables = unread_sources or any(
         entry["name"].startswith("ETCD_") and entry.get("value") is None for entry in container["env"]
     )
     given = (*inherited, *of_environment(variables, where), *flags)
     if not is_exact:
         given += tuple(_in_scripts(provider, owner))
-    settings = resolve(given, is_complete=is_exact and not has_hidden_variables)
+    exact = tuple(argv) if is_exact else ()
     if name := state.etcd.config_map:
-        key, where = state.etcd.config_file.replace(POD, node), f"ConfigMap {name}"
-        config_map = reader.api.find(f"{reader.core}/configmaps/{name}") or {}
-        values = settings_in((config_map.get("data") or {}).get(key, ""))
-        settings = resolve(of_file(values, where), is_complete=is_exact and bool(values))
-        if is_exact and not values:
-            settings = replace(settings, problems=(f"{sanitize(key)} in {where} is missing or invalid",))
-    elif any(setting.name == "config-file" for setting in given):
-        raise NodeError(f"{node}: its configuration file is not in a ConfigMap")
-    return NodeConfig(settings, dict.fromkeys(tls_paths(settings), _UNREAD))
+        text = config_map_data(provider, name).get(state.etcd.config_file.replace(POD, node), "")
+        return Launch(given, exact, f"ConfigMap {name}", text, is_exact)
+    return Launch(given, exact, is_complete=is_exact and not has_hidden_variables)
 
 
-def without_comments(script: str) -> str:
-    """Return a script without its comment lines."""
-    return re.sub(r"(?m)^[ \t]*#.*", "", script)
+def config_map_data(provider: KubeProviderBase, name: str) -> Mapping[str, str]:
+    reader = provider.reader()
+    return (reader.api.find(f"{reader.core}/configmaps/{name}") or {}).get("data") or {}
 
 
 def _in_scripts(provider: KubeProviderBase, owner: Any) -> Iterator[Setting]:
     """Yield the settings in the ConfigMaps that hold the scripts of the pods."""
-    reader = provider.reader()
     for config_map in script_maps(owner):
         # The settings are marked as incomplete anyway.
         with contextlib.suppress(ApiError):
-            data = (reader.api.find(f"{reader.core}/configmaps/{config_map}") or {}).get("data") or {}
-            for script in map(without_comments, data.values()):
-                for name in (*TYPES, *FILE_KINDS):
-                    if match := setting_pattern(name).search(script):
-                        is_flag = match["head"].startswith("-")
-                        yield Setting(name, match["value"], f"ConfigMap {config_map}", is_flag)
+            data = config_map_data(provider, config_map)
+            for setting in of_script("\n".join(data.values()), f"ConfigMap {config_map}"):
+                if setting.name in TYPES or setting.name in FILE_KINDS or is_version_specific(setting.name):
+                    yield setting

@@ -13,12 +13,13 @@ from typing import Any
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import ClientTls
+from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.connection.api import Api, ApiError
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.statefulset.owners import Autoscaler, autoscaler_of
-from etcdtui.providers.kube.statefulset.resources import config_value_of, matches, port_in
+from etcdtui.providers.kube.statefulset.resources import matches, port_in
 from etcdtui.providers.kube.statefulset.scripts import Files
 from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret
 from etcdtui.providers.kube.statefulset.selection import choose
@@ -406,10 +407,13 @@ def _covers(budget: dict[str, Any], labels: list[Mapping[str, str]]) -> bool:
 def _with_config(etcd: EtcdSet, config: Mapping[str, str]) -> EtcdSet:
     """Return the StatefulSet with the TLS setting and ports taken from the pods' configuration files."""
     texts = list(config.values()) if etcd.config_file else []
-    lines = (line for text in texts for line in text.splitlines())
-    secure = any("client-urls" in line and "https://" in line for line in lines)
+    secure = any(
+        "https://" in settings_of(text).get(f"{kind}-client-urls", "")
+        for text in texts
+        for kind in ("listen", "advertise")
+    )
     urls = {
-        kind: ",".join(config_value_of(text, f"listen-{kind}-urls") for text in texts)
+        kind: ",".join(settings_of(text).get(f"listen-{kind}-urls", "") for text in texts)
         for kind in ("client", "peer")
     }
     return replace(

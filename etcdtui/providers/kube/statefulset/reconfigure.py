@@ -9,24 +9,24 @@ from __future__ import annotations
 
 import base64
 import json
-import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any
 
 from etcdtui.errors import NodeError
 from etcdtui.model.formats import read_annotations, with_format
-from etcdtui.model.settings.arguments import changed_flags, of_argv
-from etcdtui.model.settings.config_file import changed_file
-from etcdtui.model.settings.setting import variable_of
+from etcdtui.model.settings.arguments import changed_flags, parse_flags
+from etcdtui.model.settings.config_file import changed_file, load_or_empty
+from etcdtui.model.settings.scripts import changed_script, script_values
+from etcdtui.model.settings.setting import Changes, Setting, variable_of
 from etcdtui.model.settings.values import file_values
-from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.permissions import Permission
-from etcdtui.providers.kube.statefulset.joining import config_maps_of, setting_pattern
-from etcdtui.providers.kube.statefulset.node_config import read_config, without_comments
+from etcdtui.providers.kube.statefulset.joining import config_maps_of
+from etcdtui.providers.kube.statefulset.node_config import read_config, read_launch
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import POD, command_name_of, command_of, container_of
-from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
+from etcdtui.providers.kube.statefulset.trial_start import try_settings
+from etcdtui.providers.node_files import FileEdit, require_reviewed
 
 Json = dict[str, Any]
 Contents = Mapping[str, str | None]
@@ -124,6 +124,12 @@ class Reconfiguration:
         require_reviewed(node, [FileEdit(path, "", "") for path in edits], paths)
         return self._write({path: new for path, (_, new) in edits.items()}, backup_id)
 
+    def node_settings(self, node: str) -> tuple[Setting, ...]:
+        return read_launch(self._client, node).declared()
+
+    def try_settings(self, node: str, changes: Changes) -> str:
+        return try_settings(self._client, node, changes)
+
     def running_settings(self, node: str) -> Mapping[str, str] | None:
         """Return the settings in the pod's own spec, and in the ConfigMaps that it names."""
         if node not in self._client.refresh().pods:
@@ -155,7 +161,7 @@ class Reconfiguration:
             try:
                 if not (text := old.get(path)):
                     raise ValueError("missing or empty")
-                new[path] = changed_file(text, file_values(changes, settings_in(text)))
+                new[path] = changed_file(text, file_values(changes, load_or_empty(text)))
             except ValueError as error:
                 raise NodeError(f"{node}: {path}: {error}", "fix the file") from None
         elif "config-file" in json.dumps([container, old]).lower().replace("_", "-"):
@@ -182,15 +188,11 @@ def _change(
         len(words) > 1 if is_direct else not fields["command"] and bool(words) and words[0][:1] == "-"
     )
     is_set = False
-
-    def is_in(script: str | None) -> bool:
-        return bool(setting_pattern(name).search(without_comments(script or "")))
-
     for key in ("command", "args"):
-        if uses_flags and any(flag.name == name for flag in of_argv(["", *fields[key]], "")):
+        if uses_flags and name in parse_flags(["", *fields[key]]):
             fields[key], is_set = changed_flags(["", *fields[key]], {name: value})[1:], True
-        elif any(map(is_in, fields[key])):
-            fields[key], is_set = [_in_script(word, name, value) for word in fields[key]], True
+        elif any(script_values(word, name) for word in fields[key]):
+            fields[key], is_set = [changed_script(word, name, value) for word in fields[key]], True
     if any(entry["name"] == variable_of(name) for entry in fields["env"]):
         changed = [{"name": variable_of(name), "value": value}] if value is not None else []
         entries = (changed if entry["name"] == variable_of(name) else [entry] for entry in fields["env"])
@@ -198,26 +200,13 @@ def _change(
     for path, text in files.items():
         if path.endswith(f"/{variable_of(name)}"):
             files[path], is_set = value, True
-        elif not is_direct and path.startswith("configmap/") and text and is_in(text):
-            files[path], is_set = _in_script(text, name, value), True
+        elif not is_direct and path.startswith("configmap/") and text and script_values(text, name):
+            files[path], is_set = changed_script(text, name, value), True
     if not is_set and value is not None:
         if uses_flags:
             fields["args" if fields["args"] else "command"].append(f"--{name}={value}")
         else:
             fields["env"].append({"name": variable_of(name), "value": value})
-
-
-def _in_script(text: str, name: str, value: str | None) -> str:
-    """Change or remove every occurrence of a setting in a script, except in comment lines."""
-
-    def changed(match: re.Match[str]) -> str:
-        if match["head"] is None:
-            return match[0]
-        if value is None:
-            return match["head"] if match["head"].startswith("ETCD_") else ""
-        return text[match.start() : match.start("value")] + value + text[match.end("value") : match.end()]
-
-    return re.sub(rf"""(?m)^[ \t]*#.*|(?:{setting_pattern(name).pattern})["']?""", changed, text)
 
 
 def _shown(path: str, text: str | None) -> str:

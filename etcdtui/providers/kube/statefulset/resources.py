@@ -8,7 +8,10 @@ from dataclasses import dataclass
 from pathlib import PurePosixPath
 from typing import Any
 
-from etcdtui.model.settings.setting import variable_of
+from etcdtui.model.settings.arguments import of_argv
+from etcdtui.model.settings.environment import of_environment
+from etcdtui.model.settings.scripts import changed_script, of_script
+from etcdtui.model.settings.setting import Setting, variable_of
 
 Json = Mapping[str, Any]
 POD = "{pod}"
@@ -23,17 +26,18 @@ def environment(container: Json) -> dict[str, str]:
     return {e["name"]: str(e["value"]) for e in container.get("env") or () if e.get("value") is not None}
 
 
+def command_settings(container: Json, where: str = "") -> tuple[Setting, ...]:
+    """Return the settings in a container's arguments or inline script."""
+    argv = command_of(container)
+    is_direct = command_name_of(container) == "etcd"
+    return of_argv(argv, where) if is_direct else tuple(of_script(" ".join(argv), where))
+
+
 def options(container: Json, name: str) -> list[str]:
-    """Return the values of a flag, falling back to its environment variable.
-
-    A script can contain the same flag several times.
-
-    Args:
-        name: the flag without leading dashes, for example ``data-dir``.
-    """
-    values = re.findall(rf"(?<![\w-])--?{name}(?:=|\s+)(\S+)", " ".join(command_of(container)))
-    variable = environment(container).get(variable_of(name))
-    return [text.strip("\"'") for text in values or ([variable] if variable else [])]
+    """Return the values of a flag, or else of its variable. A script can have several."""
+    given = (*of_environment(environment(container), ""), *command_settings(container))
+    own = [setting for setting in given if setting.name == name and setting.value]
+    return [setting.value for setting in own if setting.is_flag] or [setting.value for setting in own]
 
 
 def startup_signature(container: Json, *, joining: bool) -> tuple[str, ...]:
@@ -45,16 +49,10 @@ def startup_signature(container: Json, *, joining: bool) -> tuple[str, ...]:
     text = " ".join((str(container.get("image", "")), *command_of(container)))
     variables = {str(variable["name"]): str(variable) for variable in container.get("env") or ()}
     if not joining:
-        text = re.sub(r"(?<![\w-])--?initial-cluster(-state)?(=|\s+)\S+", "", text)
-        for name in ("ETCD_INITIAL_CLUSTER", "ETCD_INITIAL_CLUSTER_STATE"):
-            variables.pop(name, None)
+        for name in ("initial-cluster", "initial-cluster-state"):
+            text = changed_script(text, name, None)
+            variables.pop(variable_of(name), None)
     return text, *sorted(variables.values())
-
-
-def config_value_of(text: str, name: str) -> str:
-    """Return the scalar value of a top-level key in a configuration file; empty if it is not set."""
-    match = re.search(rf"^{name}:[ \t]*(\S+)[ \t]*$", text, re.MULTILINE)
-    return match[1].strip("\"'") if match else ""
 
 
 CLIENT, PEER = 2379, 2380
@@ -139,9 +137,7 @@ def port_in(urls: str) -> int:
 
 def has_tls(container: Json) -> bool:
     """Return whether any client URL in the flags or environment variables uses TLS."""
-    variables = environment(container)
-    urls = [variables.get(f"ETCD_{kind}_CLIENT_URLS", "") for kind in ("ADVERTISE", "LISTEN")]
-    urls += re.findall(r"--(?:advertise|listen)-client-urls[= ]+(\S+)", " ".join(command_of(container)))
+    urls = (*options(container, "advertise-client-urls"), *options(container, "listen-client-urls"))
     return any("https://" in url for url in urls)
 
 

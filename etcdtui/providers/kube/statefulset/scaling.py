@@ -12,9 +12,9 @@ from typing import Any
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.findings.statefulset import DATA_LOST_MESSAGES
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.settings.config_file import load, settings_of
 from etcdtui.model.settings.etcd_config import as_yaml
 from etcdtui.model.text import sanitize
-from etcdtui.model.untrusted import read_yaml
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
@@ -26,7 +26,6 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     KubeProviderBase,
     short_call,
 )
-from etcdtui.providers.kube.statefulset.resources import config_value_of
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.volumes import stays_with_volume
@@ -62,7 +61,7 @@ class Scaling:
             return self._joining.propose(_next_names(state.etcd, count))
         nodes = []
         for pod in _next_names(state.etcd, count):
-            settings = read_yaml(self._file_of(state, pod, {}))
+            settings = load(self._file_of(state, pod, {}))
             peer, client = settings["initial-advertise-peer-urls"], settings["advertise-client-urls"]
             nodes.append(NewNode(pod, peer.partition(",")[0], client.partition(",")[0]))
         return tuple(nodes)
@@ -113,7 +112,7 @@ class Scaling:
             return f"{node}: {self._joining.require_data()}"
         key = state.etcd.config_file.format(pod=node)
         text = state.config.get(key, "")
-        own = initial_cluster_flag({node: config_value_of(text, "initial-advertise-peer-urls")})
+        own = initial_cluster_flag({node: settings_of(text).get("initial-advertise-peer-urls", "")})
         changed = changed_file(node, text, {_CLUSTER: own, _STATE: "existing"})
         if changed == text:
             return f"{node}: file {key} already prevents a start without data"
@@ -187,7 +186,7 @@ class Scaling:
             if text is None:
                 continue
             try:
-                settings = read_yaml(text)
+                settings = load(text)
                 named = {**settings, _NAME: pod}
             except (ValueError, TypeError) as error:
                 raise NodeError(f"{other}: its file in ConfigMap {etcd.config_map}: {error}") from None
@@ -395,7 +394,7 @@ class Scaling:
 def changed_file(node: str, text: str, changes: dict[str, str]) -> str:
     """Return a pod's file with these settings applied; unchanged if it already has them. Raises NodeError."""
     try:
-        settings = read_yaml(text)
+        settings = load(text)
         new = {**settings, **changes}
         if _CLUSTER in changes and _names_other_sets(cluster := str(settings.get(_CLUSTER, "")), node):
             # initial-cluster will list only this member, so record the other members for discovery.

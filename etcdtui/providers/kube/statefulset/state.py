@@ -11,9 +11,10 @@ from typing import Any, ClassVar
 
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS, PodState
+from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import plural
 from etcdtui.providers.kube.statefulset.owners import Autoscaler
-from etcdtui.providers.kube.statefulset.resources import POD, config_value_of, startup_signature
+from etcdtui.providers.kube.statefulset.resources import POD, startup_signature
 from etcdtui.providers.kube.statefulset.spec import EtcdSet
 from etcdtui.providers.kube.statefulset.volumes import loss_with_pod
 
@@ -144,7 +145,7 @@ class StatefulSetState:
         texts = (
             self.etcd.initial_cluster,
             *(
-                config_value_of(text, key)
+                settings_of(text).get(key, "")
                 for text in self.config.values()
                 for key in ("initial-cluster", MEMBERS)
             ),
@@ -244,7 +245,9 @@ class StatefulSetState:
     def _peer_urls(self, name: str) -> tuple[str, ...]:
         """Return the peer URLs from the pod's settings, or else the default URL with both http and https."""
         text = self.config.get(self.etcd.config_file.format(pod=name), "")
-        given = config_value_of(text, "initial-advertise-peer-urls") or self.etcd.peer_urls.replace(POD, name)
+        given = settings_of(text).get("initial-advertise-peer-urls", "") or self.etcd.peer_urls.replace(
+            POD, name
+        )
         if given:
             return tuple(given.split(","))
         return tuple(f"{s}://{self.etcd.host(name)}:{self.etcd.peer_port}" for s in ("http", "https"))

@@ -8,11 +8,11 @@ from pathlib import PurePosixPath
 from typing import Any
 
 from etcdtui.errors import NotOffered
+from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
     Mount,
-    config_value_of,
     expand_variables,
     options,
     resolve_container,
@@ -44,7 +44,7 @@ def data_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
     """
     # With a configuration file etcd ignores flags and environment variables.
     text = (
-        config_value_of(config.get(etcd.config_file.format(pod=pod), ""), "data-dir")
+        settings_of(config.get(etcd.config_file.format(pod=pod), "")).get("data-dir", "")
         if etcd.config_file
         else ""
     )
@@ -144,7 +144,7 @@ def place_of(data: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> 
 
 def _has_wal_dir(container: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> bool:
     if etcd.config_file:
-        return bool(config_value_of(config.get(etcd.config_file.format(pod=pod), ""), "wal-dir"))
+        return bool(settings_of(config.get(etcd.config_file.format(pod=pod), "")).get("wal-dir", ""))
     return any(options(container, "wal-dir"))
 
 

@@ -14,6 +14,7 @@ from etcdtui.errors import NodeError
 from etcdtui.model.bootstrap import Discovery, HostsBootstrap, MemberPlan, Runner, Source, Tls
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.settings import etcd_config
+from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.text import sanitize
 from etcdtui.providers import bootstrap
 from etcdtui.providers.base import STOP_TIMEOUT
@@ -362,7 +363,7 @@ class MemberInstall:
 
     def _settings(self) -> dict[str, Any]:
         """Return the settings from the configuration file; empty if the file does not exist."""
-        return bootstrap.settings_in(self._text())
+        return load_or_empty(self._text())
 
     def _text(self) -> str:
         """Return the contents of the configuration file; empty if the file does not exist."""
@@ -417,7 +418,7 @@ class MemberInstall:
                 f"{self.host.name}: {self.config} was not written for {self.cluster}: {sanitize(header, 99)}",
                 "nothing is removed: correct the profile, or remove the member manually",
             )
-        if text and token and token_in(bootstrap.settings_in(text)) != token:
+        if text and token and token_in(load_or_empty(text)) != token:
             raise NodeError(
                 f"{self.host.name}: {self.cluster} was bootstrapped or restored since this was planned",
                 "create a new plan",

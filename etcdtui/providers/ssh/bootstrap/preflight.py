@@ -21,9 +21,10 @@ from etcdtui.model.bootstrap import (
     sentence,
 )
 from etcdtui.model.settings import etcd_config
+from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.bootstrap import PreflightResult, changes, is_bootstrapped, settings_in
+from etcdtui.providers.bootstrap import PreflightResult, changes, is_bootstrapped
 from etcdtui.providers.certs import client as tls
 from etcdtui.providers.certs.store import BACKDATE_PERIOD, utc_now
 from etcdtui.providers.ssh.bootstrap import files
@@ -196,7 +197,7 @@ def parse(text: str, asked: float, answered: float) -> HostReport:
             report.space = int(rest) * 1024
         elif word == "fsync":
             report.fsyncs.append(float(rest))
-    report.settings = settings_in("\n".join(config))
+    report.settings = load_or_empty("\n".join(config))
     return report
 
 

@@ -384,6 +384,13 @@ def served_by(process: Process, read: ReadFile) -> str:
     return client_urls(read_settings(process.argv, process.env, read, process.cwd))
 
 
+def running_process(
+    probe: ProbeResult, configured: ServiceSettings, known: DetectedService
+) -> Process | None:
+    is_unit = known.manager is ServiceManager.SYSTEMD
+    return unit_process(probe) if is_unit else member_process(probe, configured, known)
+
+
 def unit_process(probe: ProbeResult) -> Process | None:
     """Return the main process of the probed unit, or another etcd process that belongs to the unit."""
     pid = probe.unit.get("MainPID", "0")

@@ -14,13 +14,13 @@ from typing import Any
 from etcdtui.errors import NodeError
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.config_file import load, regenerate_config
+from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.manifest import etcd_container
 from etcdtui.providers.ssh.host.probe import stopped_manifest
 from etcdtui.providers.ssh.host.settings import (
     ADMIN_UNIT_DIR,
     ADVERTISED,
-    Changes,
     Source,
     assignment,
     exec_start,

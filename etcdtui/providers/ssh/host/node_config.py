@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import posixpath
 import re
 from dataclasses import replace
 
 from etcdtui.errors import NodeError
-from etcdtui.model.facts import MemberSettings
-from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, of_argv, parse_flags
-from etcdtui.model.settings.config_file import load, of_file
-from etcdtui.model.settings.effective import listen_addresses, resolve
+from etcdtui.model.settings.arguments import of_argv, without_force_new
+from etcdtui.model.settings.effective import Launch, listen_addresses, resolve
 from etcdtui.model.settings.environment import of_environment, parse_environment_file
 from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.text import sanitize
@@ -21,7 +20,7 @@ from etcdtui.providers.ssh.host import detect
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import command_in, read_pod
-from etcdtui.providers.ssh.host.probe import ProbeResult
+from etcdtui.providers.ssh.host.probe import ProbeResult, Process
 from etcdtui.providers.ssh.host.settings import closest_address
 from etcdtui.providers.ssh.host.shell_command import is_server
 from etcdtui.providers.ssh.host.tls_content import TLS_CONTENT, tls_file
@@ -91,22 +90,22 @@ done
 def read_config(host: Host) -> NodeConfig:
     """Read the configuration without prompting. Raises ProviderError if the settings cannot be read."""
     probe, service = host.probe(full=True), host.etcd
-    if service.manager is ServiceManager.UNKNOWN:
-        raise NodeError(f"{host.name}: {service.why or 'etcd was not detected'}")
     is_unit = service.manager is ServiceManager.SYSTEMD
-    process = (
-        detect.unit_process(probe) if is_unit else detect.member_process(probe, host.configured, service)
-    )
-    cwd = (working_directory(probe.unit) if is_unit else service.cwd) or (process.cwd if process else "")
+    process, cwd = _process_and_directory(host, probe)
     texts: dict[str, str] = {}
-    settings, argv = _read_settings(host, probe, cwd, texts)
+    launch = read_launch(host, probe, texts)
+    settings, argv = launch.effective(), launch.argv
+    if not launch.is_complete:
+        # A script, a supervisor or a container runtime starts etcd: only the result can be observed.
+        observed = (Setting(name, value, "running process") for name, value in service.settings.items())
+        settings = resolve(observed, is_complete=False)
     is_contained = service.contained or service.manager is ServiceManager.STATIC_POD
     paths = tls_paths(settings)
     items = [(FILE_KINDS[name], path) for name, path in paths.items()]
     # A static pod that listens on a fixed address uses the host's network.
     addresses = {} if is_contained and not service.manifest else listen_addresses(settings)
     items += [("address", address) for address in addresses]
-    if not is_contained and argv and argv[0].startswith("/"):
+    if argv and argv[0].startswith("/"):
         items.append(("binary", argv[0]))
     if not is_contained and process is not None and (data_dir := settings.get("data-dir")):
         items.append(("data", posixpath.join(data_dir, "member")))
@@ -164,15 +163,21 @@ def host_addresses(host: Host) -> tuple[str, ...]:
     return tuple(word.partition("/")[0] for word in host.shell.run(["sh", "-c", script]).text.split())
 
 
-def _read_settings(
-    host: Host, probe: ProbeResult, cwd: str, texts: dict[str, str]
-) -> tuple[MemberSettings, tuple[str, ...]]:
-    """Return the settings of the next start, and its command line if that is known exactly.
+def _process_and_directory(host: Host, probe: ProbeResult) -> tuple[Process | None, str]:
+    process = detect.running_process(probe, host.configured, host.etcd)
+    cwd = working_directory(probe.unit) if host.etcd.manager is ServiceManager.SYSTEMD else host.etcd.cwd
+    return process, cwd or (process.cwd if process else "")
+
+
+def read_launch(host: Host, probe: ProbeResult, texts: dict[str, str]) -> Launch:
+    """Read the sources of the settings for the next start. Raises ProviderError.
 
     Args:
         texts: receives the configuration files by path, with their text if it was read.
     """
-    service = host.etcd
+    service, (process, cwd) = host.etcd, _process_and_directory(host, probe)
+    if service.manager is ServiceManager.UNKNOWN:
+        raise NodeError(f"{host.name}: {service.why or 'etcd was not detected'}")
 
     def read(path: str) -> str:
         """Return the text of a file, or an empty string if it does not exist."""
@@ -189,7 +194,7 @@ def _read_settings(
     problems: list[str] = []
     if service.manager is ServiceManager.SYSTEMD:
         start, where = start_of(probe.unit, read), service.unit
-        argv, variables = start.argv, of_environment(start.env, where)
+        argv, variables = start.argv if is_server(start.program) else argv, of_environment(start.env, where)
         is_exact = is_server(start.program) and not start.wrapped and not service.contained
         for path in environment_files(probe.unit):
             variables += of_environment(parse_environment_file(read(path)), path)
@@ -198,26 +203,15 @@ def _read_settings(
                 problems.append(f"the environment file {sanitize(path, 200)} of {where} does not exist")
     elif service.manager is ServiceManager.STATIC_POD and service.manifest:
         argv, env, _ = command_in(read_pod(service.manifest, read))
-        where, is_exact = service.manifest, False
-        if argv and not any("config-file" in word for word in argv):
-            # etcdtui removes this flag from the manifest before it starts the pod.
-            flags = (flag for flag in of_argv(argv, where) if flag.name != FORCE_NEW_CLUSTER)
-            return resolve((*of_environment(env, where), *flags), is_complete=len(argv) > 1), ()
-    if not is_exact:
-        # A script, a supervisor or a container runtime starts etcd: only the result can be observed.
-        if file := parse_flags(argv).get("config-file") or service.env.get("ETCD_CONFIG_FILE"):
-            texts.setdefault(file, "")
-        observed = (Setting(name, value, "running process") for name, value in service.settings.items())
-        return resolve(observed, is_complete=False), ()
-    given = (*variables, *of_argv(argv, where))
-    settings = resolve(given)
-    if path := settings.get("config-file"):
+        where, variables = service.manifest, of_environment(env, service.manifest)
+        # etcdtui removes this flag from the manifest before it starts the pod.
+        argv = without_force_new(argv)
+    given, text = (*variables, *of_argv(argv, where)), ""
+    if path := resolve(given).get("config-file"):
         path = posixpath.join(cwd or "/", path)
-        try:
-            settings = resolve(of_file(load(read(path)), path))
-        except ValueError as error:
-            problems.append(f"{sanitize(path, 200)} is invalid: {sanitize(str(error), 200)}")
-            settings = resolve((), is_complete=False)
-        if not read(path):
-            problems.append(f"the configuration file {sanitize(path, 200)} is missing or empty")
-    return replace(settings, problems=(*problems, *settings.problems)), tuple(argv)
+        with contextlib.nullcontext() if is_exact else contextlib.suppress(NodeError):
+            if process and process.contained and not read(path):
+                path = f"/proc/{process.pid}/root{path}"
+            text = read(path)
+    is_complete = is_exact or (where == service.manifest and len(argv) > 1 and not path)
+    return Launch(given, argv if is_exact else (), path, text, is_complete, tuple(problems))

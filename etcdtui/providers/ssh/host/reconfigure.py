@@ -10,10 +10,10 @@ from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.settings.config_file import changed_file
 from etcdtui.model.settings.effective import read_settings
 from etcdtui.model.settings.environment import parse_environment_file, parse_variables
-from etcdtui.model.settings.setting import variable_of
+from etcdtui.model.settings.setting import Changes, variable_of
 from etcdtui.model.settings.values import file_values
 from etcdtui.model.text import sanitize
-from etcdtui.providers.node_files import Changes, FileEdit, require_reviewed
+from etcdtui.providers.node_files import FileEdit, require_reviewed
 from etcdtui.providers.ssh.host import detect, settings
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
@@ -156,11 +156,7 @@ def _reload(files: Files) -> None:
 
 def running(host: Host) -> Mapping[str, str] | None:
     """Return the settings from the process's command line and environment, and from the file they name."""
-    probe = host.probe(full=True)
-    if host.etcd.manager is ServiceManager.SYSTEMD:
-        process = detect.unit_process(probe)
-    else:
-        process = detect.member_process(probe, host.configured, host.etcd)
+    process = detect.running_process(host.probe(full=True), host.configured, host.etcd)
     # The environment of another account's process is only visible to root, as is its working directory.
     if process is None or not process.cwd:
         return None

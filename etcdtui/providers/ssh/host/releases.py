@@ -17,19 +17,13 @@ from pathlib import Path, PurePosixPath
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.bootstrap import HostsBootstrap, ReleasePlan
 from etcdtui.model.bootstrap import Source as ReleaseSource
-from etcdtui.model.settings.config_file import of_file
-from etcdtui.model.settings.environment import of_environment, parse_environment_file
-from etcdtui.model.settings.scripts import of_command
-from etcdtui.model.settings.setting import Setting
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import parse_version
 from etcdtui.providers import v2store
-from etcdtui.providers.bootstrap import settings_in
 from etcdtui.providers.certs.client import client_context
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files, InstallRecord, sha256
-from etcdtui.providers.ssh.host.settings import read
 from etcdtui.providers.ssh.host.supervision import Action
 from etcdtui.providers.ssh.host.tools import PROGRAM
 from etcdtui.providers.ssh.host.unit import start_of
@@ -200,18 +194,6 @@ class Releases:
                 releases[version] = path
         self._found = ReleaseFolder(current, current_path, link, releases)
         return self._found
-
-    def settings(self) -> tuple[Setting, ...]:
-        """Return the settings from the unit or command line, and from the files that they refer to."""
-        source = read(self.host)
-        origin = source.unit or source.manifest or "command line"
-        collected = of_command(source.argv, origin)
-        if source.config_file:
-            return (*collected, *of_file(settings_in(source.config_text), source.config_file))
-        collected += of_environment(source.environment, origin)
-        for path, text in source.files.items():
-            collected += of_environment(parse_environment_file(text), path)
-        return collected
 
     def describe_v2_check(self) -> str:
         """Return the command of `check_v2_store`, without the script around it."""

@@ -16,7 +16,7 @@ from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.settings.arguments import changed_flags, parse_flags
 from etcdtui.model.settings.config_file import changed_file, dump, load
 from etcdtui.model.settings.environment import environment_lines, parse_environment_file, parse_variables
-from etcdtui.model.settings.setting import variable_of
+from etcdtui.model.settings.setting import Changes, variable_of
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
@@ -24,9 +24,6 @@ from etcdtui.providers.ssh.host.manifest import etcd_container
 from etcdtui.providers.ssh.host.probe import ProbeResult, stopped_manifest
 from etcdtui.providers.ssh.host.supervision import Action
 from etcdtui.providers.ssh.host.unit import environment_files, start_of, unit_variables
-
-Changes = Mapping[str, str | None]
-"""New values by etcd flag name. None removes the setting."""
 
 ADVERTISED = "kubeadm.kubernetes.io/etcd.advertise-client-urls"
 """kubeadm reads the client URLs from this annotation, not from the command line."""

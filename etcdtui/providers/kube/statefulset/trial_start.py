@@ -1,0 +1,59 @@
+"""Runs a trial start in a pod's etcd container; see `etcdtui.providers.trial_start`."""
+
+from __future__ import annotations
+
+import json
+import re
+from dataclasses import replace
+
+from etcdtui.errors import NodeError
+from etcdtui.etcd.errors import exit_reason
+from etcdtui.model.settings.config_file import load, settings_of
+from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.setting import Changes
+from etcdtui.model.settings.trial import isolated
+from etcdtui.model.settings.values import TYPES
+from etcdtui.providers.kube.connection.websocket import execute, run_until
+from etcdtui.providers.kube.statefulset.node_config import read_launch
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.trial_start import SHELL, TIMEOUT, run_trial
+
+
+def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str:
+    """See `CanTrySettings.try_settings`."""
+    launch, running = (read_launch(provider, node, is_static=own) for own in (False, True))
+    if launch.config_path and not launch.is_complete:
+        raise NodeError("a script may rewrite its configuration file")
+    # A pod's spec does not show whether a ConfigMap has changed since etcd started.
+    has_config_map = launch.config_path or any(s.where.startswith("ConfigMap") for s in launch.given)
+    if not changes and not has_config_map and launch.has_values({s.name: s.value for s in running.given}):
+        return ""
+    # Leave out values that only the pod can resolve, and the flags of a script's other commands.
+    given = (s for s in resolve(launch.given).values.values() if launch.argv or s.name in TYPES)
+    launch = replace(launch, given=tuple(given))
+    etcd, container = next(iter(launch.argv), "etcd"), provider.container(node)
+
+    def run(script: bytes) -> str:
+        result = execute(container, ["sh", "-c", f"exec {SHELL}"], TIMEOUT, [script])
+        return result.out or result.err
+
+    try:
+        return run_trial(etcd, launch, changes, run)
+    except NodeError:
+        # Without a shell, the container's variables stay set, and only a configuration file overrides them.
+        has_variables = any(not s.is_flag for s in (*launch.given, *running.given))
+        if not launch.argv or not (
+            settings_of(launch.config_text) or (running.is_complete and not has_variables)
+        ):
+            raise
+    # Nothing could remove a directory either. So etcd gets one that cannot exist, and exits after it has
+    # validated its settings. Only a terminal can signal the end of its input.
+    flags, _, config = isolated(launch, changes, "/dev/null")
+    text = json.dumps(load(config), indent=1) + "\n\x04" if config else ""
+    argv = [etcd, "--config-file=/dev/stdin"] if config else [etcd, *flags]
+    reason = exit_reason(run_until(container, argv, "goroutine ", TIMEOUT, text.encode())[1].splitlines())
+    if re.search(r"list(ing)? data dir", reason):
+        return ""
+    if "/dev/" in reason or not re.search(r"flag|invalid|panic", reason):
+        raise NodeError(reason or "etcd printed nothing")
+    return reason

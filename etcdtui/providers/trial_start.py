@@ -1,0 +1,71 @@
+"""Asks a node's own etcd binary whether it starts with the node's settings."""
+
+from __future__ import annotations
+
+import re
+import secrets
+import shlex
+from collections.abc import Callable
+from typing import Protocol, runtime_checkable
+
+from etcdtui.errors import NodeError
+from etcdtui.etcd.errors import exit_reason
+from etcdtui.model.settings.effective import Launch
+from etcdtui.model.settings.setting import Changes
+from etcdtui.model.settings.trial import isolated
+
+TIMEOUT = 60.0
+SHELL = 'env -i "PATH=$PATH" sh'
+"""Runs a script from standard input, so that no setting appears in the arguments of ssh or sudo."""
+_SERVING = "serving (insecure )?client (traffic|requests)"
+# With another name, no console mistakes the process for a member.
+_SCRIPT = f"""
+mkdir -m 700 "$work" || exit
+trap 'kill -9 $pid 2>/dev/null; wait; rm -rf "$work"' EXIT
+trap exit HUP INT TERM PIPE
+ln -s "$(command -v "$etcd")" "$work/trial" && printf %s "$config" >"$work/config" || exit
+"$work/trial" "$@" >"$work/out.log" 2>&1 </dev/null &
+pid=$! n=0
+while kill -0 $pid 2>/dev/null && [ $((n += 1)) -lt 300 ]; do
+    ! grep -sqE '{_SERVING}|failed to publish' "$work"/*.log || n=300
+    sleep 0.1
+done
+kill -0 $pid 2>/dev/null || {{ wait $pid; echo "exit status $?"; pid=; }}
+for log in "$work"/*.log; do head -n 400 "$log"; done
+"""
+_LIMIT_OF_TRIAL = re.compile(
+    r"permission denied|not permitted|no space left|quota exceeded|read-only file|allocate memory"
+    r"|out of memory|temporarily unavailable|new OS thread|listen tcp|(create|preallocate).* WAL",
+    re.IGNORECASE,
+)
+"""Failures that come from the account or the directory of the trial, and not from the settings."""
+
+
+@runtime_checkable
+class CanTrySettings(Protocol):
+    def try_settings(self, node: str, changes: Changes) -> str:
+        """Return the reason why the node's etcd rejects its settings after `changes`; empty if it does not.
+
+        Settings that the running process was started with need no trial. Raises EtcdtuiError if etcd cannot
+        be asked.
+        """
+
+
+def run_trial(etcd: str, launch: Launch, changes: Changes, run: Callable[[bytes], str]) -> str:
+    """See `CanTrySettings`. `run` passes a script to `SHELL` on the node, and returns all output."""
+    work = f"/tmp/etcdtui-trial-{secrets.token_hex(8)}"  # noqa: S108  # mkdir is exclusive
+    try:
+        flags, env, config = isolated(launch, changes, work)
+    except (ValueError, TypeError):
+        raise NodeError(f"{launch.config_path} is invalid") from None
+    variables = {"work": work, "etcd": etcd, "config": config, **env}
+    lines = [f"{'export ' * (name in env)}{name}={shlex.quote(value)}" for name, value in variables.items()]
+    lines.append(shlex.join(["set", "--", *([f"--config-file={work}/config"] if config else flags)]))
+    # The braces keep a truncated script from running.
+    log = run("\n".join(("{", *lines, _SCRIPT, "exit; }\n")).encode())
+    reason = exit_reason(log.splitlines()).replace(work, "TRIAL")
+    if re.search(r"(?m)^exit status [12]$", log) and not _LIMIT_OF_TRIAL.search(reason):
+        return reason
+    if not re.search(_SERVING, log):
+        raise NodeError(f"the trial did not become ready: {reason}")
+    return ""
