@@ -8,7 +8,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from etcdtui.model.settings.setting import Setting
-from etcdtui.model.text import duration, sanitize
+from etcdtui.model.text import duration, plural, sanitize
 
 DAY = 86_400.0
 LEAF_WARNING_PERIOD, CA_WARNING_PERIOD = 30 * DAY, 180 * DAY
@@ -30,10 +30,21 @@ class Role(StrEnum):
     PEER = "peer certificate"
     PEER_CLIENT = "peer client certificate"
     PEER_CA = "trusted peer CA"
+    GATEWAY = "gateway certificate"
+    """The certificate with which etcd's JSON gateway connects to its own member."""
+    CRL = "client CRL"
+    PEER_CRL = "peer CRL"
+    DISCOVERY = "discovery certificate"
+    DISCOVERY_CA = "discovery CA"
 
     @property
     def is_peer(self) -> bool:
-        return self in (Role.PEER, Role.PEER_CLIENT, Role.PEER_CA)
+        return self in (Role.PEER, Role.PEER_CLIENT, Role.PEER_CA, Role.PEER_CRL)
+
+    @property
+    def is_discovery(self) -> bool:
+        """Whether etcd needs the file only at its first start, to reach the discovery cluster."""
+        return self in (Role.DISCOVERY, Role.DISCOVERY_CA)
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,15 +73,25 @@ class Certificate:
         period = CA_WARNING_PERIOD if self.is_ca else LEAF_WARNING_PERIOD
         return now < self.not_before or self.not_after - now < period
 
+    def outlived_by(self, not_after: float) -> str:
+        """Describe a leaf that expires over a day after this CA. Installers create both seconds apart."""
+        excess, subject = not_after - self.not_after, sanitize(self.subject, 120)
+        text = f"outlives the CA {subject} by {plural(int(excess // DAY), 'day')}, and stops working with it"
+        return text if excess > DAY else ""
+
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """A defect of a certificate that does not depend on the time."""
+    """A defect of a certificate."""
 
     text: str
     """Continues a sentence whose subject is the certificate, such as ``is not valid for 10.0.0.1``."""
     is_fatal: bool = True
-    """Whether new connections certainly fail."""
+    """Whether new connections of gRPC clients or peers certainly fail."""
+    is_renewable: bool = False
+    """Whether reissuing the certificate repairs it, if `name` and `usage` are added."""
+    name: str = ""
+    usage: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,17 +111,20 @@ class CertificateFact:
 
     def problems_at(self, now: float) -> tuple[Problem, ...]:
         """Return all problems at a Unix time, including the validity period."""
+        problems = (*self._date_problems(now), *self.problems)
+        return tuple(replace(own, is_fatal=False) for own in problems) if self.role.is_discovery else problems
+
+    def _date_problems(self, now: float) -> Iterator[Problem]:
         certificate = self.certificate
         if certificate is None or not certificate.needs_renewal(now):
-            return self.problems
-        is_verified = not certificate.is_auto_tls
+            return
+        is_fatal = not certificate.is_auto_tls and self.role is not Role.GATEWAY
         if now < certificate.not_before:
-            dates = Problem(f"is not valid for another {duration(certificate.not_before - now)}", is_verified)
+            yield Problem(f"is not valid for another {duration(certificate.not_before - now)}", is_fatal)
         elif now >= certificate.not_after:
-            dates = Problem(f"expired {duration(now - certificate.not_after)} ago", is_verified)
+            yield Problem(f"expired {duration(now - certificate.not_after)} ago", is_fatal, is_renewable=True)
         else:
-            dates = Problem(f"expires in {duration(certificate.not_after - now)}", is_fatal=False)
-        return (dates, *self.problems)
+            yield Problem(f"expires in {duration(certificate.not_after - now)}", False, is_renewable=True)
 
 
 class SharedProblem(NamedTuple):
@@ -109,6 +133,7 @@ class SharedProblem(NamedTuple):
     message: str
     is_fatal: bool
     facts: list[CertificateFact]
+    is_renewable: bool
 
 
 def shared_problems(facts: Iterable[CertificateFact], now: float) -> Iterator[SharedProblem]:
@@ -121,15 +146,11 @@ def shared_problems(facts: Iterable[CertificateFact], now: float) -> Iterator[Sh
         members = sanitize(", ".join(dict.fromkeys(fact.member for fact in group)), 200)
         subject = f"the {role} of {members}" if members else f"your {role}"
         first = group[0].certificate
-        if (
-            first is not None
-            and first.is_ca
-            and role in (Role.CLIENT, Role.SERVER, Role.PEER, Role.PEER_CLIENT)
-        ):
-            subject = f"an intermediate CA in {subject}" if first.subject != first.issuer else subject
+        if first and first.is_ca and first.subject != first.issuer and not role.name.endswith("_CA"):
+            subject = f"an intermediate CA in {subject}"
         place = file or (f"presented at {group[0].url}" if len(group) == 1 and group[0].url else "")
         where = f" ({sanitize(place, 200)})" if place else ""
-        yield SharedProblem(f"{subject}{where} {problem.text}", problem.is_fatal, group)
+        yield SharedProblem(f"{subject}{where} {problem.text}", problem.is_fatal, group, problem.is_renewable)
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,17 +11,19 @@ from functools import partial
 from urllib.parse import urlsplit
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.etcd.access import ClientTls
 from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.facts import CertificateFact, ClusterFacts, MemberSettings, Role, Unchecked
 from etcdtui.model.settings.effective import rejoin_problems, startup_problems
 from etcdtui.model.text import sanitize
+from etcdtui.model.versions import parse_version
 from etcdtui.providers.base import Provider
+from etcdtui.providers.certs.member import MemberTls
 from etcdtui.providers.endpoints import is_tls
 from etcdtui.providers.node_config import HasNodeConfig, NodeConfig
 
 HANDSHAKE_TIMEOUT = 2.0
+_Configs = Iterable[tuple[EndpointRow, NodeConfig | None]]
 _LOAD_FAILURE = "ALERT_INTERNAL_ERROR"
 """etcd loads its key pair for every handshake, and sends this TLS alert if that fails."""
 
@@ -31,9 +33,7 @@ class _Member:
     """Collects the results for one member from several threads."""
 
     row: EndpointRow
-    config: NodeConfig | None = None
-    client: ClientTls | None = None
-    served: dict[Role, tuple[str, bytes]] = field(default_factory=dict)
+    tls: MemberTls
     errors: dict[Role | None, str] = field(default_factory=dict)
     """The reason why a port (by role) or the configuration (None) has not been read."""
 
@@ -41,26 +41,43 @@ class _Member:
 def read_facts(provider: Provider, state: ClusterState, timeout: float) -> ClusterFacts:
     """Read all facts in parallel, within `timeout` seconds. Never raises: see `ClusterFacts.unchecked`."""
     rows = {row.name: row for row in reversed(state.rows) if _is_member(state, row)}
-    members = [_Member(row) for row in reversed(rows.values())]
+    members = _read_members(provider, [(row, None) for row in reversed(rows.values())], timeout)
+    certificates = _certificates([member.tls for member in members])
+    return ClusterFacts(
+        certificates,
+        {own.row.name: _settings(own.tls.config, own.row, state) for own in members if own.tls.config},
+        tuple(unchecked for member in members for unchecked in _unchecked(member)),
+        len({fact.certificate.fingerprint for fact in certificates if fact.certificate}),
+    )
+
+
+def read_tls(provider: Provider, configs: _Configs, timeout: float) -> list[MemberTls]:
+    """Return the validator's input for members whose files have been read already."""
+    return [member.tls for member in _read_members(provider, configs, timeout)]
+
+
+def _read_members(provider: Provider, configs: _Configs, timeout: float) -> list[_Member]:
+    members = [_Member(row, _member_tls(row, config)) for row, config in configs]
     tasks: list[Callable[[], None]] = []
     for member in members:
         readers: dict[Role | None, Callable[[], None]] = {
             role: partial(_read_port, provider, member, role, url) for role, url in _tls_urls(member.row)
         }
-        if member.row.node is not None and isinstance(provider, HasNodeConfig):
+        if not member.tls.config and member.row.node and isinstance(provider, HasNodeConfig):
             readers[None] = partial(_read_config, provider, member, member.row.node.name)
         member.errors = dict.fromkeys(readers, f"no answer within {timeout:g} s")
         tasks += [partial(_attempt, member, source, read) for source, read in readers.items()]
     _run_all(tasks, timeout)
     # Threads that are overdue must not change the results any more.
-    members = [replace(member, served=dict(member.served), errors=dict(member.errors)) for member in members]
-    certificates = _certificates(members)
-    return ClusterFacts(
-        certificates,
-        {member.row.name: _settings(member.config, member.row, state) for member in members if member.config},
-        tuple(unchecked for member in members for unchecked in _unchecked(member)),
-        len({fact.certificate.fingerprint for fact in certificates if fact.certificate}),
-    )
+    return [_Member(own.row, replace(own.tls, served={**own.tls.served}), {**own.errors}) for own in members]
+
+
+def _member_tls(row: EndpointRow, config: NodeConfig | None) -> MemberTls:
+    source, status = row.member or row.node, row.reading.status
+    member = MemberTls(row.name, row.reading.answered, peer_hosts=_hosts(_peer_urls(row)), config=config)
+    member.advertised_hosts = _hosts(source.client_urls if source else ())
+    member.version = parse_version(status.version) if status else None
+    return member
 
 
 def _is_member(state: ClusterState, row: EndpointRow) -> bool:
@@ -100,7 +117,7 @@ def _attempt(member: _Member, source: Role | None, read: Callable[[], None]) -> 
 
 
 def _read_config(provider: HasNodeConfig, member: _Member, node: str) -> None:
-    member.config = provider.node_config(node)
+    member.tls.config = provider.node_config(node)
 
 
 def _read_port(provider: Provider, member: _Member, role: Role, url: str) -> None:
@@ -110,14 +127,19 @@ def _read_port(provider: Provider, member: _Member, role: Role, url: str) -> Non
         except EtcdtuiError as error:
             if _LOAD_FAILURE not in error.message:
                 raise
-            member.served[role] = (url, b"")
+            member.tls.served[role] = (url, b"")
             return
         finally:
-            if role is Role.SERVER:
-                member.client = reader.target.tls
+            if role is Role.SERVER and (client := reader.target.tls):
+                member.tls.client = client
+                if client.server_name or not client.verify:
+                    # The cluster's other clients probably do not verify the advertised names either.
+                    member.tls.advertised_hosts = ()
+                if client.verify:
+                    member.tls.client_hosts = (client.server_name,) if client.server_name else _hosts([url])
     if not certificate:
         raise EtcdtuiError(f"this connection type does not expose the certificate of {url}")
-    member.served[role] = (url, certificate)
+    member.tls.served[role] = (url, certificate)
 
 
 def _settings(config: NodeConfig, row: EndpointRow, state: ClusterState) -> MemberSettings:
@@ -126,35 +148,21 @@ def _settings(config: NodeConfig, row: EndpointRow, state: ClusterState) -> Memb
     return replace(settings, problems=(*settings.problems, *problems))
 
 
-def _certificates(members: list[_Member]) -> tuple[CertificateFact, ...]:
+def _certificates(members: list[MemberTls]) -> tuple[CertificateFact, ...]:
     if not any(
         member.served or member.client or (member.config and member.config.files) for member in members
     ):
         return ()
     # Imported late: a cluster without TLS does not need the cryptography package.
-    from etcdtui.providers.certs.parse import MemberTls, inspect
+    from etcdtui.providers.certs.validate import inspect
 
-    return inspect(
-        [
-            MemberTls(
-                member.row.name,
-                member.row.reading.answered,
-                _expected_name(member),
-                tuple(filter(None, map(_host, _peer_urls(member.row)))),
-                member.client,
-                member.config,
-                member.served,
-            )
-            for member in members
-        ]
-    )
+    return inspect(members)
 
 
-def _expected_name(member: _Member) -> str:
-    client = member.client
-    if client is None or not client.verify or not member.row.endpoint.startswith("https://"):
-        return ""
-    return client.server_name or _host(member.row.endpoint)
+def _hosts(urls: Iterable[str]) -> tuple[str, ...]:
+    """Return the hosts in https URLs that a certificate can name."""
+    hosts = (_host(url) for url in urls if url.startswith("https://"))
+    return tuple(host for host in hosts if host.isascii() and host not in ("", "0.0.0.0", "::"))  # noqa: S104
 
 
 def _host(url: str) -> str:
@@ -170,6 +178,6 @@ def _unchecked(member: _Member) -> Iterable[Unchecked]:
             yield Unchecked("settings", name, sanitize(reason, 200))
         elif member.row.state is not State.DOWN:
             yield Unchecked("certificates", name, f"{source}: {sanitize(reason, 200)}")
-    files = member.config.files.values() if member.config else ()
+    files = member.tls.config.files.values() if member.tls.config else ()
     for reason in dict.fromkeys(file.unchecked for file in files if file.unchecked):
         yield Unchecked("certificates", name, sanitize(reason, 200))

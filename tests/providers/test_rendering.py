@@ -19,7 +19,8 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap, MemberPlan, Tls
 from etcdtui.model.settings import etcd_config
 from etcdtui.providers.bootstrap import check_unchanged
-from etcdtui.providers.certs.store import Names, PkiStore
+from etcdtui.providers.certs.issue import Names
+from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, probes
 from etcdtui.providers.kube.connection.kubeconfig import namespace_of
 from tests.support.etcd import free_ports

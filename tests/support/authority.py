@@ -26,9 +26,10 @@ def _general_name(name):
 
 
 class Authority:
-    def __init__(self, name="test-ca", days=3650, parent=None):
+    def __init__(self, name="test-ca", days=3650, parent=None, extensions=()):
         self.name, self.key = name, ec.generate_private_key(ec.SECP256R1())
-        self.pem = (parent or self)._sign(name, self.key, days, [x509.BasicConstraints(True, None)])
+        extensions = extensions or [x509.BasicConstraints(True, None)]
+        self.pem = (parent or self)._sign(name, self.key, days, extensions)
 
     def _sign(self, common, key, days, extensions, starts=-30):
         now, day = datetime.datetime.now(datetime.UTC), datetime.timedelta(days=1)
@@ -43,7 +44,8 @@ class Authority:
     def issue(self, names=("127.0.0.1",), usages=(SERVER, CLIENT), days=400, starts=-30, common="etcd"):
         """Return a certificate and its key as PEM. `starts` and `days` are days from now."""
         key = ec.generate_private_key(ec.SECP256R1())
-        extensions = [x509.SubjectAlternativeName(map(_general_name, names)), x509.ExtendedKeyUsage(usages)]
+        extensions = [x509.SubjectAlternativeName(map(_general_name, names))] if names else []
+        extensions.append(x509.ExtendedKeyUsage(usages))
         form = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
         return self._sign(common, key, days, extensions, starts), key.private_bytes(*form)
 

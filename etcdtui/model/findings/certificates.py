@@ -29,34 +29,30 @@ def certificates(state: ClusterState) -> Iterator[Finding]:
 def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
     first = shared.facts[0]
     certificate, members = first.certificate, {fact.member for fact in shared.facts}
-    is_imminent = certificate is not None and not certificate.is_auto_tls
-    is_imminent &= certificate is not None and certificate.not_after - state.wall_time < DAY
+    is_imminent, remedies = False, []
+    if certificate is not None and not certificate.is_auto_tls and not first.role.is_discovery:
+        is_imminent = certificate.not_after - state.wall_time < DAY
+        if shared.is_renewable:
+            remedies.append(Remedy("certs-rotate-ca" if certificate.is_ca else "certs-renew"))
     rows = [row.key for row in state.rows if shared.is_fatal and members == {row.name}]
     return problem(
         Severity.CRITICAL if shared.is_fatal or is_imminent else Severity.WARNING,
         CHECK,
         shared.message,
-        *_remedies(shared, state.wall_time),
+        *remedies,
         row=rows[0] if rows else "",
         manual=_instruction(first),
         details=dict.fromkeys(_details(fact) for fact in shared.facts if fact.certificate is not None),
     )
 
 
-def _remedies(shared: SharedProblem, now: float) -> tuple[Remedy, ...]:
-    """Return the action that fixes an expiry. It keeps names and usages, so it fixes nothing else."""
-    first = shared.facts[0]
-    certificate = first.certificate
-    if certificate is None or certificate.is_auto_tls or now < certificate.not_before:
-        return ()
-    if any(shared.message.endswith(other.text) for other in first.problems):
-        return ()
-    return (Remedy("certs-rotate-ca" if certificate.is_ca else "certs-renew"),)
-
-
 def _instruction(fact: CertificateFact) -> str:
     if fact.certificate is not None and fact.certificate.is_auto_tls:
         return "delete the directory fixtures in the member's data directory, then restart the member"
+    if fact.role.is_discovery:
+        return "replace the file, or remove the discovery settings: etcd uses them only at its first start"
+    if fact.role in (Role.CRL, Role.PEER_CRL):
+        return "replace the file with a CRL in DER format (`openssl crl -outform DER`); no restart is needed"
     if fact.role in (Role.CLIENT, Role.CLIENT_CA):
         return f"replace {sanitize(fact.file, 200) or 'the file'} with a valid {fact.role}"
     if fact.role in (Role.SERVER_CA, Role.PEER_CA):

@@ -13,6 +13,7 @@ from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError
+from etcdtui.model.formats import newer
 from etcdtui.model.text import sanitize
 from etcdtui.ops.certs.inventory import HERE, File, store_directory, tls_provider
 from etcdtui.ops.engine.executors import Context
@@ -20,10 +21,9 @@ from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.providers.base import Credentialed, Provider
 from etcdtui.providers.capabilities import managed, on_hosts
-from etcdtui.providers.certs import store as pki
 from etcdtui.providers.certs.client import clean_pem
-from etcdtui.providers.certs.issue import pem, public_pem, reissue, sign_with
-from etcdtui.providers.certs.parse import describe, load, public_key_of, trust_anchor
+from etcdtui.providers.certs.issue import Pair, make_ca, reissue, sign_with, utc_now
+from etcdtui.providers.certs.parse import describe, load, pem, public_key_of, public_pem, trust_anchor
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.node_files import HasNodeFiles
 from etcdtui.providers.orchestrated import Orchestrated
@@ -66,7 +66,7 @@ def new_leaves(node: str, args: Args, context: Context) -> dict[str, bytes]:
     return files
 
 
-def _issued(provider: Provider, node: str, leaf: Args, args: Args) -> pki.Pair:
+def _issued(provider: Provider, node: str, leaf: Args, args: Args) -> Pair:
     old, ca, key = (
         load(_read(provider, node, leaf["cert"])),
         load(leaf["ca"].encode())[0],
@@ -80,18 +80,19 @@ def _issued(provider: Provider, node: str, leaf: Args, args: Args) -> pki.Pair:
         sign = partial(sign_with, _read(provider, HERE, key.path))
     else:
         sign = partial(tls_provider(provider).sign_with, key.node, key.path)
-    pair = reissue(old[0], ca, sign, days=args["days"], names=leaf["names"], keep_key=not leaf["key"])
+    names, usages = leaf["names"], leaf.get("usages", ())
+    pair = reissue(old[0], ca, sign, days=args["days"], names=names, usages=usages, keep_key=not leaf["key"])
     intermediates = old[1:] if old[0].issuer == ca.subject else []
-    return pki.Pair(pair.cert + pem(*intermediates), pair.key)
+    return Pair(pair.cert + pem(*intermediates), pair.key)
 
 
-def _supplied(provider: Provider, leaf: Args) -> pki.Pair:
+def _supplied(provider: Provider, leaf: Args) -> Pair:
     cert, key = leaf["source"]
     chain, content = load(_read(provider, HERE, cert)), _read(provider, HERE, key)
     is_same = bool(chain) and describe(chain[0]).fingerprint == leaf["fingerprint"]
     if not is_same or public_key_of(content).pem != public_pem(chain[0]):
         raise NodeError(f"{sanitize(cert, 300)} or its key has changed since the review", "make a new plan")
-    return pki.Pair(pem(*chain), content)
+    return Pair(pem(*chain), content)
 
 
 def renew_with_kubeadm(node: str, args: Args, context: Context) -> dict[str, bytes]:
@@ -163,10 +164,14 @@ class Rotation:
 
     @classmethod
     def load(cls, provider: Provider) -> Rotation:
-        """Raises UsageError if the file is damaged."""
+        """Raises UsageError if the file is damaged or has a newer format."""
         file = store_directory(provider) / "rotation.json"
         try:
-            rotation = cls(**json.loads(file.read_bytes()))
+            record = json.loads(file.read_bytes())
+            if reason := newer(record):
+                raise UsageError(f"{file}: {reason}", "upgrade etcdtui")
+            record.pop("format", None)
+            rotation = cls(**record)
             if rotation.rounds in (0, 1, 2) and all(
                 load(ca.encode()) for pair in rotation.cas.items() for ca in pair
             ):
@@ -213,8 +218,8 @@ def new_bundles(node: str, args: Args, context: Context) -> dict[str, bytes]:
         if old not in rotation.cas or public_key_of(key).pem != public_pem(
             load(rotation.cas[old].encode())[0]
         ):
-            now = pki.utc_now()
-            ca = pki.make_ca(f"{provider.name[:32]} etcd CA {now:%Y-%m-%d} {secrets.token_hex(2)}", now)
+            now, until = utc_now(), load(old.encode())[0].not_valid_after_utc
+            ca = make_ca(f"{provider.name[:32]} etcd CA {now:%Y-%m-%d} {secrets.token_hex(2)}", now, until)
             rotation.cas[old], files[path] = ca.cert.decode(), ca.key
             rotation.save(provider)
     successors = {load(old.encode())[0]: load(new.encode())[0] for old, new in rotation.cas.items()}

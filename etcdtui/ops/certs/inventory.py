@@ -7,33 +7,33 @@ import posixpath
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
-from urllib.parse import urlsplit
 
 from cryptography import x509
 
 from etcdtui import exit_codes, paths
 from etcdtui.errors import GuardRefused, NotOffered, UsageError
+from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.facts import Role
+from etcdtui.model.facts import Problem, Role
 from etcdtui.model.text import sanitize
+from etcdtui.model.tls_settings import KEY_OF
 from etcdtui.ops.engine.action import Request
 from etcdtui.providers.base import HasNodes, Provider
 from etcdtui.providers.certs.client import clean_pem
-from etcdtui.providers.certs.issue import public_pem
 from etcdtui.providers.certs.layout import HasTlsFiles, PublicFile, TlsLayout
-from etcdtui.providers.certs.parse import describe, load, public_key_of, trust_anchor
+from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
+from etcdtui.providers.certs.parse import Chain, describe, load, pem, public_key_of, public_pem, trust_anchor
+from etcdtui.providers.certs.validate import judge
+from etcdtui.providers.facts import read_tls
+from etcdtui.providers.node_config import TlsFile
 from etcdtui.user_files import read_user_file
 
 HERE = ""
 """The node name of this machine."""
-LEAF_SETTINGS = {
-    "cert-file": Role.SERVER,
-    "peer-cert-file": Role.PEER,
-    "peer-client-cert-file": Role.PEER_CLIENT,
-}
-CA_SETTINGS = ("trusted-ca-file", "peer-trusted-ca-file")
+READ_TIMEOUT = 20.0
 MAX_LISTED = 8
 
 
@@ -66,7 +66,7 @@ class Leaf:
 
     @property
     def is_client(self) -> bool:
-        return all(role is Role.CLIENT for _, role in self.uses)
+        return all(role in (Role.CLIENT, Role.GATEWAY) for _, role in self.uses)
 
 
 def tls_provider(provider: Provider) -> HasTlsFiles:
@@ -131,24 +131,13 @@ def tls_urls(row: EndpointRow) -> dict[Role, list[str]]:
     }
 
 
-def hosts_of(urls: Iterable[str]) -> list[str]:
-    """Return the host names and addresses in URLs."""
-    return [host for url in urls if (host := urlsplit(url).hostname)]
-
-
 class Inventory:
-    """The TLS files of a cluster and of the profile.
+    """The TLS files of a cluster and of the profile. Raises an error that names an unreadable node."""
 
-    Args:
-        nodes: the nodes to read; all members by default.
-
-    Raises an error that names the node if one cannot be read.
-    """
-
-    def __init__(self, request: Request, nodes: Iterable[str] = ()) -> None:
+    def __init__(self, request: Request) -> None:
         provider = tls_provider(request.provider)
-        self.rows = member_rows(request)
-        names = list(nodes or self.rows)
+        self._provider, self.rows = request.provider, member_rows(request)
+        names = list(self.rows)
         with ThreadPoolExecutor(len(names)) as pool:
             self.layouts: dict[str, TlsLayout] = dict(
                 zip(names, pool.map(provider.tls_layout, names), strict=True)
@@ -162,13 +151,13 @@ class Inventory:
             if layout.refusal is not None:
                 raise layout.refusal
             self.files |= {self.file(node, path): content for path, content in layout.files.items()}
-            for setting, role in LEAF_SETTINGS.items():
+            for role, setting in LEAF_SETTINGS.items():
                 if path := layout.paths.get(setting):
-                    key = layout.paths.get(setting.replace("cert", "key"), path)
+                    key = layout.paths.get(KEY_OF[setting], path)
                     self._add(self.file(node, path), self.file(node, key), node, role)
             for cert, key in layout.clients:
                 self._add(self.file(node, cert), self.file(node, key), node, Role.CLIENT)
-            trusted = (layout.paths[setting] for setting in CA_SETTINGS if setting in layout.paths)
+            trusted = (layout.paths[setting] for setting in CA_SETTINGS.values() if setting in layout.paths)
             self.member_cas |= dict.fromkeys(self.file(node, path) for path in trusted)
             self.client_cas |= dict.fromkeys(self.file(node, path) for path in layout.client_cas)
         self._add_local_files(request)
@@ -203,6 +192,30 @@ class Inventory:
     def certificates(self, *files: File) -> list[x509.Certificate]:
         """Return the certificates in files."""
         return [certificate for file in files for certificate in load(self.files[file].certificates)]
+
+    @cached_property
+    def _members(self) -> dict[str, MemberTls]:
+        configs = []
+        for node, layout in self.layouts.items():
+            # The layout also has the CA files of a stopped container, which its configuration lacks.
+            cas = {name: path for name, path in layout.paths.items() if name in CA_SETTINGS.values()}
+            files = {name: TlsFile(layout.files[path].certificates) for name, path in cas.items()}
+            configs.append((self.rows[node], replace(layout.config, files={**layout.config.files, **files})))
+        members = read_tls(self._provider, configs, READ_TIMEOUT)
+        # If etcdtui has no CA for a member, its clients probably use the known CA files.
+        known = self.client_cas or self.member_cas
+        for member in members:
+            client, server = member.client, load((member.file("cert-file") or TlsFile()).pem)
+            if not (client and client.ca) and trust_anchor(server, trusted := self.certificates(*known)):
+                member.client = ClientTls(pem(*trusted), ca_file=", ".join(map(str, known)))
+        return dict(zip(self.layouts, members, strict=True))
+
+    def problems(self, leaf: Leaf, chain: Chain, now: float | None) -> list[Problem]:
+        """Return the problems that a chain has in the place of `leaf`. See `judge`."""
+        members, problems = list(self._members.values()), []
+        for node, role in leaf.uses:
+            problems += judge(self._members.get(node, members[0]), role, chain, members, now)
+        return list(dict.fromkeys(problems))
 
     def issuer_of(self, leaf: Leaf) -> x509.Certificate | None:
         """Return the CA that signed a certificate, if any file has it."""

@@ -20,9 +20,16 @@ from etcdtui.ops.certs.supplied import supplied_files
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step, wait_step
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
-from etcdtui.providers.certs.issue import pem
-from etcdtui.providers.certs.parse import alternative_names, covers, describe, trust_anchor
-from etcdtui.providers.certs.store import utc_now
+from etcdtui.providers.certs.issue import general_names, renewed_until, utc_now
+from etcdtui.providers.certs.parse import (
+    describe,
+    is_named,
+    load,
+    pem,
+    trust_anchor,
+    trust_path,
+)
+from etcdtui.providers.certs.rules import permits
 from etcdtui.providers.orchestrated import Orchestrated
 
 MAX_DAYS = 36_500
@@ -40,13 +47,10 @@ def plan_renewal(request: Request) -> Plan:
     inventory = read_inventory(request)
     leaves = _selected(inventory, options.get("only", ""))
     if options.get("from"):
-        sources, guards = supplied_files(request, inventory, leaves)
-        notes: Iterable[str] = (
-            f"{file} is replaced by {source['source'][0]}" for file, source in sources.items()
-        )
+        sources, guards, notes = supplied_files(request, inventory, leaves)
     else:
         sources = _issuers(inventory, leaves)
-        notes = _signing_notes(sources)
+        notes = [*add_repairs(request, inventory, sources), *_signing_notes(sources)]
     changes = [
         _with_kubeadm(request, inventory, change) for change in leaf_changes(request, inventory, sources)
     ]
@@ -97,7 +101,7 @@ def _is_valid(leaf: Leaf) -> bool:
 
 def issued_by(ca: x509.Certificate, key: File) -> dict[str, Any]:
     """Return the source of a certificate that a CA reissues."""
-    return {"ca": pem(ca).decode(), "ca_key": list(key), "names": []}
+    return {"ca": pem(ca).decode(), "ca_key": list(key), "names": [], "usages": []}
 
 
 def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, dict[str, Any]]:
@@ -127,9 +131,35 @@ def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, dict[st
     return sources
 
 
+def add_repairs(request: Request, inventory: Inventory, sources: Mapping[File, dict[str, Any]]) -> list[str]:
+    """Add the missing names and usages to the sources, and return the lines for the review."""
+    notes, outliving = [], dict[str, list[File]]()
+    trusted = inventory.certificates(*inventory.member_cas, *inventory.client_cas)
+    for file, source in sources.items():
+        leaf, ca = inventory.leaves[file], load(source["ca"].encode())[0]
+        issuers = trust_path([ca, *leaf.chain[1:]], trusted) or [ca]
+        for problem in inventory.problems(leaf, leaf.chain, None):
+            names = [problem.name] if problem.name else []
+            # One name that a CA may not certify would invalidate the whole certificate.
+            is_permitted = all(permits(link, name) for link in issuers for name in general_names(names))
+            if problem.is_renewable and is_permitted:
+                source["names"] += names
+                source["usages"] += [problem.usage] if problem.usage else []
+                notes.append(f"repairs {file}, which {problem.text}")
+            else:
+                notes.append(f"warning: the current {file} {problem.text}; check it again afterwards")
+        until = renewed_until(leaf.chain[0], request.options.get("days", 0)).timestamp()
+        if text := describe(min(issuers, key=lambda link: link.not_valid_after_utc)).outlived_by(until):
+            outliving.setdefault(text, []).append(file)
+    for text, files in outliving.items():
+        subject = f"each of {len(files)} new certificates" if files[1:] else f"the new {files[0]}"
+        notes.append(f"warning: {subject} {text}")
+    return notes
+
+
 def _signing_notes(sources: Sources) -> Iterable[str]:
     keys = dict.fromkeys(str(File(*source["ca_key"])) for source in sources.values())
-    yield f"subjects, names and usages stay the same; signed with {', '.join(keys)}"
+    yield f"subjects and existing names and usages are kept; signed with {', '.join(keys)}"
     for text in dict.fromkeys(source["ca"] for source in sources.values()):
         ca = x509.load_pem_x509_certificate(text.encode())
         if describe(ca).needs_renewal(utc_now().timestamp()):
@@ -165,6 +195,8 @@ def _with_kubeadm(request: Request, inventory: Inventory, change: NodeChange) ->
     if (
         not names
         or change.args["days"]
+        # kubeadm copies the names and usages of the old certificate.
+        or any(leaf.get("names") or leaf.get("usages") for leaf in leaves)
         or any(leaf.get("ca_key") != own_key or leaf["cert"] not in names for leaf in leaves)
     ):
         return change
@@ -249,9 +281,9 @@ def changes_adding_names(request: Request, names: Mapping[str, Sequence[str]]) -
         return []
     inventory, missing = Inventory(request), dict[File, list[str]]()
     for leaf in inventory.leaves.values():
-        present = alternative_names(leaf.chain[0]) if leaf.chain else []
-        wanted = (name for node, role in leaf.uses if role is not Role.CLIENT for name in names.get(node, ()))
-        if lacking := [name for name in wanted if not any(covers(own, name) for own in present)]:
+        nodes = (node for node, role in leaf.uses if role is Role.SERVER or role.is_peer)
+        wanted = (name for node in nodes for name in names.get(node, ()))
+        if lacking := [name for name in wanted if not (leaf.chain and is_named(leaf.chain[0], name))]:
             missing[leaf.file] = lacking
     if not missing:
         return []

@@ -15,6 +15,7 @@ from etcdtui.ops.certs.files import Rotation, bundle_file
 from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Leaf, store_directory
 from etcdtui.ops.certs.renew import (
     RECOVERY_WAIT,
+    add_repairs,
     file_steps,
     issued_by,
     leaf_changes,
@@ -26,9 +27,8 @@ from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.reconfigure import VERB, NodeChange, Restart, change_steps
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling.steps import order_sentences, plan_order
-from etcdtui.providers.certs.issue import pem, public_pem
-from etcdtui.providers.certs.parse import describe, load, trust_anchor
-from etcdtui.providers.certs.store import utc_now
+from etcdtui.providers.certs.issue import CA_LIFETIME, utc_now
+from etcdtui.providers.certs.parse import describe, load, pem, public_pem, trust_anchor
 
 _AGAIN = "run `etcdtui certs rotate-ca` with"
 
@@ -73,7 +73,7 @@ class _Planner:
         return ca is None or ca.not_valid_after_utc <= now or self.inventory.key_of(ca) is None
 
     def _old_ca(self, leaf: Leaf) -> x509.Certificate | None:
-        return trust_anchor(leaf.chain, self.old) if leaf.chain else None
+        return trust_anchor(leaf.chain, self.old)
 
     def plan(self) -> Plan:
         return (self._trust_both, self._replace_leaves, self._drop_old)[self.round - 1]()
@@ -88,8 +88,10 @@ class _Planner:
             own = store_directory(request.provider) / f"ca-{request.plan_id}-{number}-key.pem"
             key = inventory.key_of(old) or File(HERE, str(own))
             keys.setdefault(key.node, []).append([pem(old).decode(), key.path])
+            until = max(utc_now() + CA_LIFETIME, old.not_valid_after_utc)
+            subject = sanitize(describe(old).subject, 120)
             notes.append(
-                f"a new CA replaces {sanitize(describe(old).subject, 120)}; its key is written to {key}"
+                f"a new CA replaces {subject} and lasts until {until:%F}; its key is written to {key}"
             )
             copies = (
                 file for file, content in inventory.files.items() if content.public_key == public_pem(old)
@@ -130,8 +132,9 @@ class _Planner:
                 )
                 raise GuardRefused(f"found no key of the new CA {sanitize(describe(ca).subject)}", hint)
             sources[leaf.file] = issued_by(ca, key)
+        repairs = add_repairs(request, inventory, sources)
         steps, notes = verified_steps(request, inventory, leaf_changes(request, inventory, sources))
-        notes += inventory.other_certificates(self.old, self.leaves)
+        notes += (*repairs, *inventory.other_certificates(self.old, self.leaves))
         if self.is_offline:
             # A restarted member cannot join members that trust only the old CA, so health is checked last.
             restarts = [self._bundle_change(node, drop=self.is_expired) for node in inventory.rows]

@@ -1,1 +1,1 @@
-"""Certificates: reading, validating and issuing them. `client` and `layout` do not import cryptography."""
+"""Reads, validates and issues certificates. `client`, `layout` and `member` do not import cryptography."""

@@ -1,38 +1,110 @@
-"""Reissues a certificate with the same subject, names and usages. The CA key may be on another machine."""
+"""Creates CAs and certificates. The key of the CA may be on another machine."""
 
 from __future__ import annotations
 
 import datetime
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field
+from functools import partial
 
 from cryptography import x509
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, padding, rsa
+from cryptography.hazmat.primitives.asymmetric.types import CertificatePublicKeyTypes
+from cryptography.x509.oid import NameOID
 
 from etcdtui.errors import ProviderError
-from etcdtui.providers.certs import store as pki
+from etcdtui.model.advertised import parse_ip
+from etcdtui.providers.certs.parse import USAGES, extension, load, pem
 
 PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey | ed25519.Ed25519PrivateKey
 Signer = Callable[[bytes], bytes]
 """Signs data with a CA key, like ``openssl dgst -sha256 -sign``."""
 
-MIN_LIFETIME = datetime.timedelta(days=365)
+YEAR = datetime.timedelta(days=365)
+CA_LIFETIME, LEAF_LIFETIME = 10 * YEAR, 5 * YEAR
+BACKDATE_PERIOD = datetime.timedelta(minutes=5)
+"""Certificates are backdated by this much to allow for clock skew."""
 _NOT_COPIED = (
     x509.SubjectKeyIdentifier, x509.AuthorityKeyIdentifier, x509.SubjectAlternativeName,
     x509.PrecertificateSignedCertificateTimestamps,
 )  # fmt: skip
 
 
-def pem(*certificates: x509.Certificate) -> bytes:
-    """Return the content of a certificate file."""
-    return b"".join(certificate.public_bytes(serialization.Encoding.PEM) for certificate in certificates)
+@dataclass(frozen=True, slots=True)
+class Pair:
+    """A certificate and its key in PEM format."""
+
+    cert: bytes
+    key: bytes = field(repr=False)
 
 
-def public_pem(certificate: x509.Certificate) -> bytes:
-    """Return a certificate's public key in the form that ``openssl pkey -pubout`` prints."""
-    spki = serialization.PublicFormat.SubjectPublicKeyInfo
-    return certificate.public_key().public_bytes(serialization.Encoding.PEM, spki)
+@dataclass(frozen=True, slots=True)
+class Names:
+    common: str
+    hosts: tuple[str, ...] = ()
+    """The DNS names and IP addresses that the certificate is valid for."""
+    server: bool = False
+    """Whether this is a server certificate. It also allows client auth, which etcd's JSON gateway needs."""
+
+
+def utc_now() -> datetime.datetime:
+    return datetime.datetime.now(datetime.UTC)
+
+
+def make_ca(common: str, now: datetime.datetime, at_least_until: datetime.datetime | None = None) -> Pair:
+    """Create a self-signed CA."""
+    key, name = ec.generate_private_key(ec.SECP256R1()), common_name(common)
+    builder = _builder(name, key.public_key(), now, max(now + CA_LIFETIME, at_least_until or now))
+    return _pair(_with_purpose(builder, is_ca=True).issuer_name(name).sign(key, hashes.SHA256()), key)
+
+
+def issue(ca: Pair, names: Names, now: datetime.datetime) -> Pair:
+    """Issue a certificate that does not outlive its CA. Raises ProviderError if the CA cannot be used."""
+    issuer, key = next(iter(load(ca.cert)), None), ec.generate_private_key(ec.SECP256R1())
+    if issuer is None or issuer.not_valid_after_utc <= now:
+        raise ProviderError("the cluster's CA is damaged or has expired", "run `etcdtui certs rotate-ca`")
+    until = min(now + LEAF_LIFETIME, issuer.not_valid_after_utc)
+    builder = _builder(common_name(names.common), key.public_key(), now, until, general_names(names.hosts))
+    usages = x509.ExtendedKeyUsage(USAGES.values() if names.server else [USAGES["clientAuth"]])
+    builder = _with_purpose(builder, is_ca=False).add_extension(usages, critical=False)
+    return _pair(_signed(builder, issuer, partial(sign_with, ca.key)), key)
+
+
+def renewed_until(old: x509.Certificate, days: int) -> datetime.datetime:
+    """Return when a reissued certificate expires. 0 days keeps the old lifetime, but at least a year."""
+    lifetime = datetime.timedelta(days=days or (old.not_valid_after_utc - old.not_valid_before_utc).days)
+    # 9999-12-31 is the usual way to say "never expires", and cannot be extended.
+    return utc_now() + min(lifetime if days else max(lifetime, YEAR), 100 * YEAR)
+
+
+def reissue(
+    old: x509.Certificate,
+    ca: x509.Certificate,
+    sign: Signer,
+    *,
+    days: int = 0,
+    names: Sequence[str] = (),
+    usages: Sequence[str] = (),
+    keep_key: bool = False,
+) -> Pair:
+    """Return a certificate like `old`, with a new key of the same type. Raises ProviderError.
+
+    Args:
+        names: host names and addresses to add.
+        usages: extended key usages to add, such as ``clientAuth``.
+        keep_key: certify the old key again. The result then has no key.
+    """
+    key = None if keep_key else _key_like(old)
+    all_names = [*(extension(old, x509.SubjectAlternativeName) or ()), *general_names(names)]
+    builder = _builder(old.subject, (key or old).public_key(), utc_now(), renewed_until(old, days), all_names)
+    for copied in old.extensions:
+        if isinstance(value := copied.value, x509.ExtendedKeyUsage):
+            value = x509.ExtendedKeyUsage(dict.fromkeys([*value, *(USAGES[usage] for usage in usages)]))
+        if not isinstance(value, _NOT_COPIED):
+            builder = builder.add_extension(value, copied.critical)
+    return _pair(_signed(builder, ca, sign), key)
 
 
 def sign_with(private_key: bytes, data: bytes) -> bytes:
@@ -50,46 +122,43 @@ def sign_with(private_key: bytes, data: bytes) -> bytes:
     raise ProviderError("the CA key is not an RSA, ECDSA or Ed25519 key")
 
 
-def reissue(
-    old: x509.Certificate,
-    ca: x509.Certificate,
-    sign: Signer,
-    *,
-    days: int = 0,
-    names: Sequence[str] = (),
-    keep_key: bool = False,
-) -> pki.Pair:
-    """Return a new certificate, with a new key of the same type. Raises ProviderError.
+def common_name(common: str) -> x509.Name:
+    return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, common[:64])])
 
-    Args:
-        days: the validity. 0 keeps the lifetime of the old certificate, but at least a year.
-        names: host names and addresses to add.
-        keep_key: certify the old key again. The result then has no key.
-    """
-    key = None if keep_key else _key_like(old)
-    public, now = key.public_key() if key else old.public_key(), pki.utc_now()
-    lifetime = datetime.timedelta(days=days or (old.not_valid_after_utc - old.not_valid_before_utc).days)
-    # 9999-12-31 is the usual way to say "never expires", and cannot be extended.
-    lifetime = min(lifetime if days else max(lifetime, MIN_LIFETIME), 100 * MIN_LIFETIME)
-    builder = x509.CertificateBuilder(
-        ca.subject, old.subject, public, x509.random_serial_number()
-    ).not_valid_before(now - pki.BACKDATE_PERIOD).not_valid_after(now + lifetime)  # fmt: skip
-    alternative = list(pki.subject_alt_names(names)) if names else []
-    for extension in old.extensions:
-        if isinstance(extension.value, x509.SubjectAlternativeName):
-            alternative[:0] = extension.value
-        elif not isinstance(extension.value, _NOT_COPIED):
-            builder = builder.add_extension(extension.value, extension.critical)
-    if alternative:
-        names_extension = x509.SubjectAlternativeName(dict.fromkeys(alternative))
-        builder = builder.add_extension(names_extension, critical=not old.subject)
-    builder = builder.add_extension(x509.SubjectKeyIdentifier.from_public_key(public), critical=False)
-    for extension in ca.extensions:
-        if isinstance(extension.value, x509.SubjectKeyIdentifier):
-            authority = x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(extension.value)
-            builder = builder.add_extension(authority, critical=False)
+
+def general_names(hosts: Iterable[str]) -> list[x509.GeneralName]:
+    return [
+        x509.IPAddress(ip) if (ip := parse_ip(host.strip("[]"))) else x509.DNSName(host) for host in hosts
+    ]
+
+
+def _builder(
+    subject: x509.Name,
+    public: CertificatePublicKeyTypes,
+    now: datetime.datetime,
+    until: datetime.datetime,
+    names: Sequence[x509.GeneralName] = (),
+) -> x509.CertificateBuilder:
+    builder = x509.CertificateBuilder(None, subject, public, x509.random_serial_number())
+    builder = builder.not_valid_before(now - BACKDATE_PERIOD).not_valid_after(until)
+    if names:
+        builder = builder.add_extension(x509.SubjectAlternativeName(dict.fromkeys(names)), not subject)
+    return builder.add_extension(x509.SubjectKeyIdentifier.from_public_key(public), critical=False)
+
+
+def _with_purpose(builder: x509.CertificateBuilder, *, is_ca: bool) -> x509.CertificateBuilder:
+    usage = x509.KeyUsage(
+        digital_signature=True, key_cert_sign=is_ca, crl_sign=is_ca, key_encipherment=False,
+        content_commitment=False, data_encipherment=False, key_agreement=False,
+        encipher_only=False, decipher_only=False,
+    )  # fmt: skip
+    constraints = x509.BasicConstraints(ca=is_ca, path_length=0 if is_ca else None)
+    return builder.add_extension(constraints, critical=True).add_extension(usage, critical=True)
+
+
+def _pair(certificate: x509.Certificate, key: PrivateKey | None) -> Pair:
     encoding = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
-    return pki.Pair(pem(_signed(builder, ca, sign)), key.private_bytes(*encoding) if key else b"")
+    return Pair(pem(certificate), key.private_bytes(*encoding) if key else b"")
 
 
 def _key_like(certificate: x509.Certificate) -> PrivateKey:
@@ -103,9 +172,12 @@ def _key_like(certificate: x509.Certificate) -> PrivateKey:
 
 def _signed(builder: x509.CertificateBuilder, ca: x509.Certificate, sign: Signer) -> x509.Certificate:
     """Sign with a throwaway key of the CA's type, then replace that signature with the CA's."""
+    if key_id := extension(ca, x509.SubjectKeyIdentifier):
+        authority = x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(key_id)
+        builder = builder.add_extension(authority, critical=False)
     is_rsa = isinstance(ca.public_key(), rsa.RSAPublicKey)
     throwaway = rsa.generate_private_key(65537, 2048) if is_rsa else _key_like(ca)
-    draft = builder.sign(
+    draft = builder.issuer_name(ca.subject).sign(
         throwaway, None if isinstance(throwaway, ed25519.Ed25519PrivateKey) else hashes.SHA256()
     )
     der, body = draft.public_bytes(serialization.Encoding.DER), draft.tbs_certificate_bytes

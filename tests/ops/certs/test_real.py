@@ -11,12 +11,15 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.ops.certs import files, inventory, renew
+from etcdtui.providers.certs.client import client_context
+from etcdtui.providers.certs.parse import load
 from tests.cli.command import Cli
 from tests.ops.certs.support import DAY, Authority, run
+from tests.providers.certs.support import crl, http_status
 from tests.providers.local.support import wait_until
 from tests.support.etcd import free_ports
 from tests.support.sshd import USER, keygen, sshds
-from tests.support.tools import etcd
+from tests.support.tools import etcd, release
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(200)]
 NAMES = ("127.0.0.1", "localhost")
@@ -25,8 +28,8 @@ NAMES = ("127.0.0.1", "localhost")
 class Cluster:
     """Members with TLS on both ports. Each has its own directory, and only n1 has the CA key."""
 
-    def __init__(self, root, size, ca, peer_ca=None):
-        self.root, self.ca, self.peer_ca = root, ca, peer_ca
+    def __init__(self, root, size, ca, peer_ca=None, flags=()):
+        self.root, self.ca, self.peer_ca, self.flags = root, ca, peer_ca, flags
         self.ports = {f"n{number + 1}": free_ports(2) for number in range(size)}
         self.cli = Cli(root / "cli", {"HOME": str(root)}, apart=False)
         self.lay()
@@ -60,6 +63,7 @@ class Cluster:
             flags += [f"--{prefix}cert-file={own}/{role}.pem", f"--{prefix}key-file={own}/{role}-key.pem"]
             ca = f"{prefix}ca.pem" if self.peer_ca else "ca.pem"
             flags += [f"--{prefix}trusted-ca-file={own}/{ca}", f"--{prefix}client-cert-auth"]
+        flags += [flag.format(own=own) for flag in self.flags]
         script = f'"$@" >> {own}.log 2>&1 < /dev/null & echo $! > {own}.pid'
         subprocess.run(["sh", "-c", script, "sh", etcd(), *flags], check=True, cwd=self.root)
 
@@ -75,6 +79,14 @@ class Cluster:
         flags = [f"--cacert={own}/ca.pem", f"--cert={own}/client.pem", f"--key={own}/client-key.pem"]
         argv = [etcd().with_name("etcdctl"), f"--endpoints={urls}", "--command-timeout=3s", *flags, *args]
         return subprocess.run(argv, capture_output=True, check=False).returncode == 0
+
+    def has_http_api(self):
+        own = self.root / "operator"
+        context = client_context(str(own / "ca.pem"))
+        context.load_cert_chain(own / "client.pem", own / "client-key.pem")
+        with contextlib.suppress(OSError):
+            return http_status(self.ports["n1"][0], context) == 200
+        return False
 
     def files(self):
         return {file: file.read_text() for file in self.root.glob("[no]*/*.pem")}
@@ -92,8 +104,8 @@ def write_pair(stem, pair):
 
 
 @contextlib.contextmanager
-def running(root, size, ca, peer_ca=None):
-    cluster, key = Cluster(root, size, ca, peer_ca), keygen(root / "key")
+def running(root, size, ca, peer_ca=None, flags=()):
+    cluster, key = Cluster(root, size, ca, peer_ca, flags), keygen(root / "key")
     with sshds(root, 1, "MaxStartups 50") as (server,):
         server.authorize(key)
         (root / "known_hosts").write_text(server.known_hosts_line)
@@ -193,8 +205,8 @@ def test_supplied_files_are_checked_before_the_first_step(cluster, tmp_path):
         (issue("n2", ["localhost"]), "is not valid for 127.0.0.1"),
         (issue("n2", ["127.0.0.1"]), "lacks localhost"),
         (issue("n2", NAMES, usages=["server"]), "lacks the extended key usage clientAuth"),
-        (issue("n2", NAMES, -DAY), "is only valid from"),
-        (Authority("other").issue("n2", NAMES), "is issued by CN=other, which is not in n1:"),
+        (issue("n2", NAMES, -DAY), "it expired 1d"),
+        (Authority("other").issue("n2", NAMES), f"CN=other, which is not in {cluster.root}/n1/ca.pem on n1"),
     ):
         supply(cluster, tmp_path)
         write_pair(tmp_path / "n2-peer", pair)
@@ -249,6 +261,48 @@ def test_rotation_waits_for_the_operator_before_rounds_two_and_three(tmp_path):
         assert cluster.etcdctl("get", "kept") and not cluster.etcdctl("get", "kept", files="app")
         assert not any(cluster.ca.cert in text for text in cluster.files().values())
         assert f"signed with n1:{tmp_path}/n1/ca-key.pem" in cluster.certs("renew", "--dry-run")
+
+
+def test_renewal_repairs_missing_names_and_usages(cluster):
+    write_pair(cluster.root / "n1/server", cluster.ca.issue("n1", ["localhost"], 90 * DAY, ["server"]))
+    write_pair(cluster.root / "n2/peer", cluster.ca.issue("n2", ["old"], 90 * DAY, ["client"]))
+    review = cluster.certs("renew", "--dry-run")
+    for file, usage in (("n1/server", "clientAuth"), ("n2/peer", "serverAuth")):
+        start = f"repairs {file[:2]}:{cluster.root}/{file}.pem, which"
+        assert f"{start} lacks the extended key usage {usage}" in review
+        assert f"{start} is not valid for 127.0.0.1" in review
+    cluster.certs("renew", "--yes")
+    assert "old,127.0.0.1" in cluster.certs() and cluster.etcdctl("endpoint", "health")
+    wait_until(cluster.has_http_api, "the JSON gateway")
+
+
+def test_review_warns_about_a_certificate_that_outlives_its_ca(cluster, tmp_path):
+    assert "outlives" not in cluster.certs("renew", "--dry-run")
+    review = cluster.certs("renew", "--dry-run", "--days=4000")
+    assert "warning: each of 5 new certificates outlives the CA CN=etcd-ca by 350 days" in review
+    supply(cluster, tmp_path)
+    write_pair(tmp_path / "n2-peer", cluster.ca.issue("n2-peer", NAMES, 4000 * DAY))
+    assert "n2-peer.pem outlives the CA" in cluster.certs("renew", "--dry-run", f"--from={tmp_path}")
+
+
+def test_rotation_repairs_the_gateway_certificate_and_keeps_the_lifetime_of_the_ca(tmp_path):
+    if release().startswith("3.4"):
+        pytest.skip("etcd 3.4 has no client-cert-file")
+    ca = Authority(seconds=36_500 * DAY)
+    gateway = ca.issue("gateway", usages=["server"])
+    write_pair(tmp_path / "n1/gateway", gateway)
+    (tmp_path / "n1/crl").write_bytes(crl(gateway[0].encode()))
+    flags = ["--client-cert-file={own}/gateway.pem", "--client-key-file={own}/gateway-key.pem"]
+    with running(tmp_path, 1, ca, flags=[*flags, "--client-crl-file={own}/crl"]) as cluster:
+        listing = cluster.certs("-o", "json", code=1)
+        assert f"is revoked by {tmp_path}/n1/crl" in listing and not cluster.has_http_api()
+        rotate(cluster, "--override=p")
+        review = cluster.certs("rotate-ca", "--dry-run", "--clients-have-bundle")
+        assert f"repairs n1:{tmp_path}/n1/gateway.pem, which lacks" in review
+        rotate(cluster, "--clients-have-bundle", "--clients-have-certs --override=p")
+        wait_until(cluster.has_http_api, "the JSON gateway")
+        new, old = load((tmp_path / "n1/ca.pem").read_bytes() + ca.cert.encode())
+        assert new != old and new.not_valid_after_utc == old.not_valid_after_utc
 
 
 def rotate(cluster, *confirmations):

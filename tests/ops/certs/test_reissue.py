@@ -6,8 +6,8 @@ from functools import partial
 import pytest
 
 from etcdtui.errors import ProviderError
-from etcdtui.providers.certs.issue import public_pem, reissue, sign_with
-from etcdtui.providers.certs.parse import describe, load, public_key_of
+from etcdtui.providers.certs.issue import reissue, sign_with
+from etcdtui.providers.certs.parse import describe, load, public_key_of, public_pem
 from tests.ops.certs.support import DAY, Authority, has_private_key
 
 

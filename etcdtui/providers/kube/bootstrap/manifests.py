@@ -17,7 +17,8 @@ from etcdtui.model.bootstrap import (
 )
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.settings.etcd_config import KUBE_TLS, as_yaml, pod_settings
-from etcdtui.providers.certs.store import OPERATOR, Names, PkiStore
+from etcdtui.providers.certs.issue import Names
+from etcdtui.providers.certs.store import OPERATOR, PkiStore
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
 
 Json = dict[str, Any]

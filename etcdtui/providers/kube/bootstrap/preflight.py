@@ -6,11 +6,13 @@ import base64
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from etcdtui.etcd.access import ClientTls
 from etcdtui.model.bootstrap import KubeBootstrap, PodAntiAffinity, Tls
+from etcdtui.model.facts import Problem, Role
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.bootstrap import PreflightResult
-from etcdtui.providers.certs.client import ProvidedCertificates, faults
-from etcdtui.providers.certs.store import utc_now
+from etcdtui.providers.certs.issue import utc_now
+from etcdtui.providers.certs.provided import problems_of
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.connection.api import Api, ApiError
 
@@ -25,8 +27,9 @@ def preflight_cluster(api: Api, manifests: Manifests) -> PreflightResult:
         *_leftover_pvcs(api, manifests),
         *_check_storage_class(api, manifests.plan),
     ]
-    problems += _missing_secrets(api, manifests)
     node_problems, advice = _check_node_count(api, manifests.plan)
+    for problem in dict.fromkeys(_check_secrets(api, manifests)):
+        (problems if problem.is_fatal else advice).append(problem.text)
     summary = f"namespace {manifests.namespace} exists and has no PVC of an earlier cluster"
     return PreflightResult("", (*problems, *node_problems), tuple(advice), "" if problems else summary)
 
@@ -72,37 +75,29 @@ def _check_storage_class(api: Api, plan: KubeBootstrap) -> Iterator[str]:
         yield "there is no default StorageClass: set `storage_class` in the profile"
 
 
-def _missing_secrets(api: Api, manifests: Manifests) -> Iterator[str]:
+def _check_secrets(api: Api, manifests: Manifests) -> Iterator[Problem]:
     """Yield the problems of the Secrets that hold user-provided certificates."""
     if manifests.plan.tls is not Tls.PROVIDED:
         return
-    for name, peer in zip(manifests.secrets, (False, True), strict=True):
+    hosts = [f"{pod}.{manifests.domain}" for pod in manifests.pods]
+    for name, role in zip(manifests.secrets, (Role.SERVER, Role.PEER), strict=True):
         label = f"Secret {manifests.namespace}/{name}"
         secret = api.find(f"/api/v1/namespaces/{manifests.namespace}/secrets/{name}")
         if secret is None:
-            yield f"there is no {label}: create it with your certificates"
+            yield Problem(f"there is no {label}: create it with your certificates")
         else:
-            yield from secret_faults(
-                label, secret, [f"{pod}.{manifests.domain}" for pod in manifests.pods], peer=peer
-            )
+            yield from secret_problems(label, secret, hosts, role)
 
 
-def secret_faults(what: str, secret: dict[str, Any], hosts: Sequence[str], *, peer: bool) -> Iterator[str]:
-    """Yield the problems that prevent members from using the certificates in a Secret.
-
-    Args:
-        what: name of the Secret, used in messages.
-        hosts: DNS names of the pods.
-        peer: whether the certificates are for peer connections.
-    """
+def secret_problems(label: str, secret: dict[str, Any], hosts: Sequence[str], role: Role) -> list[Problem]:
+    """Return the problems of the certificates in a Secret, for pods with these DNS names."""
     try:
         data = secret.get("data") or {}
         ca, cert, key = (base64.b64decode(data[file], validate=True) for file in _FILES)
     except (KeyError, ValueError):
-        yield f"{what}: expected {', '.join(_FILES)}"
-        return
-    certs = ProvidedCertificates(ca, cert, key, *(f"{what}: {file}" for file in _FILES))
-    yield from (text for fatal, text in faults(certs, hosts, utc_now(), peer=peer) if fatal)
+        return [Problem(f"{label}: expected {', '.join(_FILES)}")]
+    files = ClientTls(ca, cert, key, ca_file=f"{label}: ca.crt", cert_file=f"{label}: tls.crt")
+    return problems_of(files, "tls.key", role, hosts, utc_now())
 
 
 def _check_node_count(api: Api, plan: KubeBootstrap) -> tuple[list[str], list[str]]:

@@ -78,24 +78,15 @@ def _is_authority(name: str, data: bytes) -> bool:
 
 def _best_client_pair(certificates: Mapping[str, bytes], keys: Iterable[bytes]) -> tuple[bytes, bytes]:
     """Return the most likely etcd client certificate and its key; both empty if no pair matches."""
-    from cryptography import x509
-    from cryptography.hazmat.primitives import serialization
+    from etcdtui.providers.certs.parse import load, public_key_of, public_pem
 
-    parsed_keys = []
-    for key in keys:
-        try:
-            parsed_keys.append((serialization.load_pem_private_key(clean_pem(key), None).public_key(), key))
-        except (ValueError, TypeError):
-            continue
+    by_public_key = {public_key_of(clean_pem(key)).pem: key for key in keys}
 
     def unlikely(name: str) -> tuple[bool, bool, bool, str]:
         return any(word in name for word in _NON_CLIENT_WORDS), "client" not in name, "etcd" not in name, name
 
     for name in sorted(certificates, key=unlikely):
-        try:
-            public = x509.load_pem_x509_certificates(clean_pem(certificates[name]))[0].public_key()
-        except ValueError:
-            continue
-        if key := next((key for own, key in parsed_keys if own == public), b""):
+        chain = load(clean_pem(certificates[name]))
+        if chain and (key := by_public_key.get(public_pem(chain[0]))):
             return certificates[name], key
     return b"", b""

@@ -12,9 +12,8 @@ from typing import Any
 from etcdtui.errors import GuardRefused, NodeError, ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import FILE_KINDS
-from etcdtui.providers.certs.issue import pem, public_pem
 from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
-from etcdtui.providers.certs.parse import describe, load, public_key_of
+from etcdtui.providers.certs.parse import describe, load, pem, public_key_of, public_pem
 from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import container_of

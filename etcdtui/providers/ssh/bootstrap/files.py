@@ -18,8 +18,10 @@ from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.text import sanitize
 from etcdtui.providers import bootstrap
 from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.certs import client as tls
-from etcdtui.providers.certs.store import Names, PkiStore
+from etcdtui.providers.certs import provided
+from etcdtui.providers.certs.issue import Names
+from etcdtui.providers.certs.parse import describe, load, trust_anchor
+from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.files import InstallRecord, Run
@@ -254,8 +256,6 @@ class MemberInstall:
 
     def _has_newer_certificates(self, planned: Sequence[HostFile]) -> bool:
         """Return whether the host's certificates must stay, because `certs` may have replaced them."""
-        from etcdtui.providers.certs.parse import describe, load, trust_anchor
-
         texts = {file.path: file.text.encode() for file in planned}
         if self.run(["ls", "--", *texts]).code:
             return False
@@ -475,7 +475,9 @@ def certificates(plan: HostsBootstrap, member: MemberPlan, store: PkiStore) -> t
     Raises ProviderError if a provided file cannot be read or the CA cannot be used.
     """
     contents = (
-        _generate(plan, member, store) if plan.tls is Tls.GENERATED else tls.texts_of(plan.provided, member)
+        _generate(plan, member, store)
+        if plan.tls is Tls.GENERATED
+        else provided.texts_of(plan.provided, member)
     )
     folder, key = etcd_config.tls_dir(plan, member), key_mode(plan)
     return tuple(

@@ -25,8 +25,8 @@ from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.bootstrap import PreflightResult, changes, is_bootstrapped
-from etcdtui.providers.certs import client as tls
-from etcdtui.providers.certs.store import BACKDATE_PERIOD, utc_now
+from etcdtui.providers.certs import provided
+from etcdtui.providers.certs.issue import BACKDATE_PERIOD, utc_now
 from etcdtui.providers.ssh.bootstrap import files
 from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
@@ -428,8 +428,8 @@ def _with_member_checks(
     for forbids, text in check_clock_offset(report, boot):
         (wrong if forbids else advice).append(text)
     if boot.tls is Tls.PROVIDED:
-        for forbids, text in tls.host_faults(boot, member, utc_now()):
-            (wrong if forbids else advice).append(text)
+        for problem in provided.host_problems(boot, member, utc_now()):
+            (wrong if problem.is_fatal else advice).append(problem.text)
     return replace(result, wrong=(*result.wrong, *wrong), advice=(*result.advice, *advice))
 
 

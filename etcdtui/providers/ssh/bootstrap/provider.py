@@ -33,8 +33,9 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Prompter
 from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult, Progress
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.certs import client as tls
-from etcdtui.providers.certs.store import PkiStore, utc_now
+from etcdtui.providers.certs import provided
+from etcdtui.providers.certs.issue import utc_now
+from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.ssh.bootstrap import files, steps
 from etcdtui.providers.ssh.bootstrap.discovery import (
     announce,
@@ -187,8 +188,10 @@ class SshBootstrapProvider(SshProvider):
             parts.append(f"install etcd {boot.release.version} into {releases.target_of(boot)}")
         if boot.tls is Tls.PROVIDED:
             files.certificates(boot, member, self._store)
-            if wrong := [text for forbids, text in tls.host_faults(boot, member, utc_now()) if forbids]:
+            problems = provided.host_problems(boot, member, utc_now())
+            if wrong := [problem.text for problem in problems if problem.is_fatal]:
                 raise NodeError(f"{member.host}: {'; '.join(wrong)}")
+            parts += (f"warning: {problem.text}" for problem in problems)
         if boot.tls in (Tls.PROVIDED, Tls.GENERATED):
             parts.append(f"{etcd_config.tls_dir(boot, member)}/*.pem")
         parts += files.paths_of(boot, member)
@@ -271,8 +274,7 @@ class SshBootstrapProvider(SshProvider):
         """Check ports, data directory, architecture, clock, disk and certificates on all hosts."""
         pairs = [(self._host(name), member) for name, member in self._members.items()]
         results = preflight_hosts(pairs, self.boot, self.name)
-        client = self._tls.cert if self._tls is not None else b""
-        wrong = tls.host_client_faults(self.boot, client, utc_now())
+        wrong = provided.client_errors(self.boot, self._tls, utc_now())
         if not wrong:
             return results
         of_all = next((result for result in results if not result.place), PreflightResult(""))

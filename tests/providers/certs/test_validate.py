@@ -9,9 +9,12 @@ import pytest
 
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.facts import Role, shared_problems
+from etcdtui.model.settings.config_file import of_file
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
-from etcdtui.providers.certs.parse import MemberTls, inspect, public_key_of
+from etcdtui.providers.certs.member import MemberTls
+from etcdtui.providers.certs.parse import public_key_of
+from etcdtui.providers.certs.validate import inspect
 from etcdtui.providers.node_config import NodeConfig, TlsFile
 from tests.support.authority import CLIENT, SERVER, Authority
 
@@ -104,3 +107,11 @@ def test_damaged_certificates_never_raise():
         own = member("n1", (ssl.DER_cert_to_PEM_cert(bytes(damaged)).encode(), CA.issue()[1]))
         own.served[Role.PEER] = ("https://127.0.0.1:2380", bytes(damaged))
         assert problems(own, member("n2"))
+
+
+def test_discovery_files_never_prevent_a_restart():
+    settings = resolve(of_file({"discovery-config": {"secure": {"cert": "/c", "key": "/k"}}}, "file"))
+    config = NodeConfig(settings, {"discovery-cert": TlsFile(error="does not exist")})
+    assert problems(MemberTls("n1", True, config=config)) == [
+        ("the discovery certificate of n1 (/c) does not exist", False)
+    ]

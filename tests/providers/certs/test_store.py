@@ -11,7 +11,8 @@ import pytest
 from cryptography import x509
 
 from etcdtui.errors import ProviderError
-from etcdtui.providers.certs.store import Names, PkiStore, utc_now
+from etcdtui.providers.certs.issue import Names, utc_now
+from etcdtui.providers.certs.store import PkiStore
 from tests.support.timeouts import scaled_timeout
 
 SERVER = Names("m1", ("10.0.0.1", "m1.example.net", "::1"), server=True)
@@ -64,3 +65,10 @@ def test_concurrent_requests_share_one_ca(tmp_path: Path) -> None:
     for number in range(4):
         cert = x509.load_pem_x509_certificate((tmp_path / f"m{number}.pem").read_bytes())
         cert.verify_directly_issued_by(ca)
+
+
+def test_certificate_for_a_later_member_does_not_outlive_the_ca(tmp_path: Path) -> None:
+    ca = PkiStore(tmp_path, "prod").ca()
+    pair = PkiStore(tmp_path, "prod", lambda: utc_now() + datetime.timedelta(days=3000)).pair("m4", SERVER)
+    issuer, leaf = x509.load_pem_x509_certificates(ca.cert + pair.cert)
+    assert leaf.not_valid_after_utc == issuer.not_valid_after_utc

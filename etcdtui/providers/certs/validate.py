@@ -1,0 +1,259 @@
+"""Judges certificates in their place in a cluster, for bootstrap, diagnosis, restarts and renewal."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from cryptography import x509
+from cryptography.exceptions import UnsupportedAlgorithm
+from cryptography.hazmat.primitives import serialization
+from cryptography.x509.oid import NameOID
+
+from etcdtui.model.advertised import parse_ip
+from etcdtui.model.facts import CertificateFact, Problem, Role
+from etcdtui.model.settings.effective import is_enabled
+from etcdtui.model.text import sanitize
+from etcdtui.model.tls_settings import KEY_OF
+from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
+from etcdtui.providers.certs.parse import Chain, alternative_names, describe, is_named, load, trust_path
+from etcdtui.providers.certs.rules import name_problems, path_problems, usage_problems
+from etcdtui.providers.node_config import TlsFile
+
+Members = Sequence[MemberTls]
+_DAMAGED = "is damaged, or not a PEM certificate"
+_GATEWAY_FAILS = ", so etcd's HTTP API fails: its JSON gateway connects to etcd with this certificate"
+
+
+def inspect(members: Members) -> tuple[CertificateFact, ...]:
+    """Return all certificates of a cluster with their problems."""
+    peers = [_chain(member, name) for member in members for name in KEY_OF if name.startswith("peer")]
+    facts: list[CertificateFact] = []
+    for member in members:
+        own = [_chain(member, name) for name in KEY_OF if not name.startswith("peer")]
+        if (client := member.client) and (chain := load(client.cert)):
+            own.append(chain)
+            fact = CertificateFact(Role.CLIENT, "", None, client.cert_file)
+            facts += _Check(member, Role.CLIENT, chain, [member]).facts(fact)
+        if client and client.ca and client.verify:
+            servers = [_chain(member, "cert-file"), load(member.served.get(Role.SERVER, ("", b""))[1])]
+            fact = CertificateFact(Role.CLIENT_CA, "", None, client.ca_file)
+            facts += _ca_facts(fact, TlsFile(client.ca), servers)
+        for role in LEAF_SETTINGS:
+            facts += _leaf_facts(member, role, members)
+        for role, setting in CA_SETTINGS.items():
+            if (file := member.file(setting)) is not None:
+                fact = CertificateFact(role, member.name, None, member.settings.get(setting))
+                facts += _ca_facts(fact, file, peers if role.is_peer else own)
+        facts += _crl_facts(member, Role.CRL, "client")
+        facts += _crl_facts(member, Role.PEER_CRL, "peer") if member.peer_hosts and members[1:] else ()
+    return tuple(dict.fromkeys(facts))
+
+
+def judge(member: MemberTls, role: Role, chain: Chain, members: Members, now: float | None) -> list[Problem]:
+    """Return the problems that a chain would have in a role, including those of its CAs.
+
+    The validity periods are judged at the Unix time `now`, and ignored without one.
+    The member also counts as its own peer, so that the certificates of a single member let a second one join.
+    """
+    check = _Check(member, role, chain, [*members, replace(member)])
+    if now is None:
+        return list(check.problems)
+    leaf = CertificateFact(role, member.name, describe(chain[0]), problems=check.problems)
+    problems = list(leaf.problems_at(now))
+    for ca in map(describe, check.issuers or chain[1:]):
+        subject = f"depends on the CA {sanitize(ca.subject, 120)}, which"
+        dates = CertificateFact(role, member.name, ca).problems_at(now)
+        problems += (Problem(f"{subject} {problem.text}", problem.is_fatal) for problem in dates)
+        if not dates and (text := ca.outlived_by(describe(chain[0]).not_after)):
+            problems.append(Problem(text, is_fatal=False))
+    return list(dict.fromkeys(problems))
+
+
+def key_problems(leaf: x509.Certificate, key: TlsFile, path: str) -> Iterator[Problem]:
+    if key.error:
+        yield Problem(f"has no usable key: {sanitize(path, 200)} {key.error}")
+    with contextlib.suppress(ValueError, UnsupportedAlgorithm):
+        if serialization.load_pem_public_key(key.pem) != leaf.public_key():
+            yield Problem(f"does not match its key {sanitize(path, 200)}")
+
+
+def _chain(member: MemberTls, setting: str) -> Chain:
+    return load(file.pem) if (file := member.file(setting)) else []
+
+
+def _ca_facts(fact: CertificateFact, file: TlsFile, chains: Iterable[Chain]) -> Iterator[CertificateFact]:
+    """Yield the CAs of a bundle that are in use. An expired CA that issued none of the chains is harmless."""
+    if not (bundle := load(file.pem)):
+        yield replace(fact, problems=(Problem(file.error or _DAMAGED),))
+        return
+    in_use = [ca for chain in chains for ca in trust_path(chain, bundle)[-1:]]
+    for ca in in_use or [max(bundle, key=lambda ca: ca.not_valid_after_utc)]:
+        yield replace(fact, certificate=describe(ca))
+
+
+def _leaf_facts(member: MemberTls, role: Role, members: Members) -> Iterator[CertificateFact]:
+    """Yield the certificate in a member's file, and the presented certificate if it differs."""
+    setting = LEAF_SETTINGS[role]
+    file, key, chain = member.file(setting), member.file(KEY_OF[setting]), _chain(member, setting)
+    url, der = member.served.get(role, ("", b""))
+    served = load(der)
+    is_same = bool(chain) and served == chain[:1]
+    in_file = CertificateFact(role, member.name, None, member.settings.get(setting), url if is_same else "")
+    if chain:
+        key_path = member.settings.get(KEY_OF[setting])
+        if not key_path and member.settings.is_complete:
+            key, key_path = TlsFile(error="is not set"), KEY_OF[setting]
+        problems = tuple(key_problems(chain[0], key, key_path)) if key else ()
+        yield from _Check(member, role, chain, members).facts(replace(in_file, problems=problems))
+    elif file is not None:
+        yield replace(in_file, problems=(Problem(file.error or _DAMAGED),))
+        return
+    presented = CertificateFact(role, member.name, None, in_file.file if file is None else "", url)
+    if served and not is_same:
+        yield from _Check(member, role, served, members, has_chain=False).facts(presented)
+    elif url and not der and (file is None or key is None):
+        text = "the certificate or its key is missing or damaged, or they do not match"
+        yield replace(presented, problems=(Problem(f"cannot be loaded by etcd: {text}"),))
+
+
+def _crl(file: TlsFile | None) -> x509.CertificateRevocationList | None:
+    for parse in (x509.load_der_x509_crl, x509.load_pem_x509_crl):
+        with contextlib.suppress(ValueError, x509.InvalidVersion):
+            return parse(file.pem if file else b"")
+    return None
+
+
+def _crl_facts(member: MemberTls, role: Role, side: str) -> Iterator[CertificateFact]:
+    """Yield a CRL that etcd cannot read. etcd checks neither its signature nor its dates."""
+    file = member.file(f"{side}-crl-file")
+    if file is None or not member.verifies(side):
+        return
+    if _crl(file) is None:
+        problem = Problem(f"{file.error or 'is damaged'}, so etcd rejects every {side}")
+    elif b"-----BEGIN" in file.pem and not member.is_older_than(3, 6):
+        text = f"is in PEM format, with which etcd 3.6 and later reject every {side}"
+        problem = Problem(text, is_fatal=bool(member.version))
+    else:
+        return
+    yield CertificateFact(role, member.name, None, member.settings.get(f"{side}-crl-file"), "", (problem,))
+
+
+def _warnings(problems: Iterable[Problem], reason: str) -> Iterator[Problem]:
+    return (replace(problem, text=problem.text + reason, is_fatal=False) for problem in problems)
+
+
+class _Check:
+    """Presents a chain to everyone who verifies it in a role.
+
+    Args:
+        has_chain: False for the result of a handshake, which has only the leaf.
+    """
+
+    def __init__(
+        self, member: MemberTls, role: Role, chain: Chain, members: Members, *, has_chain: bool = True
+    ) -> None:
+        self.member, self.chain, self.leaf, self.has_chain = member, chain, chain[0], has_chain
+        self.issuers: list[x509.Certificate] = []
+        """The CAs through which the verifiers trust the leaf."""
+        is_verified = not describe(self.leaf).is_auto_tls
+        self.problems = tuple(dict.fromkeys(self._in_role(role, members))) if is_verified else ()
+
+    def facts(self, fact: CertificateFact) -> Iterator[CertificateFact]:
+        """Yield the leaf with its problems, and the intermediate CAs that it needs."""
+        yield replace(fact, certificate=describe(self.leaf), problems=(*fact.problems, *self.problems))
+        for ca in self.chain[1:]:
+            if ca.subject != ca.issuer and (ca in self.issuers or not self.issuers):
+                yield replace(fact, certificate=describe(ca), problems=())
+
+    def _in_role(self, role: Role, members: Members) -> Iterator[Problem]:
+        member, others = self.member, [other for other in members if other is not self.member]
+        if role is Role.CLIENT:
+            yield from self._as_client("client", members)
+        elif role is Role.GATEWAY:
+            yield from self._as_gateway()
+        elif role is Role.SERVER:
+            yield from (problems := list(self._as_server()))
+            if not member.settings.get("client-cert-file"):
+                # A broken chain is reported once, not for the gateway again.
+                is_broken = any(not problem.is_renewable for problem in problems)
+                yield from (own for own in self._as_gateway() if own.is_renewable or not is_broken)
+        elif role.is_peer and member.peer_hosts and others:
+            if role is Role.PEER:
+                yield from usage_problems(self.leaf, "serverAuth")
+                yield from name_problems(self.leaf, member.peer_hosts)
+                yield from self._verified_by(others, "peer", "serverAuth")
+            else:
+                yield from self._source_address(others)
+            if role is Role.PEER_CLIENT or not member.settings.get("peer-client-cert-file"):
+                yield from self._as_client("peer", others)
+
+    def _as_server(self) -> Iterator[Problem]:
+        member, client = self.member, self.member.client
+        yield from usage_problems(self.leaf, "serverAuth")
+        yield from name_problems(self.leaf, member.client_hosts)
+        advertised = [host for host in member.advertised_hosts if host not in member.client_hosts]
+        yield from _warnings(name_problems(self.leaf, advertised), ", which the member advertises to clients")
+        trusted = load(client.ca) if client and client.verify else []
+        if client and trusted and (self.has_chain or not member.is_answering):
+            yield from self._trust(trusted, client.ca_file or "the CA of this profile", "serverAuth")
+
+    def _as_gateway(self) -> Iterator[Problem]:
+        if self.member.has_tls_gateway:
+            yield from _warnings(self._as_client("client", [self.member]), _GATEWAY_FAILS)
+
+    def _as_client(self, side: str, servers: Members) -> Iterator[Problem]:
+        verifiers = [server for server in servers if server.verifies(side)]
+        if verifiers or not all(server.settings.is_complete for server in servers):
+            reason = ", which a member needs to connect to its peers" if side == "peer" else ""
+            is_certain = side == "client" or bool(verifiers and self.member.config)
+            for problem in usage_problems(self.leaf, "clientAuth"):
+                yield replace(problem, text=problem.text + reason, is_fatal=is_certain)
+        yield from self._verified_by(verifiers, side, "clientAuth")
+        for verifier in verifiers:
+            revoked = {entry.serial_number for entry in _crl(verifier.file(f"{side}-crl-file")) or ()}
+            if any(link.serial_number in revoked for link in self.chain):
+                yield Problem(f"is revoked by {sanitize(verifier.settings.get(f'{side}-crl-file'), 200)}")
+
+    def _source_address(self, others: Members) -> Iterator[Problem]:
+        """Peers expect the source address among the names. It usually is the address in the peer URL."""
+        names, hosts = alternative_names(self.leaf), self.member.peer_hosts
+        skips = ("peer-skip-client-san-verification", "experimental-peer-skip-client-san-verification")
+        strict = [other for other in others if not any(is_enabled(other.settings, skip) for skip in skips)]
+        # Only the peers can resolve DNS names.
+        if names and all(map(parse_ip, [*names, *hosts])) and any(other.verifies("peer") for other in strict):
+            yield from _warnings(name_problems(self.leaf, hosts), ", so peers reject connections from there")
+
+    def _verified_by(self, verifiers: Members, side: str, usage: str) -> Iterator[Problem]:
+        setting = CA_SETTINGS[Role.PEER_CA if side == "peer" else Role.SERVER_CA]
+        groups: dict[tuple[str, Chain], set[str]] = {}
+        for verifier in verifiers:
+            yield from self._allowed_by(verifier, side)
+            if self.has_chain and (cas := tuple(_chain(verifier, setting))):
+                groups.setdefault((verifier.settings.get(setting), cas), set()).add(verifier.name)
+        for (path, trusted), names in groups.items():
+            where = f"{path} on {', '.join(sorted(names))}" if any(names) else path
+            yield from self._trust(trusted, where, usage)
+
+    def _allowed_by(self, verifier: MemberTls, side: str) -> Iterator[Problem]:
+        common_names = self.leaf.subject.get_attributes_for_oid(NameOID.COMMON_NAME)
+        own = str(common_names[-1].value) if common_names else ""
+        allowed = verifier.settings.get(setting := f"{side}-cert-allowed-cn")
+        if allowed and own not in (allowed, *allowed.split(",")):
+            rule = f"{setting} is {sanitize(allowed, 80)}"
+            yield Problem(f"has the common name {sanitize(own, 80)!r}, but {rule}")
+        hosts = verifier.settings.get(setting := f"{side}-cert-allowed-hostname").split(",")
+        if any(hosts) and not any(is_named(self.leaf, host) for host in hosts):
+            text = f"is not valid for {sanitize(' or '.join(hosts), 120)}, which {setting} requires"
+            # A renewal must not admit a client that the operator has excluded.
+            yield Problem(text, is_renewable=True, name=hosts[0]) if side == "peer" else Problem(text)
+
+    def _trust(self, trusted: Chain, where: str, usage: str) -> Iterator[Problem]:
+        if path := trust_path(self.chain, trusted):
+            self.issuers += path[1:]
+            # Older versions may have been built with a Go that accepts SHA-1.
+            yield from path_problems(path, usage, rejects_sha1=not self.member.is_older_than(3, 5, 8))
+        else:
+            issuer = sanitize(describe(self.leaf).issuer, 120)
+            yield Problem(f"is issued by {issuer}, which is not in {sanitize(where, 400)}", self.has_chain)

@@ -1,0 +1,24 @@
+"""The format number of rotation.json."""
+
+import json
+from types import SimpleNamespace
+
+import pytest
+
+from etcdtui.errors import UsageError
+from etcdtui.ops.certs.files import Rotation
+from etcdtui.ops.certs.inventory import store_directory
+from tests.ops.certs.support import Authority
+
+
+def test_format_1_is_read_and_a_newer_format_is_refused(tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
+    provider, rotation = SimpleNamespace(name="p"), Rotation(1, {Authority().cert: Authority().cert})
+    rotation.save(provider)
+    assert Rotation.load(provider) == rotation
+    file = store_directory(provider) / "rotation.json"
+    file.write_text(json.dumps(json.loads(file.read_text()) | {"format": 1}))
+    assert Rotation.load(provider) == rotation
+    file.write_text('{"format": 2, "rounds": []}')
+    with pytest.raises(UsageError, match=r"rotation.json: written by a newer etcdtui \(format 2"):
+        Rotation.load(provider)
