@@ -12,7 +12,7 @@ import itertools
 import threading
 import time
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 MAX_ACTIVE_THREADS = 4
 """Maximum number of active threads. More threads would only compete for the CPU."""
@@ -138,3 +138,17 @@ def use_single_malloc_arena() -> None:
     with contextlib.suppress(OSError, AttributeError):
         for option in (arenas, mapped_from):
             ctypes.CDLL(None).mallopt(*option)
+
+
+def spawn(work: Callable[[], object], name: str) -> threading.Thread:
+    """Run a function in a daemon thread."""
+    thread = threading.Thread(target=work, name=f"etcdtui-{name}", daemon=True)
+    thread.start()
+    return thread
+
+
+def run_all(functions: Iterable[Callable[[], object]], name: str, seconds: float) -> None:
+    """Run functions in parallel threads and wait until all have finished or `seconds` have passed."""
+    deadline = time.monotonic() + seconds
+    for thread in [spawn(function, name) for function in functions]:
+        thread.join(max(0.0, deadline - time.monotonic()))

@@ -30,7 +30,7 @@ from etcdtui.model.views.fleet import COLUMNS, Condition, Summary, sheet, summar
 from etcdtui.paths import save_crash
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
-from etcdtui.runtime.worker import spawn
+from etcdtui.shared_threads import spawn
 
 DEFAULT_PARALLELISM = 8
 """The number of clusters that a command processes at once, unless ``--parallel`` is given."""

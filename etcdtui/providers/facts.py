@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import threading
-import time
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -21,6 +19,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.member import MemberTls
 from etcdtui.providers.endpoints import is_tls
 from etcdtui.providers.node_config import HasNodeConfig, NodeConfig
+from etcdtui.shared_threads import run_all
 
 HANDSHAKE_TIMEOUT = 2.0
 _Configs = Iterable[tuple[EndpointRow, NodeConfig | None]]
@@ -61,20 +60,21 @@ def _read_members(provider: Provider, configs: _Configs, timeout: float) -> list
     tasks: list[Callable[[], None]] = []
     for member in members:
         readers: dict[Role | None, Callable[[], None]] = {
-            role: partial(_read_port, provider, member, role, url) for role, url in _tls_urls(member.row)
+            role: partial(_read_port, provider, member, role, url) for role, url in _ports(member.row)
         }
         if not member.tls.config and member.row.node and isinstance(provider, HasNodeConfig):
             readers[None] = partial(_read_config, provider, member, member.row.node.name)
         member.errors = dict.fromkeys(readers, f"no answer within {timeout:g} s")
         tasks += [partial(_attempt, member, source, read) for source, read in readers.items()]
-    _run_all(tasks, timeout)
+    run_all(tasks, "facts", timeout)
     # Threads that are overdue must not change the results any more.
     return [_Member(own.row, replace(own.tls, served={**own.tls.served}), {**own.errors}) for own in members]
 
 
 def _member_tls(row: EndpointRow, config: NodeConfig | None) -> MemberTls:
     source, status = row.member or row.node, row.reading.status
-    member = MemberTls(row.name, row.reading.answered, peer_hosts=_hosts(_peer_urls(row)), config=config)
+    member = MemberTls(row.name, row.reading.answered, config=config)
+    member.peer_hosts = _hosts(tls_urls(row)[Role.PEER])
     member.advertised_hosts = _hosts(source.client_urls if source else ())
     member.version = parse_version(status.version) if status else None
     return member
@@ -84,27 +84,25 @@ def _is_member(state: ClusterState, row: EndpointRow) -> bool:
     return row.member is not None or (not state.members_known and not state.is_foreign(row))
 
 
-def _peer_urls(row: EndpointRow) -> list[str]:
-    urls = row.member.peer_urls if row.member else row.node.peer_urls if row.node else ()
-    return [url for url in urls if url.startswith("https://")]
+def tls_urls(row: EndpointRow) -> dict[Role, list[str]]:
+    """Return a member's https URLs by the role of the certificate that is presented there."""
+    source = row.member or row.node
+    urls = {
+        Role.SERVER: (row.endpoint, *(source.client_urls if source else ())),
+        Role.PEER: source.peer_urls if source else (),
+    }
+    return {
+        role: [url for url in dict.fromkeys(own) if url.startswith("https://")] for role, own in urls.items()
+    }
 
 
-def _tls_urls(row: EndpointRow) -> Iterable[tuple[Role, str]]:
+def _ports(row: EndpointRow) -> Iterable[tuple[Role, str]]:
     if is_tls(row.endpoint):
         yield Role.SERVER, row.endpoint
-    for url in _peer_urls(row)[:1]:
+    for url in tls_urls(row)[Role.PEER][:1]:
         # Without a tunnel, the loopback address of a remote member would lead to this machine.
         if row.node is not None or not is_loopback(url) or is_loopback(row.endpoint):
             yield Role.PEER, url
-
-
-def _run_all(tasks: Iterable[Callable[[], None]], timeout: float) -> None:
-    deadline = time.monotonic() + timeout
-    threads = [threading.Thread(target=task, name="etcdtui-facts", daemon=True) for task in tasks]
-    for thread in threads:
-        thread.start()
-    for thread in threads:
-        thread.join(max(0.0, deadline - time.monotonic()))
 
 
 def _attempt(member: _Member, source: Role | None, read: Callable[[], None]) -> None:

@@ -32,7 +32,7 @@ from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
-from etcdtui.runtime.worker import spawn
+from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import OnFinding

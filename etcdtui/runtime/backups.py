@@ -18,7 +18,7 @@ from etcdtui.model.events import Severity
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
-from etcdtui.runtime.worker import spawn
+from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import Snapshots

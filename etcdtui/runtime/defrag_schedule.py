@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from etcdtui.errors import AlreadyDone, EtcdtuiError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.runtime.worker import spawn
+from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
     from etcdtui.runtime.session import Session

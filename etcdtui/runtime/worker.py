@@ -1,26 +1,12 @@
-"""Background workers that poll on demand, and helpers for running functions in threads."""
+"""Background workers that poll on demand."""
 
 from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 
 from etcdtui.shared_threads import SHARED
-
-
-def spawn(work: Callable[[], object], name: str) -> threading.Thread:
-    """Run a function in a daemon thread."""
-    thread = threading.Thread(target=work, name=f"etcdtui-{name}", daemon=True)
-    thread.start()
-    return thread
-
-
-def run_all(functions: Iterable[Callable[[], object]], name: str, seconds: float) -> None:
-    """Run functions in parallel threads and wait until all have finished or `seconds` have passed."""
-    deadline = time.monotonic() + seconds
-    for thread in [spawn(function, name) for function in functions]:
-        thread.join(max(0.0, deadline - time.monotonic()))
 
 
 class Worker:

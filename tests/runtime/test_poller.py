@@ -21,7 +21,7 @@ from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.quorum import quorum_status
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.poller import TOO_BUSY, Poller
-from etcdtui.runtime.worker import spawn
+from etcdtui.shared_threads import spawn
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled, state_of
 from tests.support.etcd import EtcdCluster, joining, running

@@ -12,6 +12,7 @@ from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
 
 CHECK = "certificates"
+_GATEWAY_FIX = "replace it, set client-cert-file to a trusted one, or set enable-grpc-gateway to false"
 
 
 def certificates(state: ClusterState) -> Iterator[Finding]:
@@ -41,7 +42,7 @@ def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
         shared.message,
         *remedies,
         row=rows[0] if rows else "",
-        manual=_instruction(first),
+        manual=_GATEWAY_FIX if "JSON gateway" in shared.message else _instruction(first),
         details=dict.fromkeys(_details(fact) for fact in shared.facts if fact.certificate is not None),
     )
 

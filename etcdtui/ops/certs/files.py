@@ -67,11 +67,8 @@ def new_leaves(node: str, args: Args, context: Context) -> dict[str, bytes]:
 
 
 def _issued(provider: Provider, node: str, leaf: Args, args: Args) -> Pair:
-    old, ca, key = (
-        load(_read(provider, node, leaf["cert"])),
-        load(leaf["ca"].encode())[0],
-        File(*leaf["ca_key"]),
-    )
+    old = load(_read(provider, node, leaf["cert"]))
+    ca, key = load(leaf["ca"].encode())[0], File(*leaf["ca_key"])
     if not old:
         raise NodeError(f"{File(node, leaf['cert'])} is not a certificate")
     if leaf.get("same_ca") and trust_anchor(old[:1], [ca]) is None:
@@ -80,8 +77,8 @@ def _issued(provider: Provider, node: str, leaf: Args, args: Args) -> Pair:
         sign = partial(sign_with, _read(provider, HERE, key.path))
     else:
         sign = partial(tls_provider(provider).sign_with, key.node, key.path)
-    names, usages = leaf["names"], leaf.get("usages", ())
-    pair = reissue(old[0], ca, sign, days=args["days"], names=names, usages=usages, keep_key=not leaf["key"])
+    days, names, usages = leaf.get("days", args["days"]), leaf["names"], leaf.get("usages", ())
+    pair = reissue(old[0], ca, sign, days=days, names=names, usages=usages, keep_key=not leaf["key"])
     intermediates = old[1:] if old[0].issuer == ca.subject else []
     return Pair(pair.cert + pem(*intermediates), pair.key)
 

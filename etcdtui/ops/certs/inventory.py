@@ -119,18 +119,6 @@ def _with_urls(rows: dict[str, EndpointRow], provider: Provider) -> dict[str, En
     }
 
 
-def tls_urls(row: EndpointRow) -> dict[Role, list[str]]:
-    """Return a member's https URLs by the role of the certificate that is presented there."""
-    source = row.member or row.node
-    urls = {
-        Role.SERVER: (row.endpoint, *(source.client_urls if source else ())),
-        Role.PEER: source.peer_urls if source else (),
-    }
-    return {
-        role: [url for url in dict.fromkeys(own) if url.startswith("https://")] for role, own in urls.items()
-    }
-
-
 class Inventory:
     """The TLS files of a cluster and of the profile. Raises an error that names an unreadable node."""
 

@@ -15,21 +15,15 @@ from etcdtui.model.facts import Role
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.certs.files import files_of, handshake
-from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, Leaf, tls_urls
+from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, Leaf
 from etcdtui.ops.certs.supplied import supplied_files
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step, wait_step
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.providers.certs.issue import general_names, renewed_until, utc_now
-from etcdtui.providers.certs.parse import (
-    describe,
-    is_named,
-    load,
-    pem,
-    trust_anchor,
-    trust_path,
-)
+from etcdtui.providers.certs.parse import describe, is_named, load, pem, trust_anchor, trust_path
 from etcdtui.providers.certs.rules import permits
+from etcdtui.providers.facts import tls_urls
 from etcdtui.providers.orchestrated import Orchestrated
 
 MAX_DAYS = 36_500
@@ -50,7 +44,9 @@ def plan_renewal(request: Request) -> Plan:
         sources, guards, notes = supplied_files(request, inventory, leaves)
     else:
         sources = _issuers(inventory, leaves)
-        notes = [*add_repairs(request, inventory, sources), *_signing_notes(sources)]
+        notes = add_repairs(request, inventory, sources)
+        keys = dict.fromkeys(str(File(*source["ca_key"])) for source in sources.values())
+        notes.append(f"subjects and existing names and usages are kept; signed with {', '.join(keys)}")
     changes = [
         _with_kubeadm(request, inventory, change) for change in leaf_changes(request, inventory, sources)
     ]
@@ -153,17 +149,8 @@ def add_repairs(request: Request, inventory: Inventory, sources: Mapping[File, d
             outliving.setdefault(text, []).append(file)
     for text, files in outliving.items():
         subject = f"each of {len(files)} new certificates" if files[1:] else f"the new {files[0]}"
-        notes.append(f"warning: {subject} {text}")
+        notes.append(f"warning: {subject} {text}; run `etcdtui certs rotate-ca` before then")
     return notes
-
-
-def _signing_notes(sources: Sources) -> Iterable[str]:
-    keys = dict.fromkeys(str(File(*source["ca_key"])) for source in sources.values())
-    yield f"subjects and existing names and usages are kept; signed with {', '.join(keys)}"
-    for text in dict.fromkeys(source["ca"] for source in sources.values()):
-        ca = x509.load_pem_x509_certificate(text.encode())
-        if describe(ca).needs_renewal(utc_now().timestamp()):
-            yield f"warning: the CA expires on {ca.not_valid_after_utc:%F}: run `etcdtui certs rotate-ca`"
 
 
 def leaf_changes(request: Request, inventory: Inventory, sources: Sources) -> list[NodeChange]:
@@ -288,6 +275,9 @@ def changes_adding_names(request: Request, names: Mapping[str, Sequence[str]]) -
     if not missing:
         return []
     sources = _issuers(inventory, [inventory.leaves[file] for file in missing])
-    return leaf_changes(
-        request, inventory, {file: {**sources[file], "names": missing[file]} for file in missing}
-    )
+    for file, source in sources.items():
+        # The caller's review has no warning about a certificate that outlives its CA.
+        ca, old = load(source["ca"].encode())[0], inventory.leaves[file].chain[0]
+        days = (min(renewed_until(old, 0), ca.not_valid_after_utc) - utc_now()).days
+        source.update(names=missing[file], days=days + 1)
+    return leaf_changes(request, inventory, sources)

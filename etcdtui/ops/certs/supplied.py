@@ -17,14 +17,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.certs.inventory import File, InputRefused, Inventory, Leaf, read_public
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check
-from etcdtui.providers.certs.parse import (
-    Chain,
-    alternative_names,
-    describe,
-    is_named,
-    load,
-    public_pem,
-)
+from etcdtui.providers.certs.parse import Chain, alternative_names, describe, is_named, load, public_pem
 
 MAX_FILES, MAX_FILE_BYTES = 2000, 1 << 20
 _ROLE_WORDS = {

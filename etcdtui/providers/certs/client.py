@@ -10,8 +10,8 @@ from etcdtui.errors import UsageError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.user_files import decode_text, read_user_file
 
-_CERTIFICATE = re.compile(rb"-----BEGIN (?:TRUSTED |X509 )?CERTIFICATE-----")
-_KEY = re.compile(rb"-----BEGIN (?:[A-Z]+ )?PRIVATE KEY-----")
+CERTIFICATE = re.compile(rb"-----BEGIN (?:TRUSTED |X509 )?CERTIFICATE-----")
+PRIVATE_KEY = re.compile(rb"-----BEGIN (?:[A-Z]+ )?PRIVATE KEY-----")
 _ENCRYPTED = re.compile(rb"-----BEGIN ENCRYPTED PRIVATE KEY-----|^Proc-Type: 4,ENCRYPTED", re.MULTILINE)
 _BLOCK = re.compile(r"-----BEGIN ([A-Z0-9 ]+)-----.*?-----END \1-----", re.DOTALL)
 
@@ -45,15 +45,15 @@ def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "")
         given, absent = (cert, "key") if cert else (key, "certificate")
         raise UsageError(f"{given}: the matching client {absent} is missing", "give both --cert and --key")
     client_tls = ClientTls(
-        ca=_read(ca, "CA certificates", _CERTIFICATE) if ca else b"",
-        cert=_read(cert, "a client certificate", _CERTIFICATE) if cert else b"",
-        key=_read(key, "a private key", _KEY) if key else b"",
+        ca=_read(ca, "CA certificates", CERTIFICATE) if ca else b"",
+        cert=_read(cert, "a client certificate", CERTIFICATE) if cert else b"",
+        key=_read(key, "a private key", PRIVATE_KEY) if key else b"",
         server_name=server_name,
         ca_file=ca,
         cert_file=cert,
     )
-    if ca:
-        _check_ca(ca, client_tls.ca)
+    if ca and (reason := ca_error(client_tls.ca.decode("ascii", "replace"))):
+        raise UsageError(f"{ca}: its CA certificates are damaged: {reason}")
     if cert:
         _check_pair(cert, key, client_tls)
     return client_tls
@@ -94,11 +94,13 @@ def _read(path: str, what: str, expected: re.Pattern[bytes]) -> bytes:
     return data
 
 
-def _check_ca(path: str, data: bytes) -> None:
+def ca_error(certificates: str) -> str:
+    """Return why OpenSSL cannot load CA certificates in PEM format. Empty if it can."""
     try:
-        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=data.decode("ascii", "replace"))
+        client_context(data=certificates)
     except ssl.SSLError as error:
-        raise UsageError(f"{path}: its CA certificates are damaged: {_reason(error)}") from None
+        return _reason(error)
+    return ""
 
 
 def _check_pair(cert: str, key: str, read: ClientTls) -> None:

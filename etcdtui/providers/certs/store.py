@@ -14,6 +14,7 @@ from cryptography import x509
 
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import ClientTls
+from etcdtui.paths import replace_file
 from etcdtui.providers.certs.issue import Names, Pair, common_name, general_names, issue, make_ca, utc_now
 from etcdtui.providers.certs.parse import describe, extension, load, public_key_of, public_pem, trust_anchor
 
@@ -116,14 +117,8 @@ class PkiStore:
         cert, key = self._paths(name)
         try:
             # The key is written first, because `_read` rejects a CA without its key.
-            for path, text in ((key, pair.key), (cert, pair.cert)):
-                part = path.with_suffix(".part")
-                part.unlink(missing_ok=True)
-                with os.fdopen(os.open(part, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
-                    file.write(text)
-                    file.flush()
-                    os.fsync(file.fileno())
-                part.replace(path)
+            replace_file(key, pair.key)
+            replace_file(cert, pair.cert)
         except OSError as error:
             raise ProviderError(f"{error.filename or cert}: {error.strerror}") from None
         return pair

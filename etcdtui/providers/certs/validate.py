@@ -60,11 +60,12 @@ def judge(member: MemberTls, role: Role, chain: Chain, members: Members, now: fl
     check = _Check(member, role, chain, [*members, replace(member)])
     if now is None:
         return list(check.problems)
-    leaf = CertificateFact(role, member.name, describe(chain[0]), problems=check.problems)
+    # Dates are judged as for a server: an expired certificate is not worth installing in any role.
+    leaf = CertificateFact(Role.SERVER, member.name, describe(chain[0]), problems=check.problems)
     problems = list(leaf.problems_at(now))
     for ca in map(describe, check.issuers or chain[1:]):
         subject = f"depends on the CA {sanitize(ca.subject, 120)}, which"
-        dates = CertificateFact(role, member.name, ca).problems_at(now)
+        dates = replace(leaf, certificate=ca, problems=()).problems_at(now)
         problems += (Problem(f"{subject} {problem.text}", problem.is_fatal) for problem in dates)
         if not dates and (text := ca.outlived_by(describe(chain[0]).not_after)):
             problems.append(Problem(text, is_fatal=False))

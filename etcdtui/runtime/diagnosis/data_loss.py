@@ -16,7 +16,8 @@ from etcdtui.model.cluster import ClusterState, DataLoss, Route, RunState
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows
-from etcdtui.runtime.worker import Worker, run_all
+from etcdtui.runtime.worker import Worker
+from etcdtui.shared_threads import run_all
 
 if TYPE_CHECKING:
     from etcdtui.etcd.api import EtcdReader

@@ -20,7 +20,8 @@ from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import without_trials
 from etcdtui.providers.base import Provider
 from etcdtui.providers.orchestrated import Orchestrated
-from etcdtui.runtime.worker import Worker, run_all
+from etcdtui.runtime.worker import Worker
+from etcdtui.shared_threads import run_all
 
 PLANNING_TIMEOUT = 30.0
 """Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""

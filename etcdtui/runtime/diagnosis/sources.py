@@ -26,7 +26,7 @@ from etcdtui.runtime.diagnosis.floods import find_flood
 from etcdtui.runtime.diagnosis.logs import last_hour, read_log
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.readings import is_proxy_list
-from etcdtui.runtime.worker import run_all
+from etcdtui.shared_threads import run_all
 
 DIAGNOSIS_TIMEOUT = 5.0
 """Seconds for all sources together. A source that takes longer is reported as not checked."""

@@ -79,7 +79,9 @@ def peer_with_sha1(signer):
     """Use openssl, because cryptography does not sign with SHA-1. The peer shares the key of the CA."""
     signer.write_bytes(CA.pem + (key := key_pem(CA.key).encode()))
     argv = ["openssl", "req", "-sha1", "-days", "400", "-subj", "/CN=etcd", "-key", signer, "-CA", signer]
-    certificate = subprocess.check_output([*argv, "-config=/dev/null", "-addext", "subjectAltName=IP:127.0.0.1"])
+    certificate = subprocess.check_output(
+        [*argv, "-config=/dev/null", "-addext", "subjectAltName=IP:127.0.0.1"]
+    )
     return {"peer-cert-file": certificate, "peer-key-file": key}
 
 

@@ -50,7 +50,6 @@ def test_missing_ca_key_is_an_error(tmp_path: Path) -> None:
 
 def test_interrupted_ca_creation_starts_over(tmp_path: Path) -> None:
     (tmp_path / "ca-key.pem").write_text("half")
-    (tmp_path / "ca.part").write_text("half")
     assert PkiStore(tmp_path, "prod").ca().cert.startswith(b"-----BEGIN CERTIFICATE")
 
 

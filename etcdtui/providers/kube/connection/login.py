@@ -16,7 +16,7 @@ from pathlib import Path
 
 from etcdtui.errors import ProviderError
 from etcdtui.paths import replace_file
-from etcdtui.providers.certs.client import clean_pem, client_context
+from etcdtui.providers.certs.client import ca_error, clean_pem, client_context
 from etcdtui.providers.kube.connection.exec_plugin import Credential, run_plugin
 from etcdtui.providers.kube.connection.oidc import valid_token
 from etcdtui.providers.kube.connection.stanzas import Stanza
@@ -157,18 +157,10 @@ def ca_file(cluster: Stanza, keys: Path) -> str:
         client_context(path)
     except OSError as error:
         blocks = _CERTIFICATE.findall(Path(path).read_text(encoding="ascii"))
-        if not (usable := [block for block in blocks if _is_usable(block)]):
+        if not (usable := [block for block in blocks if not ca_error(block)]):
             raise cluster.error("certificate-authority", f"no usable certificate: {error}") from None
         path = write_key("".join(usable).encode(), keys)
     return path
-
-
-def _is_usable(certificate: str) -> bool:
-    try:
-        client_context(data=certificate)
-    except OSError:
-        return False
-    return True
 
 
 def decode_data(stanza: Stanza, key: str, text: str) -> bytes:

@@ -10,14 +10,10 @@ from collections.abc import Iterable, Mapping
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.text import sanitize
-from etcdtui.providers.certs.client import clean_pem
+from etcdtui.providers.certs.client import CERTIFICATE, PRIVATE_KEY, clean_pem
 
 _CERT = ("tls.crt", "client.crt", "client.pem", "cert.pem", "etcd-client.crt")
 _KEY = ("tls.key", "client.key", "client-key.pem", "key.pem", "etcd-client.key")
-_CERTIFICATE, _PRIVATE = (
-    re.compile(rb"-----BEGIN CERTIFICATE-----"),
-    re.compile(rb"-----BEGIN [A-Z ]*PRIVATE KEY-----"),
-)
 _NON_CLIENT_WORDS = ("kubelet", "front-proxy", "peer")
 """Words in a certificate's name that suggest it is not an etcd client certificate."""
 
@@ -33,8 +29,8 @@ def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
     """
     data = without_backups(data)
     decoded = {key: _decoded(text, f"{what}: {sanitize(key)}") for key, text in data.items()}
-    certificates = {key: text for key, text in decoded.items() if _CERTIFICATE.search(text)}
-    keys = {key: text for key, text in decoded.items() if _PRIVATE.search(text)}
+    certificates = {key: text for key, text in decoded.items() if CERTIFICATE.search(text)}
+    keys = {key: text for key, text in decoded.items() if PRIVATE_KEY.search(text)}
     authorities = [key for key in certificates if _is_authority(key, certificates[key])]
     ca = b"".join(dict.fromkeys(map(clean_pem, map(certificates.__getitem__, authorities))))
     cert, key = (next((decoded[name] for name in names if name in decoded), b"") for names in (_CERT, _KEY))
