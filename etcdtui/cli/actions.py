@@ -21,12 +21,11 @@ from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.planning import prepared
 from etcdtui.cli.printing import confirm, print_error, table
 from etcdtui.cli.results import print_json, print_outcome
-from etcdtui.cli.session import opened, wait_for_snapshot
+from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.executors import FRESH_TIMEOUT
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -45,8 +44,8 @@ def act(args: argparse.Namespace) -> int:
     given, config = options(args), read_config(args)
     if profiles := choose_several(args, config):
         return act_on_each(profiles, args, given)
-    with opened(args, config, read_only=False) as (session, timeout):
-        plan = prepared(session, timeout, args, given)
+    with opened(args, config, read_only=False) as session:
+        plan = prepared(session, args, given)
         if args.save:
             return save(args, plan, session)
         return _decide_and_offer(args, session, plan)
@@ -58,7 +57,7 @@ def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) ->
     offer = follow_up(plan)
     if code or offer is None or args.yes or args.dry_run or args.output == "json":
         return code
-    row = session.fresh(FRESH_TIMEOUT).row_by_key(offer.row)
+    row = session.fresh().row_by_key(offer.row)
     try:
         plan = session.prepare(offer.action, row, dict(offer.options))
     except EtcdtuiError as error:
@@ -263,8 +262,8 @@ def _hint(result: Result) -> str:
 
 def plans(args: argparse.Namespace) -> int:
     """List a cluster's interrupted plans. The exit code is 1 if there are any."""
-    with opened(args, read_only=False) as (session, timeout):
-        wait_for_snapshot(session, timeout)
+    with opened(args, read_only=False) as session:
+        session.settled()
         interrupted = session.changes.interrupted()
         for problem in session.changes.store.problems:
             print_error(problem)
@@ -283,8 +282,8 @@ def resume(args: argparse.Namespace) -> int:
     """Resume, undo or dismiss an interrupted plan. The ID is optional if the cluster has only one."""
     if args.profile is None and (args.id == DEMO or args.id in read_config(args).profiles):
         args.profile, args.id = args.id, ""
-    with opened(args, read_only=False) as (session, timeout):
-        wait_for_snapshot(session, timeout)
+    with opened(args, read_only=False) as session:
+        session.settled()
         interrupted = _find(session, args.id)
         if args.command == "forget":
             session.dismiss(interrupted)
@@ -299,8 +298,8 @@ def run(args: argparse.Namespace) -> int:
     from etcdtui.ops.engine.plan import read_file
 
     saved = read_file(Path(args.file).expanduser())
-    with opened(args, read_only=False) as (session, timeout):
-        wait_for_snapshot(session, timeout)
+    with opened(args, read_only=False) as session:
+        session.settled()
         if session.read_only:
             raise UsageError("this profile is read-only")
         # Rebuild the plan, because an edited file could display one call but run another.
@@ -352,10 +351,8 @@ def act_on_each(profiles: Sequence[Profile], args: argparse.Namespace, given: di
     return run_on_each(profiles, args, partial(_reply, args, given, stop), read_only=False, stop=stop)
 
 
-def _reply(
-    args: argparse.Namespace, given: dict[str, Any], stop: Stop, session: Session, timeout: float
-) -> Reply:
-    plan = prepared(session, timeout, args, given)
+def _reply(args: argparse.Namespace, given: dict[str, Any], stop: Stop, session: Session) -> Reply:
+    plan = prepared(session, args, given)
     if args.dry_run:
         refused = [verdict.reason for verdict in session.verdicts(plan) if not verdict.ok]
         text = f"refused: {'; '.join(refused)}" if refused else f"would {plan.title}"

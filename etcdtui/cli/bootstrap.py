@@ -14,7 +14,7 @@ from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.cli.printing import manifests, print_error
-from etcdtui.cli.session import opened, wait_for_snapshot
+from etcdtui.cli.session import opened
 from etcdtui.cli.target import by_name, choose, read_config
 from etcdtui.config.draft import HOSTS, KUBE, Draft, without_empty
 from etcdtui.config.load import find_file
@@ -260,8 +260,8 @@ def adopt(args: argparse.Namespace) -> int:
     profile = choose(args, config)
     if not isinstance(profile, SshProfile | KubeProfile | EndpointsProfile):
         raise UsageError("no cluster specified", "use --ssh, --context or --endpoints")
-    with opened(args, config) as (session, timeout):
-        state = wait_for_snapshot(session, timeout)
+    with opened(args, config) as session:
+        state = session.settled()
         mapping = mapping_of(profile, session.provider, state)
     if not state.members_known:
         why = sanitize(state.members_error or state.provider_error) or "no endpoint is responding"

@@ -11,7 +11,7 @@ from etcdtui import exit_codes
 from etcdtui.cli.fleet import Reply, run_on_each
 from etcdtui.cli.printing import print_error, table
 from etcdtui.cli.results import print_json
-from etcdtui.cli.session import opened, wait_for_snapshot
+from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.model.facts import CertificateFact, shared_problems
 from etcdtui.model.text import plural, sanitize
@@ -27,8 +27,8 @@ def list_certificates(args: argparse.Namespace) -> int:
     config = read_config(args)
     if profiles := choose_several(args, config):
         return run_on_each(profiles, args, _read)
-    with opened(args, config) as (session, timeout):
-        reply = _read(session, timeout)
+    with opened(args, config) as session:
+        reply = _read(session)
         if note := rotation_note(session.provider):
             print_error(note)
     if args.output == "json":
@@ -44,8 +44,8 @@ def list_certificates(args: argparse.Namespace) -> int:
     return reply.code
 
 
-def _read(session: Session, timeout: float) -> Reply:
-    state = wait_for_snapshot(session, timeout)
+def _read(session: Session) -> Reply:
+    state = session.settled()
     facts, now = certificate_facts(session.provider, state), time.time()
     details = {
         "certificates": [_object(fact, now) for fact in facts.certificates],

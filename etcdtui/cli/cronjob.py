@@ -12,7 +12,7 @@ from typing import Any
 
 import etcdtui
 from etcdtui.cli.printing import manifests
-from etcdtui.cli.session import running, wait_for_snapshot
+from etcdtui.cli.session import running
 from etcdtui.cli.target import by_name, read_config, settings_for, terminal_prompter
 from etcdtui.config.profiles import ClientProfile, Config, EndpointsProfile, Profile, TlsPaths
 from etcdtui.config.remote import KubeProfile
@@ -78,7 +78,7 @@ def _endpoints(args: argparse.Namespace, config: Config, profile: Profile) -> li
     provider = open_provider(profile, prompter=terminal_prompter())
     settings = settings_for(args, config, profile)
     with running(provider, profile, settings) as session:
-        state = wait_for_snapshot(session, settings.timeout)
+        state = session.settled()
     if not (urls := [url for member in state.members for url in member.client_urls[:1]]):
         raise UsageError(f"profile {profile.name}: cannot get the members' addresses: no member responds")
     return urls

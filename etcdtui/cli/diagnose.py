@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from etcdtui import exit_codes
 from etcdtui.cli.action_arguments import remedy_line, target_arguments
 from etcdtui.cli.results import print_json
-from etcdtui.cli.session import opened, wait_for_snapshot
+from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.cli.verdict import is_out_of_service
 from etcdtui.model.cluster import ClusterState
@@ -45,8 +45,8 @@ def diagnose(args: argparse.Namespace) -> int:
         from etcdtui.cli.fleet import run_on_each
 
         return run_on_each(profiles, args, partial(_reply, args))
-    with opened(args, config) as (session, timeout):
-        result = _diagnose(args, session, timeout)
+    with opened(args, config) as session:
+        result = _diagnose(args, session)
     target = target_arguments(args)
     if args.output == "json":
         print_json([_object(finding, result.state, target) for finding in result.findings])
@@ -58,9 +58,9 @@ def diagnose(args: argparse.Namespace) -> int:
     return result.exit_code
 
 
-def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Diagnosis:
+def _diagnose(args: argparse.Namespace, session: Session) -> _Diagnosis:
     session.read_metrics(METRICS_INTERVAL)
-    wait_for_snapshot(session, timeout)
+    session.settled()
     time.sleep(args.watch)
     report = session.diagnose(compare_data=args.data)
     findings, state = list(report.findings), session.state()
@@ -82,10 +82,10 @@ def _diagnose(args: argparse.Namespace, session: Session, timeout: float) -> _Di
     return _Diagnosis((*problems, *passed, *skipped), exit_code, "" if problems or passed else summary, state)
 
 
-def _reply(args: argparse.Namespace, session: Session, timeout: float) -> Reply:
+def _reply(args: argparse.Namespace, session: Session) -> Reply:
     from etcdtui.cli.fleet import Reply
 
-    result = _diagnose(args, session, timeout)
+    result = _diagnose(args, session)
     skipped = unchecked(result.findings)
     shown = [finding for finding in result.findings if finding not in skipped]
     text = _headline(shown[0]) if shown else result.summary

@@ -20,7 +20,7 @@ from etcdtui import exit_codes
 from etcdtui.cli import command_signals
 from etcdtui.cli.printing import print_error, table
 from etcdtui.cli.results import print_json
-from etcdtui.cli.session import GRPC_PACKAGE, running, wait_for_snapshot
+from etcdtui.cli.session import GRPC_PACKAGE, running
 from etcdtui.cli.target import read_config, settings_for
 from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.config.profiles import Profile
@@ -72,8 +72,8 @@ class Stop(threading.Event):
         self.patience = patience
 
 
-Work = Callable[[Session, float], Reply]
-"""A function that runs a command, given a session and the poll timeout."""
+Work = Callable[[Session], Reply]
+"""A function that runs a command on a session."""
 
 
 def worst(codes: Sequence[int]) -> int:
@@ -140,7 +140,7 @@ def _replies(
         try:
             provider = open_provider(profile)
             with running(provider, profile, settings, read_only=read_only, patient=patient) as session:
-                return work(session, settings.timeout)
+                return work(session)
         except EtcdtuiError as error:
             return Reply(error.exit_code, str(error).removeprefix(f"{profile.name}: "))
         except Exception as error:  # noqa: BLE001  # top of the thread
@@ -230,7 +230,7 @@ def status_of(profiles: Sequence[Profile], args: argparse.Namespace) -> int:
     return worst(codes)
 
 
-def _status(session: Session, timeout: float) -> Reply:
-    state = session.check_data(wait_for_snapshot(session, timeout))
+def _status(session: Session) -> Reply:
+    state = session.check_data(session.settled())
     code = exit_code(problems(state), state)
     return Reply(code, "", {"summary": summarize(session.profile, state)})

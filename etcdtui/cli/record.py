@@ -33,7 +33,7 @@ def record(args: argparse.Namespace) -> int:
 
         stop = Stop()
 
-        def keep(session: Session, _timeout: float) -> Reply:
+        def keep(session: Session) -> Reply:
             history = _start_recording(session, args)
             while not history.trouble and not stop.wait(1):
                 pass
@@ -44,7 +44,7 @@ def record(args: argparse.Namespace) -> int:
         return run_on_each(
             profiles, args, keep, at_once=len(profiles), read_only=read_only, patient=True, stop=stop
         )
-    with opened(args, config, read_only=read_only, patient=True) as (session, _):
+    with opened(args, config, read_only=read_only, patient=True) as session:
         history = _start_recording(session, args)
         try:
             while not history.trouble:

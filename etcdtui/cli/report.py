@@ -11,14 +11,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from etcdtui.cli.results import print_json
-from etcdtui.cli.session import opened, wait_for_snapshot
+from etcdtui.cli.session import opened
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Event
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked, unchecked
 from etcdtui.model.health import Finding
-from etcdtui.model.quorum import is_settled, quorum_status
+from etcdtui.model.quorum import quorum_status, voters_agree
 from etcdtui.model.text import duration, sanitize
 from etcdtui.model.views.charts import CHARTS, Values, sparkline
 from etcdtui.model.views.tables import status_columns, status_objects
@@ -33,10 +33,10 @@ _CHART_WIDTH = 40
 
 def report(args: argparse.Namespace) -> int:
     """Run `etcdtui report`."""
-    with opened(args) as (session, timeout):
+    with opened(args) as session:
         session.read_metrics(SAMPLE_DURATION / 4)
         with closing(_history(session.profile)) as history:
-            wait_for_snapshot(session, timeout)
+            session.settled()
             time.sleep(SAMPLE_DURATION)
             now = session.check_data(session.state())
             result = Report(now, history, now.wall_time - args.since, gather(session, now))
@@ -151,7 +151,7 @@ def _over_time(states: Sequence[ClusterState], evidence: Iterable[Finding]) -> l
         evidence: findings from logs and other sources outside the polled state.
     """
     seen: dict[tuple[str, str], _FindingSpan] = {}
-    for state in filter(is_settled, states):
+    for state in filter(voters_agree, states):
         for finding in ranked(findings(state)):
             existing = seen.setdefault(
                 (finding.check, finding.message),

@@ -31,8 +31,8 @@ def salvage(args: argparse.Namespace) -> int:
     if args.wal_dir or args.node.startswith(("/", ".", "~")):
         raise UsageError("a directory can only be salvaged to a file", "add --to FILE")
     given = options(args)
-    with opened(args, read_only=False) as (session, timeout):
-        plan = prepared(session, timeout, args, given)
+    with opened(args, read_only=False) as session:
+        plan = prepared(session, args, given)
         if plan.founds is None and not (args.dry_run or args.save):
             # This plan only stops the nodes. Scripts expect one JSON object, so its output is held back.
             with contextlib.redirect_stdout(io.StringIO() if args.output == "json" else sys.stdout) as output:
@@ -41,7 +41,7 @@ def salvage(args: argparse.Namespace) -> int:
                 print(output.getvalue() if isinstance(output, io.StringIO) else "", end="")
                 return code
             Output.printed = False
-            plan = prepared(session, timeout, args, given)
+            plan = prepared(session, args, given)
         if args.save:
             return actions.save(args, plan, session)
         if args.yes and not args.dry_run:

@@ -7,15 +7,15 @@ import argparse
 from etcdtui import exit_codes
 from etcdtui.cli.printing import print_error, table
 from etcdtui.cli.results import print_json
-from etcdtui.cli.session import opened, wait_for_snapshot
+from etcdtui.cli.session import opened
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.member_config import ONLY_QUOTA, settings_report
 
 
 def show(args: argparse.Namespace) -> int:
     """Run `etcdtui settings`."""
-    with opened(args) as (session, timeout):
-        report = settings_report(session, wait_for_snapshot(session, timeout))
+    with opened(args) as session:
+        report = settings_report(session, session.settled())
     differing = report.differences
     if args.output == "json":
         print_json({"members": report.members, "differences": differing, "errors": report.errors})

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from etcdtui.cli.etcdctl.cluster import select
 from etcdtui.cli.printing import confirm, table
 from etcdtui.cli.results import Output, print_json, print_outcome
-from etcdtui.cli.session import opened, wait_for_snapshot
+from etcdtui.cli.session import opened
 from etcdtui.cli.target import by_name, choose_several, read_config
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import GuardRefused, UsageError
@@ -28,7 +28,7 @@ from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import locate
 from etcdtui.ops.backups.snapshots import directory_for, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
-from etcdtui.ops.engine.retry import retry_if_temporary
+from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.runtime.session import Session
 
 if TYPE_CHECKING:
@@ -51,8 +51,8 @@ def save(args: argparse.Namespace) -> int:
         if args.file:
             raise UsageError("--file cannot be used with several clusters", "use --directory")
         return run_on_each(profiles, args, partial(_reply, args, config))
-    with opened(args, config) as (session, timeout):
-        saved = _save(args, config, session, timeout, _progress_printer)
+    with opened(args, config) as session:
+        saved = _save(args, config, session, _progress_printer)
     if as_etcdctl:
         print(f"Snapshot saved at {args.file}")
         if (version := minor_version(saved.version)) >= (3, 6):
@@ -87,7 +87,6 @@ def _save(
     args: argparse.Namespace,
     config: Config,
     session: Session,
-    timeout: float,
     progress: Callable[[int], Callable[[int], None]],
 ) -> _Saved:
     """Save one cluster. Flags override the profile's ``snapshots`` settings."""
@@ -96,7 +95,7 @@ def _save(
     recipient = args.recipient or settings.recipient
     if args.file and recipient:
         raise UsageError("--file cannot be encrypted", "use --to or --directory")
-    state = _wait_for_quorum(session, timeout, allow_stale=args.allow_stale)
+    state = _wait_for_quorum(session, allow_stale=args.allow_stale)
     if loss := session.check_data(state).data_loss:
         if not args.accept_data_loss:
             hint = "see `etcdtui diagnose`, or save it anyway with --accept-data-loss"
@@ -125,14 +124,14 @@ def _save(
     return _Saved(state, saved.origin.version, text, deleted, saved.to_json(behind))
 
 
-def _reply(args: argparse.Namespace, config: Config, session: Session, timeout: float) -> Reply:
+def _reply(args: argparse.Namespace, config: Config, session: Session) -> Reply:
     from etcdtui.cli.fleet import Reply
 
-    saved = _save(args, config, session, timeout, lambda _expected: lambda _size: None)
+    saved = _save(args, config, session, lambda _expected: lambda _size: None)
     return Reply(0, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
 
 
-def _wait_for_quorum(session: Session, timeout: float, *, allow_stale: bool) -> ClusterState:
+def _wait_for_quorum(session: Session, *, allow_stale: bool) -> ClusterState:
     """Return the cluster's state once it has quorum, waiting for an election if necessary.
 
     Raises GuardRefused if there is no quorum and stale data is not allowed.
@@ -147,7 +146,7 @@ def _wait_for_quorum(session: Session, timeout: float, *, allow_stale: bool) -> 
             "save it anyway with --allow-stale",
         )
 
-    return retry_if_temporary(require_quorum, partial(wait_for_snapshot, session, timeout))
+    return retry_during_transition(require_quorum, session)
 
 
 def _progress_printer(expected: int) -> Callable[[int], None]:

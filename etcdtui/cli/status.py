@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from etcdtui.cli.printing import print_error, table
 from etcdtui.cli.results import print_json
-from etcdtui.cli.session import opened, wait_for_snapshot
+from etcdtui.cli.session import opened
 from etcdtui.cli.target import ask_password, choose, choose_several, read_config, settings_for
 from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.errors import NotOffered
@@ -37,7 +37,8 @@ if TYPE_CHECKING:
 def _verdict(messages: list[str], state: ClusterState) -> int:
     """Print the cluster's problems and return the exit code."""
     if messages:
-        print_error("unhealthy: " + "; ".join(messages))
+        is_ours = state.timed_out and messages == [sanitize(state.timeout_sentence())]
+        print_error(f"{'incomplete' if is_ours else 'unhealthy'}: {'; '.join(messages)}")
     return exit_code(messages, state)
 
 
@@ -48,8 +49,8 @@ def status(args: argparse.Namespace) -> int:
         from etcdtui.cli.fleet import status_of
 
         return status_of(profiles, args)
-    with opened(args, config) as (session, timeout):
-        state = session.check_data(wait_for_snapshot(session, timeout))
+    with opened(args, config) as session:
+        state = session.check_data(session.settled())
     if args.output == "json":
         print_json(status_objects(state))
     else:
@@ -62,8 +63,8 @@ def status(args: argparse.Namespace) -> int:
 
 def members(args: argparse.Namespace) -> int:
     """Run `etcdtui members`."""
-    with opened(args) as (session, timeout):
-        state = wait_for_snapshot(session, timeout)
+    with opened(args) as session:
+        state = session.settled()
     if args.output == "json":
         print_json(member_objects(state))
     elif state.members_known:
@@ -81,8 +82,8 @@ def health(args: argparse.Namespace) -> int:
         from etcdtui.cli.fleet import run_on_each
 
         return run_on_each(profiles, args, partial(_health_reply, args))
-    with opened(args, config) as (session, timeout):
-        state = wait_for_snapshot(session, timeout)
+    with opened(args, config) as session:
+        state = session.settled()
         report = _check_health(session, state, args.timeout)
     if args.output == "json":
         print_json(report.objects())
@@ -124,10 +125,10 @@ def _unhealthy(report: HealthReport) -> list[str]:
     return messages if report.endpoints else [*messages, "no endpoints"]
 
 
-def _health_reply(args: argparse.Namespace, session: Session, timeout: float) -> Reply:
+def _health_reply(args: argparse.Namespace, session: Session) -> Reply:
     from etcdtui.cli.fleet import Reply
 
-    state = wait_for_snapshot(session, timeout)
+    state = session.settled()
     report = _check_health(session, state, args.timeout)
     messages = _unhealthy(report)
     text = f"unhealthy: {'; '.join(messages)}" if messages else "healthy"

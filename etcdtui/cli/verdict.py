@@ -11,17 +11,24 @@ _BAD = (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED)
 
 
 def problems(state: ClusterState) -> list[str]:
-    """Return the cluster's problems, most important first."""
+    """Return the cluster's problems, most important first. Our own timeout is the last entry."""
     messages = [state.data_loss.sentence()] if state.data_loss else []
     quorum = quorum_status(state)
-    if not state.rows:
+    if state.timed_out and not state.members_known:
+        pass
+    elif not state.rows:
         messages.append("no endpoints")
     elif state.behind_proxy:
         messages += [] if quorum.confirmed else ["a linearizable read through the gRPC proxy failed"]
     elif not state.members_known:
         reason = sanitize(state.members_error)
         messages.append("cannot read the member list" + (f": {reason}" if reason else ""))
-    if quorum.known and quorum.voters and not quorum.has_quorum:
+    if (
+        quorum.known
+        and quorum.voters
+        and not quorum.has_quorum
+        and not (state.timed_out and quorum.is_uncertain)
+    ):
         messages.append(quorum.sentence())
     if lost := [sanitize(row.name) for row in cut_off(state)]:
         messages.append(f"{', '.join(lost)} cut off from the leader: {sanitize(views(state))}")
@@ -29,13 +36,14 @@ def problems(state: ClusterState) -> list[str]:
         f"{sanitize(row.name)} is {row.state.value} ({sanitize(row.reading.reason)})"
         for row in state.rows
         if row.state in _BAD and (row.member or row.endpoint) and row.reading.route is not Route.HIDDEN
+        if not (row.is_pending and state.timed_out)
     ]
     messages += _inconsistencies(state)
     messages += [
         f"alarm {sanitize(a.kind)} on {sanitize(state.label(a.member_id))}" for a in state.alarms or ()
     ]
-    if state.provider_error:
-        messages.append(sanitize(state.provider_error))
+    if error := state.timeout_sentence() or state.provider_error:
+        messages.append(sanitize(error))
     return messages
 
 

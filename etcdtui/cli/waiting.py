@@ -12,7 +12,7 @@ from etcdtui import exit_codes
 from etcdtui.cli import command_signals
 from etcdtui.cli.printing import print_error
 from etcdtui.cli.results import print_outcome
-from etcdtui.cli.session import opened, wait_for_snapshot
+from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.cli.verdict import problems
 from etcdtui.model.cluster import ClusterState, State
@@ -57,8 +57,8 @@ def wait(args: argparse.Namespace) -> int:
         return run_on_each(profiles, args, work, at_once=len(profiles), patient=True, stop=stop)
     missing = ["not read yet"]
     try:
-        with opened(args, config, patient=True) as (session, timeout):
-            state = _until(args.condition, session, timeout, missing, threading.Event())
+        with opened(args, config, patient=True) as session:
+            state = _until(args.condition, session, missing, threading.Event())
     except command_signals.Stopped as stopped:
         text = f"{stopped}: not {args.condition}: {'; '.join(missing)}"
         if args.output == "json":
@@ -76,7 +76,6 @@ def wait(args: argparse.Namespace) -> int:
 def _until(
     condition: str,
     session: Session,
-    timeout: float,
     missing: list[str],
     stop: threading.Event,
     name: str = "",
@@ -89,7 +88,7 @@ def _until(
     """
     reported = False
     while True:
-        state = wait_for_snapshot(session, timeout)
+        state = session.settled(fresh=True)
         missing[:] = CONDITIONS[condition](state)
         if condition == "healthy" and (not missing or state.data_loss):
             missing[:] = problems(session.check_data(state))
@@ -102,11 +101,11 @@ def _until(
             return state
 
 
-def _reply(condition: str, stop: threading.Event, session: Session, timeout: float) -> Reply:
+def _reply(condition: str, stop: threading.Event, session: Session) -> Reply:
     from etcdtui.cli.fleet import Reply
 
     missing: list[str] = []
-    state = _until(condition, session, timeout, missing, stop, f"{sanitize(session.profile)}: ")
+    state = _until(condition, session, missing, stop, f"{sanitize(session.profile)}: ")
     if missing:
         return Reply(exit_codes.INTERRUPTED, f"not {condition}: {'; '.join(missing)}")
     return Reply(0, f"{condition}: {quorum_status(state).sentence()}")

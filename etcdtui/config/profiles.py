@@ -11,6 +11,7 @@ from typing import ClassVar, NamedTuple
 from urllib.parse import urlsplit
 
 from etcdtui.errors import ConfigError
+from etcdtui.model.cluster import DEFAULT_TIMEOUT
 
 DEMO = "demo"
 """Name of the built-in profile for the local cluster that ``etcdtui demo`` starts."""
@@ -43,7 +44,7 @@ class UiSettings(NamedTuple):
     """Theme name, or empty for the default. The UI layer checks that the theme exists."""
     refresh: float = 1.0
     """Poll interval in seconds, at least 0.1."""
-    timeout: float = 1.5
+    timeout: float = DEFAULT_TIMEOUT
     """Timeout of one poll in seconds, at least 0.1."""
     keymap: Mapping[str, str] = MappingProxyType({})
     """Maps action IDs to comma-separated keys, in the format of Textual's ``set_keymap``."""

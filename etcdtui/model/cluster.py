@@ -301,6 +301,8 @@ class Node:
     """Whether the node's machine does not respond at all, for example after a power failure."""
     disks: tuple[tuple[int, int], ...] = ()
     """Free and total bytes of the file systems of the data directory and of a separate WAL directory."""
+    pending: bool = False
+    """Whether the run state is unknown only because the login or the probe has not finished yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -336,6 +338,12 @@ class EndpointRow:
         return self.reading.state
 
     @property
+    def is_pending(self) -> bool:
+        """Whether the state is unknown only because etcdtui has no result yet."""
+        is_unread = self.reading.pending or self.reading.read_at is None
+        return is_unread and bool(self.endpoint) and self.state is State.UNKNOWN
+
+    @property
     def activity_text(self) -> str:
         """The activity as a word; empty if there is none."""
         ended = self.node is not None and self.node.run_state.has_ended
@@ -346,8 +354,9 @@ class EndpointRow:
         """The glyph and name of the state. A member that has never run is ``unstarted``, as in etcdctl."""
         if self.activity is not None:
             return f"{ACTIVITY_GLYPH} {self.activity_text}"
+        word = "pending" if self.is_pending else self.state.value
         waits = self.member is not None and not self.member.started and self.state is State.UNKNOWN
-        return f"{GLYPHS[self.state]} {'unstarted' if waits else self.state.value}"
+        return f"{GLYPHS[self.state]} {'unstarted' if waits else word}"
 
     @property
     def name(self) -> str:
@@ -364,6 +373,8 @@ class EndpointRow:
         return self.reading.status is not None and not self.reading.status.is_learner
 
 
+DEFAULT_TIMEOUT = 1.5
+"""Seconds that an endpoint has to answer a request."""
 NO_ANSWER = "no endpoint answers"
 """The `members_error` if no endpoint responded to the member list request."""
 
@@ -462,6 +473,21 @@ class ClusterState:
     """Whether a running plan stops, starts or adds members, and no other member has failed."""
     data_loss: DataLoss | None = None
     """The result of the last `Session.check_data`."""
+    pending: tuple[str, ...] = ()
+    """The results that are still missing, such as ``the member list``. Empty if the state is settled."""
+    timed_out: tuple[str, ...] = ()
+    """The results that were pending for so long that etcdtui stopped waiting."""
+    timeout: float = DEFAULT_TIMEOUT
+    """The profile's request timeout in seconds."""
+
+    def timeout_sentence(self) -> str:
+        """Describe `timed_out`. Empty if nothing has timed out."""
+        missing = ", ".join(self.timed_out)
+        return missing and f"etcdtui timed out waiting for {missing}; try again, or raise --timeout"
+
+    def scaled(self, seconds: float) -> float:
+        """Extend one of etcdtui's own timeouts in proportion to the profile's request timeout."""
+        return seconds * max(1.0, self.timeout / DEFAULT_TIMEOUT)
 
     @property
     def activities(self) -> str:
@@ -507,11 +533,6 @@ class ClusterState:
     def answers(self) -> tuple[EndpointStatus, ...]:
         """The statuses of `answering`."""
         return tuple(status for _, status in self.answering)
-
-    @property
-    def is_pending(self) -> bool:
-        """Whether a member's state is still pending; see `Reading.pending`."""
-        return any(row.reading.pending for row in self.rows)
 
     def is_ours(self, status: EndpointStatus) -> bool:
         """Return whether a status belongs to this cluster. A status without a cluster ID is accepted."""

@@ -194,11 +194,8 @@ def between(old: ClusterState, new: ClusterState, agreed: ClusterState | None = 
 
 
 def initial_event(state: ClusterState) -> Event | None:
-    """Return the timeline's first event, which describes the initial state. None until the first poll."""
-    if not state.rows or any(r.endpoint and r.reading.read_at is None for r in state.rows):
-        return None
-    if state.answers and not state.members_known and state.members_error in ("", NO_ANSWER):
-        # No endpoint had responded yet when the member list was last requested.
+    """Return the timeline's first event, which describes the initial state. None until it is settled."""
+    if not state.rows or state.pending:
         return None
     out = [
         sanitize(r.name) for r in state.rows if not r.reading.answered and r.reading.route is not Route.HIDDEN

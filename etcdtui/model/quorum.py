@@ -123,7 +123,7 @@ def unhealthy_reason(state: ClusterState, row: EndpointRow) -> str:
     return f"follows {status.leader:x} in term {status.raft_term}, unlike the others"
 
 
-def is_settled(state: ClusterState) -> bool:
+def voters_agree(state: ClusterState) -> bool:
     """Return whether the responding voters agree on a leader, or are too few to elect one."""
     answering = [row for row in state.voters if is_responding(row)]
     enough = len(answering) >= quorum_of(len(state.voters))

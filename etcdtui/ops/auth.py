@@ -178,7 +178,7 @@ def _switch(context: Context, call: Callable[[float], None], *, on: bool) -> Non
     except (Refused, DeadlineExceeded, Unreachable) as error:
         if isinstance(error, Refused) and not is_transient(error):
             raise
-        context.fresh(executors.FRESH_TIMEOUT)
+        context.fresh()
         if voter(context).auth_is_on(CALL_TIMEOUT) is not on:
             raise OutcomeUnknown(error.message, error.hint) from error
 

@@ -20,7 +20,6 @@ from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
-    FRESH_TIMEOUT,
     Context,
     executor,
     report_progress,
@@ -219,7 +218,7 @@ def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -
     old_run = ""
     if isinstance(provider, Orchestrated):
         results = edit()
-        node = context.fresh(FRESH_TIMEOUT).node(name)
+        node = context.fresh().node(name)
         if node is None or node.run_state is RunState.STOPPED:
             startable(provider).start_node(name)
         else:
@@ -229,11 +228,11 @@ def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -
         # Stop first: the kubelet would react to an edited manifest, and stopping saves a process's old flags.
         stop(startable(provider), name, STOP_TIMEOUT)
         results = edit()
-        context.fresh(FRESH_TIMEOUT)
+        context.fresh()
         EXECUTORS["node.start"]({"node": name}, context)
 
     def is_back() -> CheckResult:
-        state = context.fresh(FRESH_TIMEOUT)
+        state = context.fresh()
         if restart is Restart.ROLLING:
             return run_check(Check("settled", {**args, "run": old_run}), state)
         node = state.node(name)

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol, cast, runtime_checkable
 
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.api import EtcdWriter, ReadOnlyEtcd
-from etcdtui.model.cluster import ClusterState, Node
+from etcdtui.model.cluster import ClusterState, Member, Node
 
 if TYPE_CHECKING:
     from etcdtui.errors import NodesLocked
@@ -73,6 +73,23 @@ class Reconnectable(Protocol):
 
     def connect_now(self) -> None:
         """Retry failed connections immediately and repeat declined prompts. Must not block."""
+
+
+@runtime_checkable
+class Remote(Protocol):
+    """A provider that reaches its nodes over the network, and can find more of them in the member list."""
+
+    def discover(self, members: Sequence[Member]) -> None:
+        """Include the nodes of these members in the next call of `nodes`. Must not block."""
+
+    def use_timeout(self, seconds: float) -> None:
+        """Extend the provider's own timeouts in proportion to this request timeout."""
+
+    def on_change(self, callback: Callable[[], None]) -> None:
+        """Register a function that is called from another thread when a node may have changed."""
+
+    def new_events(self) -> tuple[Event, ...]:
+        """Return the events since the last call, oldest first. Must not block."""
 
 
 @runtime_checkable
@@ -154,17 +171,6 @@ class Authenticated(Protocol):
 
     def log_in(self, user: Credentials | None) -> None:
         """Switch to another user, or to none, including on open connections. Must not block."""
-
-
-@runtime_checkable
-class Watching(Protocol):
-    """A provider that has its own events, and signals changes so that its nodes are polled immediately."""
-
-    def on_change(self, callback: Callable[[], None]) -> None:
-        """Register a function that is called from another thread when a node may have changed."""
-
-    def new_events(self) -> tuple[Event, ...]:
-        """Return the events since the last call, oldest first. Must not block."""
 
 
 @runtime_checkable
@@ -347,7 +353,8 @@ def file_stamp(path: Path) -> tuple[int, ...]:
 _READ_ONLY_CALLS = (
     "nodes", "log_tail", "log_from", "log_follow", "log_previous", "on_change", "new_events", "note",
     "findings", "check_permissions", "profile_keys", "place", "credential_files", "renew_credentials",
-    "connect_now", "node_config", "tls_layout", "running_settings",
+    "connect_now", "discover", "use_timeout",
+    "node_config", "tls_layout", "running_settings",
 )  # fmt: skip
 
 

@@ -15,16 +15,17 @@ from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, PlanStale, U
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.text import sanitize
+from etcdtui.model.topology import moved
 from etcdtui.ops import nodes
 from etcdtui.ops.backups import files as snapshot_copies
 from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
-from etcdtui.ops.engine.executors import FRESH_TIMEOUT, only_reads
+from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.engine.retry import retry_if_temporary
+from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
@@ -92,7 +93,7 @@ class ActionService:
     def prepare(
         self, action_id: str, row: EndpointRow | None = None, options: Mapping[str, Any] | None = None
     ) -> Plan:
-        """Plan an action against the latest cluster state. Raises UsageError or GuardRefused.
+        """Plan an action against the settled cluster state. Raises UsageError or GuardRefused.
 
         If the action is refused during an election, or while a running member does not respond, this blocks
         for a few seconds and tries again.
@@ -100,15 +101,15 @@ class ActionService:
         Args:
             options: the values of the action's fields, either parsed or as typed.
         """
-        session = self._session
-        first = session.state()
 
         def attempt(state: ClusterState) -> Plan:
-            current = row if row is None or state is first else state.row_by_key(row.key) or row
+            # A row that was selected before its member was known has another key now.
+            key = row and (moved(row, state) if row.member_id is None else None)
+            current = row and (state.row_by_key(key or row.key) or row)
             return self._plan(action_id, state, current, options)
 
         try:
-            return retry_if_temporary(attempt, lambda: session.fresh(FRESH_TIMEOUT), first)
+            return retry_during_transition(attempt, self._session)
         except (UsageError, GuardRefused) as error:
             self._check_other_console(error)
             raise
@@ -162,7 +163,7 @@ class ActionService:
             PlanStale: if the cluster, its members or the steps have changed.
             UsageError: if nothing is left to do or the action is not available.
         """
-        state = self._session.state()
+        state = self._session.settled()
         check_plan(plan, state)
         row = state.row_by_key(plan.target) or state.find(plan.target) if plan.target else None
         if plan.target and row is None:
@@ -189,7 +190,7 @@ class ActionService:
         self, row: EndpointRow | None, options: Mapping[str, Any] | None = None, plan_id: str = ""
     ) -> Request:
         session = self._session
-        return Request(session.state(), session.provider, row, options or {}, plan_id, session.snapshots)
+        return Request(session.settled(), session.provider, row, options or {}, plan_id, session.snapshots)
 
     def _action(self, action_id: str) -> Action:
         for action in self.actions():
@@ -254,7 +255,7 @@ class ActionService:
             return True
         if not accepted:
             return False
-        loss = self._session.check_data(self._session.fresh(FRESH_TIMEOUT)).data_loss
+        loss = self._session.check_data(self._session.fresh()).data_loss
         return loss is None or not loss.keeper
 
     def already_done(self, plan: Plan) -> str:
@@ -324,7 +325,7 @@ class ActionService:
     def resume(self, plan: InterruptedPlan) -> Plan:
         """Return a plan for the remaining steps. Raises UsageError if none remain."""
         interrupted = self._reload(plan)
-        old, state = interrupted.entry.plan, self._session.state()
+        old, state = interrupted.entry.plan, self._session.settled()
         if not old.undoes and resume.serves_again(interrupted, state):
             # The old cluster has accepted writes since, so the old plan understates the data loss.
             return self._prepare_again(interrupted)
@@ -345,7 +346,7 @@ class ActionService:
     def undo(self, plan: InterruptedPlan) -> Plan:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
         # Poll again, because clients may have written to the new cluster up to this moment.
-        interrupted, state = self._reload(plan), self._session.fresh(FRESH_TIMEOUT)
+        interrupted, state = self._reload(plan), self._session.settled(fresh=True)
         key = (self._lock or ChangeLock()).key
         undo = resume.undo_plan(interrupted, state, uuid.uuid4().hex[:12])
         undo = nodes.stopped_first(undo, state, self._session.provider)

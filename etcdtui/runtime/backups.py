@@ -70,8 +70,8 @@ class SavedCluster(Protocol):
     def state(self) -> ClusterState:
         """Return the latest polled state, of any age."""
 
-    def fresh(self, timeout: float) -> ClusterState:
-        """Return a state whose polls all started after this call."""
+    def settled(self, *, fresh: bool = False) -> ClusterState:
+        """Wait until nothing is pending, and return the state."""
 
     def check_data(self, state: ClusterState) -> ClusterState:
         """Return a state with its `data_loss` up to date."""
@@ -197,7 +197,7 @@ class Backups:
     def _save(self, store: SnapshotStore) -> None:
         from etcdtui.ops.backups import save_snapshot
 
-        state = self._session.fresh(10)
+        state = self._session.settled(fresh=True)
         if not (quorum := quorum_status(state)).has_quorum:
             raise GuardRefused(f"{quorum.sentence()}; recent writes may be missing")
         if loss := self._session.check_data(state).data_loss:

@@ -22,7 +22,7 @@ def defragment_if_needed(session: Session, **options: object) -> str:
     Nobody reviews the plan, so no guard is overridden, and a plan that would block the cluster is skipped.
     """
     try:
-        session.fresh(10)
+        session.settled(fresh=True)
         plan = session.prepare("defrag", None, options)
         if plan.dangerous:
             return "defragmentation skipped: it would block the only voter"

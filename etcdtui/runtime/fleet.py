@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import threading
-import time
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING, cast
@@ -13,12 +12,11 @@ from etcdtui.config.profiles import LocalProfile, Profile, UiSettings
 from etcdtui.errors import EtcdtuiError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.quorum import is_settled
 from etcdtui.model.views.fleet import Condition, Summary, summarize
 from etcdtui.paths import save_crash
 from etcdtui.providers.base import Connectable, NoPrompter, Prompter, Provider
 from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_console, open_provider
-from etcdtui.runtime.session import ELECTION_GRACE_PERIOD, Session
+from etcdtui.runtime.session import Session
 from etcdtui.shared_threads import SHARED
 
 if TYPE_CHECKING:
@@ -69,7 +67,6 @@ class _Cluster:
         self.adopted = False
         """Whether the session was opened elsewhere, so that the fleet must not close it."""
         self.problem = ""
-        self.began = self.settled_at = time.monotonic()
         self.lock = threading.Lock()
         """Held while the cluster is being opened."""
 
@@ -287,20 +284,8 @@ class Fleet:
             session.start()
 
     def _seen(self, cluster: _Cluster, state: ClusterState) -> None:
-        now = time.monotonic()
-        if is_settled(state):
-            cluster.settled_at = now
-        elif now - cluster.settled_at < ELECTION_GRACE_PERIOD:
-            # Do not report a lost quorum during a normal leader election.
-            return
-        known = state.members_known or state.members_denied or not state.answers
-        if not known and now - cluster.began < ELECTION_GRACE_PERIOD:
-            return
-        # Do not report an outage while the hosts are still being probed.
-        examining = state.is_pending and not (state.answers or cluster.problem)
-        if examining and cluster.session is not None and not cluster.session.can_judge(state):
-            return
-        self._report(cluster, summarize(cluster.profile.name, state, cluster.problem))
+        if not state.pending or (cluster.problem and not state.answers):
+            self._report(cluster, summarize(cluster.profile.name, state, cluster.problem))
 
     def _report(self, cluster: _Cluster, summary: Summary) -> None:
         old = cluster.summary

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.model.cluster import Activity, ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.events import Event, Severity
-from etcdtui.model.quorum import is_healthy_voter, is_responding, is_settled
+from etcdtui.model.quorum import is_healthy_voter, is_responding, voters_agree
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.plan import Step
@@ -172,7 +172,7 @@ class PlannedWork:
 
     def _no_other_failure(self, state: ClusterState) -> bool:
         """Return whether the activities explain all members that do not respond, and a missing leader."""
-        if is_settled(state):
+        if voters_agree(state):
             self._election_since = None
         elif self._election_since is None:
             self._election_since = state.taken_at

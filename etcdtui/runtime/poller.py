@@ -15,7 +15,7 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, TypeVar, cast
 
 from etcdtui.errors import (
     CertificateRefused,
@@ -29,12 +29,12 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import (
+    DEFAULT_TIMEOUT,
     NO_ANSWER,
     BackupState,
     ClusterState,
     DataLoss,
     EndpointStatus,
-    Node,
     Reading,
     RevisionHistory,
     Route,
@@ -42,8 +42,9 @@ from etcdtui.model.cluster import (
     with_revision,
 )
 from etcdtui.model.topology import join_rows, mark_unreachable
-from etcdtui.providers.base import HasClusterIdentity, HasFindings, HasNodes, Provider, Watching
+from etcdtui.providers.base import HasClusterIdentity, HasFindings, HasNodes, Provider, Remote
 from etcdtui.runtime import cross_checks
+from etcdtui.runtime.pending import Pending
 from etcdtui.runtime.readings import (
     PROXY_HIDES_MEMBERS,
     CpuStarvation,
@@ -78,6 +79,7 @@ GRACE = 0.3
 DEADLINES_PER_READING = 4
 """Number of request timeouts that a poll, including reconnects, may take before the endpoint is unknown."""
 TOO_BUSY = "the poll timed out because this machine is overloaded"
+_SLOW_HINT = "this says nothing about the member; try again, or raise --timeout"
 _ON_DEMAND = ("alarms", "cross")
 """Side workers that do not run with every poll."""
 _NEVER, _FOREVER = float("-inf"), float("inf")
@@ -103,18 +105,22 @@ class Poller:
         publish: Callable[[ClusterState], None],
         *,
         refresh: float = 1.0,
-        timeout: float = 1.5,
+        timeout: float = DEFAULT_TIMEOUT,
     ) -> None:
         self.provider = provider
         # isinstance with a Protocol is too slow for every poll.
         self._note: Callable[[], str] = provider.note if isinstance(provider, HasFindings) else str
         self._place: Callable[[], str] = provider.place if isinstance(provider, HasClusterIdentity) else str
+        self._remote = provider if isinstance(provider, Remote) else None
         self.refresh = refresh
         self.timeout = timeout
         self.paused = False
         self._publish = publish
         self._cv = threading.Condition(threading.RLock())
         self._known = PollerState(readings={url: Reading() for url in provider.seeds()})
+        self._pending = Pending()
+        self._tried: set[str] = set()
+        """The endpoints, and ``members``, for which a request has succeeded or timed out."""
         self._apis: dict[str, EtcdReader] = {}
         self._refusals = Refusals(provider)
         self._workers: dict[str, Worker] = {}
@@ -158,8 +164,8 @@ class Poller:
                 self._side[name] = Worker(read, self._side_failed(name), self._worker_done)
             self._match_workers()
             self._turn_by(time.monotonic())
-        if isinstance(self.provider, Watching):
-            self.provider.on_change(self._read_at_once)
+        if self._remote is not None:
+            self._remote.on_change(self._read_at_once)
 
     def close(self) -> None:
         """Stop polling and close all connections. Does not block."""
@@ -223,6 +229,22 @@ class Poller:
                 self._cv.wait(deadline - time.monotonic())
             self._waiting -= 1
             return self._state(set(late), timeout)
+
+    def settled(self, deadline: float) -> ClusterState:
+        """Return the state once nothing is pending, or at the monotonic time `deadline`."""
+        with self._cv:
+            self._waiting += 1
+            while True:
+                now = time.monotonic()
+                state = self._state(self._hanging(now - self.patience), self.patience)
+                if not state.pending or self._closed or now >= deadline:
+                    break
+                for name, worker in {**self._workers, **self._side}.items():
+                    if name in self._pending.workers and now - worker.began >= ELECTION_POLL_INTERVAL:
+                        worker.wake()
+                self._cv.wait(ELECTION_POLL_INTERVAL)
+            self._waiting -= 1
+            return state
 
     def api(self, url: str) -> EtcdReader:
         """Return the connection to an endpoint. Raises ProviderError or ConfigError."""
@@ -400,11 +422,12 @@ class Poller:
                 status = self._call(url, "status", lambda api: api.status(self.timeout))
             except EtcdtuiError as error:
                 self._starvation.note_reading(cpu_wait_seconds() - waited, self.timeout)
-                self._store_error(url, error)
+                self._store_error(url, self._second_chance(url, error, began))
                 if isinstance(error, NotPermitted):
                     self._refresh_members(None)
             else:
                 ended = time.monotonic()
+                self._tried.add(url)
                 self._store(url, lambda old: answered(old, status, began, ended))
                 self._refresh_members(status)
                 if self.metrics is not None:
@@ -437,10 +460,21 @@ class Poller:
     def _failed(self, url: str) -> Callable[[str], None]:
         return lambda text: self._store_error(url, ProviderError(text))
 
+    def _second_chance(self, key: str, error: EtcdtuiError, began: float) -> EtcdtuiError:
+        """Turn the timeout of a first request into NotYet if that request also had to open a tunnel."""
+        is_timeout = isinstance(error, DeadlineExceeded) or time.monotonic() - began >= self.timeout
+        if self._remote is None or key in self._tried or isinstance(error, NotYet) or not is_timeout:
+            return error
+        self._tried.add(key)
+        return NotYet("the first request timed out; retrying")
+
+    def _unless_starved(self, error: EtcdtuiError) -> EtcdtuiError:
+        """Turn a timeout into NotYet on a busy jump host, where healthy clusters would appear to be down."""
+        is_ours = isinstance(error, DeadlineExceeded) and self._starvation.was_recent(self.timeout)
+        return NotYet(TOO_BUSY, _SLOW_HINT) if is_ours else error
+
     def _store_error(self, url: str, error: EtcdtuiError) -> None:
-        if isinstance(error, DeadlineExceeded) and self._starvation.was_recent(self.timeout):
-            # Report unknown, not down: on a busy jump host, healthy clusters would appear to lose quorum.
-            error = NotYet(TOO_BUSY)
+        error = self._unless_starved(error)
         self._store(url, lambda old: lost(old, error, time.monotonic()))
 
     def _store(self, url: str, make: Callable[[Reading], Reading]) -> None:
@@ -505,11 +539,15 @@ class Poller:
         return None, error, ""
 
     def _read_members(self) -> None:
+        began = time.monotonic()
         members, error, url = self._ask(lambda api: api.member_list(self.timeout))
+        error = error and self._unless_starved(self._second_chance("members", error, began))
         with self._cv:
+            self._known.members_pending = isinstance(error, NotYet)
             if members is not None and is_proxy_list(members):
                 if url not in self._known.proxies:
                     self._known.proxies |= {url}
+                    self._known.members_pending = True
                     self._wake_members(time.monotonic())
                 members, error = None, NotPermitted(PROXY_HIDES_MEMBERS)
             self._known.members_error = error.message if error is not None else ""
@@ -517,6 +555,8 @@ class Poller:
             if members is not None:
                 self._known.members, self._known.members_known = members, True
                 self._match_workers()
+                if "nodes" in self._side and members != self._known.listed_for:
+                    self._side["nodes"].wake(again=True)
 
     def _start_cross_checks(self, since: float) -> bool:
         """Start the cross-checks if results newer than `since` are needed. Requires the lock."""
@@ -552,18 +592,22 @@ class Poller:
             self._known.alarms, self._known.alarms_error = alarms, error.message if error is not None else ""
 
     def _read_nodes(self) -> None:
-        nodes: tuple[Node, ...] = ()
-        error = ""
+        known = self._known
+        members, nodes, error = known.members, known.nodes, ""
         try:
-            if isinstance(self.provider, HasNodes):
-                nodes = self.provider.nodes()
+            if self._remote is not None:
+                self._remote.discover(members)
+            nodes = cast("HasNodes", self.provider).nodes()
         except ProviderError as problem:
             error = problem.message
-        with self._cv:
-            self._known.provider_error = error
-            if not error:
-                self._known.nodes = nodes
-            self._match_workers()
+        finally:
+            with self._cv:
+                known.listed_for, known.nodes, known.provider_error = members, nodes, error
+                probed = {node.name for node in nodes if not node.pending} - known.probed_at.keys()
+                if probed and self._remote is not None:
+                    known.probed_at |= dict.fromkeys(probed, time.monotonic())
+                    self._refusals.ask_now()
+                self._match_workers()
 
     # -- the cluster state -----------------------------------------------------------------
 
@@ -572,7 +616,10 @@ class Poller:
         known = self._known
         readings = dict(known.readings)
         for url in late & readings.keys():
-            error = ProviderError(f"no new status within {waited:g} s")
+            has_failed = readings[url].read_at and not (readings[url].answered or readings[url].pending)
+            error = (ProviderError if has_failed else NotYet)(
+                f"no new status within {waited:g} s", _SLOW_HINT
+            )
             readings[url] = lost(readings[url], error, time.monotonic())
         for urls, route in ((known.proxies, Route.PROXY), (known.cross.clones, Route.CLONE)):
             readings |= {url: replace(readings[url], route=route) for url in urls & readings.keys()}
@@ -586,7 +633,7 @@ class Poller:
         self._seq += 1
         if current := current_revision(readings.values()):
             self._revisions = with_revision(self._revisions, *current)
-        return ClusterState(
+        state = ClusterState(
             name=self.provider.name,
             rows=mark_unreachable(rows, self.provider.seeds()) if confirmed else rows,
             members=known.members,
@@ -614,4 +661,7 @@ class Poller:
             quorum_confirmed=confirmed,
             revision_gaps=known.cross.gaps,
             refused_remedies=self.refused_remedies,
+            timeout=self.timeout,
         )
+        began = {name: worker.began for name, worker in {**self._workers, **self._side}.items()}
+        return self._pending.mark(state, known, began)

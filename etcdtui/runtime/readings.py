@@ -45,10 +45,16 @@ class PollerState:
     members_known: bool = False
     members_error: str = ""
     members_denied: bool = False
+    members_pending: bool = False
+    """Whether the last request for the member list had no result for a reason of our own."""
     alarms: tuple[Alarm, ...] | None = None
     alarms_error: str = ""
     nodes: tuple[Node, ...] = ()
     provider_error: str = ""
+    listed_for: tuple[Member, ...] | None = None
+    """The member list with which the nodes were last listed. None before the first attempt."""
+    probed_at: dict[str, float] = field(default_factory=dict)
+    """By node, the monotonic time at which its first probe had finished."""
     proxies: frozenset[str] = frozenset()
     """URLs of etcd gRPC proxies."""
     cross: CrossCheckResults = CrossCheckResults()

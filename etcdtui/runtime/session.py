@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import threading
 import time
 from collections import deque
@@ -11,11 +12,11 @@ from typing import TYPE_CHECKING, Any, cast
 
 from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.errors import EtcdtuiError, Unreachable, UsageError
-from etcdtui.model.cluster import BackupState, ClusterState, DataLoss, EndpointRow
+from etcdtui.model.cluster import DEFAULT_TIMEOUT, BackupState, ClusterState, DataLoss, EndpointRow
 from etcdtui.model.events import Event, ReplacementDetector, Severity, between, initial_event
-from etcdtui.model.quorum import is_settled, quorum_status
+from etcdtui.model.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
-from etcdtui.providers.base import Watching
+from etcdtui.providers.base import Remote
 from etcdtui.providers.orchestrated import Orchestrated
 
 if TYPE_CHECKING:
@@ -47,8 +48,6 @@ MAX_EVENTS = 2000
 """The number of events that the timeline retains."""
 FIRST_ANSWER_WAIT = 3.0
 """Seconds before a cluster that has never responded is reported as down. It may still be starting."""
-PENDING_WAIT = 15.0
-"""Seconds to wait for members whose state is pending, because inspecting an overloaded host is slow."""
 ELECTION_GRACE_PERIOD = 5.0
 """Seconds that voters may disagree about the leader before the timeline reports it."""
 
@@ -75,7 +74,7 @@ class Session:
         profile: str,
         read_only: bool = False,
         refresh: float = 1.0,
-        timeout: float = 1.5,
+        timeout: float = DEFAULT_TIMEOUT,
         audit: AuditLog | None = None,
         change_lock: ChangeLock | None = None,
         store: PlanStore | None = None,
@@ -85,13 +84,13 @@ class Session:
         """The unrestricted provider, even in a read-only session. Controls clusters this console started."""
         self.provider = _read_only(provider) if read_only else provider
         """The provider, without write access in a read-only session."""
+        if isinstance(provider, Remote):
+            provider.use_timeout(timeout)
         self.profile = profile
         self.read_only = read_only
         self.changes_forbidden = read_only
         """Whether the operator forbids changes. False if only the command, like `diagnose`, is read-only."""
         self._remedies: RemedyWatcher | None = None
-        self.connects_first = hasattr(provider, "connect")
-        """Whether the provider has to connect first (`etcdtui.providers.base.Connectable`)."""
         self._audit = audit
         self._change_lock = change_lock
         self._store = store
@@ -107,8 +106,9 @@ class Session:
         self._planned: PlannedWork | None = None
         self._reading: Poller | None = None
         self._changes: ActionService | None = None
-        self._pace = (refresh, timeout)
-        self._latest = ClusterState(name=provider.name, refresh=refresh)
+        self._latest = ClusterState(
+            provider.name, refresh=refresh, timeout=timeout, pending=("the first poll",)
+        )
         self._published = self._latest
         self._agreed = self._latest
         """The state whose leader and quorum were last compared for the timeline."""
@@ -147,7 +147,7 @@ class Session:
         if self._reading is None:
             from etcdtui.runtime.poller import Poller
 
-            refresh, timeout = self._pace
+            refresh, timeout = self._latest.refresh, self._latest.timeout
             poller = Poller(self.provider, self._arrived, refresh=refresh, timeout=timeout)
             if self.snapshots.every:
                 from etcdtui.runtime.backups import last_state
@@ -205,13 +205,28 @@ class Session:
 
     snapshot = state  # the name that the recipes of released versions use
 
-    def fresh(self, timeout: float) -> ClusterState:
+    def fresh(self, timeout: float | None = None) -> ClusterState:
         """Return a cluster state from polls that started after this call; see `Poller.fresh`.
 
         It also becomes the latest state, so that later plans are based on it.
         """
-        state = self._poller.fresh(timeout)
+        state = self._poller.fresh(self._poller.patience if timeout is None else timeout)
         self._keep_latest(state)
+        return state
+
+    def settled(self, deadline: float = math.inf, *, fresh: bool = False) -> ClusterState:
+        """Wait until nothing is pending, and return the state. Use it before planning or judging anything.
+
+        The wait is limited even without a deadline; see `ClusterState.timed_out`.
+
+        Args:
+            deadline: the monotonic time at which to return even an unsettled state.
+            fresh: whether all polls must have started after this call.
+        """
+        self.start()
+        state = self.fresh() if fresh else self.state()
+        if state.pending:
+            self._keep_latest(state := self._poller.settled(deadline))
         return state
 
     def _keep_latest(self, state: ClusterState) -> ClusterState:
@@ -427,7 +442,7 @@ class Session:
         elif first := initial_event(state):
             self._opened = True
             self._publish([first])
-        if not self._reported_interrupted and (self._opened or self._waited_long()):
+        if not self._reported_interrupted and self.ready:
             self._reported_interrupted = True
             self._report_interrupted()
 
@@ -435,7 +450,7 @@ class Session:
         """Return the state to compare leader and quorum with. During an election it is `state` itself."""
         if _is_planned_outage(state):
             return state
-        if is_settled(state):
+        if voters_agree(state):
             self._disagree_since = None
         elif self._disagree_since is None:
             self._disagree_since = state.taken_at
@@ -454,7 +469,7 @@ class Session:
 
     def _publish_new_events(self) -> None:
 
-        if isinstance(self.provider, Watching) and (events := self.provider.new_events()):
+        if isinstance(self.provider, Remote) and (events := self.provider.new_events()):
             self._publish(list(map(self._planned.lower_severity, events) if self._planned else events))
 
     def _report_interrupted(self) -> None:
@@ -468,18 +483,13 @@ class Session:
 
     @property
     def ready(self) -> bool:
-        """Whether the cluster has responded, or `FIRST_ANSWER_WAIT` has passed."""
-        return bool(self._latest.answers) or self._waited_long()
+        """Whether the latest state can be judged."""
+        return self.can_judge(self._latest)
 
     def can_judge(self, state: ClusterState) -> bool:
-        if _is_planned_outage(state):
-            return False
-        if state.is_pending:
-            return time.monotonic() - self._began >= PENDING_WAIT
-        return bool(state.answers) or self._waited_long()
-
-    def _waited_long(self) -> bool:
-        return time.monotonic() - self._began >= FIRST_ANSWER_WAIT
+        """Return whether a state is settled, and the cluster is not down on purpose or just starting."""
+        is_starting = not state.answers and time.monotonic() - self._began < FIRST_ANSWER_WAIT
+        return not (state.pending or is_starting or _is_planned_outage(state))
 
     def _publish(self, events: list[Event]) -> None:
         with self._lock:
@@ -526,8 +536,11 @@ class Session:
         """
         from etcdtui.runtime.diagnosis import health
 
-        state = state or self.fresh(self._poller.timeout * 2)
-        limits = {} if timeout is None else {"dial_timeout": min(timeout, 2.0), "timeout": timeout}
+        state = state or self.settled(fresh=True)
+        limits = {
+            "dial_timeout": min(timeout or math.inf, state.scaled(2)),
+            "timeout": timeout or state.scaled(5),
+        }
         report = health.check(state, self.reader, wall_time=time.time(), on_result=on_result, **limits)
         return replace(report, findings=health.add_provider_findings(report.findings, self.provider, state))
 
@@ -542,15 +555,9 @@ class Session:
         """
         from etcdtui.runtime.diagnosis.sources import DIAGNOSIS_TIMEOUT, complete
 
-        timeout = self._poller.patience
-        deadline = time.monotonic() + timeout
-        state = self._poller.fresh(timeout, compare_all=True)
-        state = self._keep_latest(state)
-        # Right after connecting to the hosts, the addresses of their members are still guesses.
-        while self.connects_first and time.monotonic() < deadline and any(map(_is_guessed, state.rows)):
-            time.sleep(0.3)
-            state = self.fresh(timeout)
-        state = self.check_data(state, "thorough")
+        self.settled()
+        self._keep_latest(self._poller.fresh(self._poller.patience, compare_all=True))
+        state = self.check_data(self.settled(), "thorough")
         state = replace(state, facts=self._facts.read(state, DIAGNOSIS_TIMEOUT))
         report = self.check_health(state, on_result=on_result)
         findings = complete(self, state, report, with_hashes=compare_data)
@@ -650,11 +657,6 @@ class Session:
 def _is_planned_outage(state: ClusterState) -> bool:
     """Return whether a running plan is the only reason why the cluster has no quorum."""
     return state.as_planned and not (state.members_known and quorum_status(state).has_quorum)
-
-
-def _is_guessed(row: EndpointRow) -> bool:
-    """Return whether an endpoint may not exist: it belongs to no member and does not respond."""
-    return bool(row.endpoint) and row.member is None and not row.reading.answered
 
 
 def _read_only(provider: Provider) -> Provider:

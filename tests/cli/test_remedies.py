@@ -14,8 +14,8 @@ from etcdtui.model.health import Remedy
 from tests.ui.scripted import healthy
 
 
-def line_for(remedy: Remedy, snapshot=None, target=("prod",)):
-    return remedy_line(warning("members", "", remedy), snapshot or healthy(), target)
+def line_for(remedy: Remedy, state=None, target=("prod",)):
+    return remedy_line(warning("members", "", remedy), state or healthy(), target)
 
 
 @pytest.mark.parametrize(

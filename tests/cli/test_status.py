@@ -5,21 +5,15 @@ from __future__ import annotations
 import json
 import os
 import signal
-from dataclasses import replace
 from pathlib import Path
-from typing import cast
 from unittest.mock import Mock
 
 import pytest
 
-from etcdtui.cli import session as cli_session
-from etcdtui.cli.verdict import problems
-from etcdtui.model.cluster import ClusterState, Reading, State
 from etcdtui.runtime.diagnosis import health
 from etcdtui.runtime.session import Session
 from tests.cli.command import Cli, one_line
 from tests.cli.test_command_signals import ended, started
-from tests.model.build import down, node, snapshot, up
 from tests.support.etcd import EtcdCluster, running
 from tests.support.pki import make_pki
 
@@ -276,74 +270,3 @@ def test_auth_is_enabled_and_disabled_from_the_command_line(cli: Cli, tmp_path: 
         off = cli("auth-disable", *end, "--yes", "--user", "root", ETCDCTL_PASSWORD="hidden of root")
         assert off.returncode == 0, off.stderr
         cluster.etcdctl("put", "a", "1")
-
-
-class HangingMember:
-    """A fake session and clock in which a running remote member never responds."""
-
-    connects_first = True
-
-    def __init__(self) -> None:
-        self.now, self.looks = 0.0, list[float]()
-
-    def monotonic(self) -> float:
-        return self.now
-
-    def sleep(self, seconds: float) -> None:
-        self.now += seconds
-
-    def fresh(self, timeout: float) -> ClusterState:
-        self.looks.append(timeout)
-        self.now += min(timeout, 1.5)
-        return snapshot([up(1), up(2), down(3)], nodes=[node(1), node(2), node(3)])
-
-
-def test_healthy_members_have_time_to_answer_beside_one_that_hangs(monkeypatch: pytest.MonkeyPatch) -> None:
-    hanging = HangingMember()
-    monkeypatch.setattr(cli_session, "time", hanging)
-    cli_session.wait_for_snapshot(cast(Session, hanging), 1.5)
-    assert len(hanging.looks) == 2
-    assert min(hanging.looks) >= 1.5
-
-
-class BusyHosts(HangingMember):
-    """A fake session and clock in which probing the hosts of n2 and n3 takes five seconds."""
-
-    examined = 5.0
-
-    def fresh(self, timeout: float) -> ClusterState:
-        self.looks.append(timeout)
-        self.now += 1
-        if self.now > self.examined:
-            return snapshot([up(1), up(2), up(3)])
-        unknown = Reading(State.UNKNOWN, None, "detecting how etcd is run", read_at=self.now, pending=True)
-        return snapshot([up(1), unknown, unknown])
-
-
-def test_member_is_not_reported_unknown_while_its_host_is_probed(monkeypatch: pytest.MonkeyPatch) -> None:
-    busy = BusyHosts()
-    monkeypatch.setattr(cli_session, "time", busy)
-    shown = cli_session.wait_for_snapshot(cast(Session, busy), 1.5)
-    assert problems(shown) == []
-    assert busy.now < 7
-
-
-def test_member_list_is_awaited_after_a_slow_probe(monkeypatch):
-    """The member list can only be read once a member responds, so it comes one poll after the probe."""
-
-    class SlowMemberList(BusyHosts):
-        def fresh(self, timeout):
-            state = super().fresh(timeout)
-            return replace(state, members_known=self.now > self.examined + 1)
-
-    busy = SlowMemberList()
-    monkeypatch.setattr(cli_session, "time", busy)
-    assert cli_session.wait_for_snapshot(busy, 1.5).members_known
-
-
-def test_wait_for_unknown_hosts_is_limited(monkeypatch: pytest.MonkeyPatch) -> None:
-    busy = BusyHosts()
-    busy.examined = 1000
-    monkeypatch.setattr(cli_session, "time", busy)
-    assert len(problems(cli_session.wait_for_snapshot(cast(Session, busy), 1.5))) > 1
-    assert 12 < busy.now < 16

@@ -86,10 +86,7 @@ def test_unreadable_alarms_are_not_reported_as_disarmed() -> None:
 
 
 def test_initial_event_waits_for_the_first_polls() -> None:
-    assert initial_event(snapshot([up(1), Reading(), up(3)])) is None
-    early = replace(snapshot([up(1), up(2)]), members_known=False, members_error="no endpoint answers")
-    assert initial_event(early) is None
-    assert initial_event(replace(early, members_error="no token")) is not None
+    assert initial_event(replace(snapshot([up(1), Reading(), up(3)]), pending=("the status of n2",))) is None
     event = initial_event(snapshot([up(1), down(2), up(3)]))
     assert event is not None
     assert event.severity is Severity.WARNING

@@ -15,13 +15,13 @@ from etcdtui.model.quorum import (
     after_losing,
     cut_off,
     is_healthy_voter,
-    is_settled,
     loss_sentence,
     quorum_of,
     quorum_status,
     raft_lag,
     transferee,
     views,
+    voters_agree,
     waits_for_peers,
 )
 from etcdtui.model.topology import join_rows
@@ -200,15 +200,15 @@ def test_members_that_do_not_follow_the_leader_are_reported() -> None:
     shot = snapshot(members(3), {url(1): answer(1), url(2): answer(2), url(3): answer(3, leader=0, term=9)})
     assert [row.name for row in cut_off(shot)] == ["n3"]
     assert views(shot) == "n1, n2 follow n1; n3 knows no leader"
-    assert not is_settled(shot)
-    assert is_settled(snapshot(members(2), {url(n): answer(n) for n in (1, 2)}))
+    assert not voters_agree(shot)
+    assert voters_agree(snapshot(members(2), {url(n): answer(n) for n in (1, 2)}))
     # Too few members respond for a quorum, so the state is settled. n2's last status is ignored.
     few = {url(1): answer(1, 0, 8), url(2): down(answer(2)), url(3): answer(3, 0, 9)}
     alone = snapshot(members(5), few)
-    assert (cut_off(alone), is_settled(alone)) == ((), True)
+    assert (cut_off(alone), voters_agree(alone)) == ((), True)
     assert views(alone) == "n1, n3 know no leader"
     # Just enough members respond for a quorum, so they will elect a leader shortly.
-    assert not is_settled(snapshot(members(3), few))
+    assert not voters_agree(snapshot(members(3), few))
 
 
 def test_advice_names_how_many_members_to_start() -> None:

@@ -229,7 +229,10 @@ class Cluster(GrowingProvider):
     def state(self) -> ClusterState:
         return self._latest
 
-    def fresh(self, timeout: float) -> ClusterState:
+    def settled(self, *, fresh: bool = False) -> ClusterState:
+        return self.fresh() if fresh else self.state()
+
+    def fresh(self, timeout: float = 6) -> ClusterState:
         self._happen("fresh")
         self._latest = self._read()
         return self._latest

@@ -39,14 +39,14 @@ class FakeSession:
     profile = "prod"
 
     def __init__(self, whole: bytes, cluster: ClusterState | None = None) -> None:
-        self.member, self.state = SavedMember(whole), list[BackupState]()
+        self.member, self.backup_states = SavedMember(whole), list[BackupState]()
         self.cluster = cluster or snapshot([up(1)], wall_time=time.time())
         self.known = threading.Event()
 
     def state(self) -> ClusterState:
         return self.cluster
 
-    def fresh(self, _timeout: float) -> ClusterState:
+    def settled(self, *, fresh: bool) -> ClusterState:
         return self.cluster
 
     def check_data(self, state: ClusterState) -> ClusterState:
@@ -58,7 +58,7 @@ class FakeSession:
     def note(self, _severity: Severity, _text: str) -> None: ...
 
     def know_backups(self, state: BackupState) -> None:
-        self.state.append(state)
+        self.backup_states.append(state)
         self.known.set()
 
 
@@ -93,7 +93,7 @@ def test_one_of_two_recorders_saves_and_a_console_knows(start: Any, saved: Path,
     assert console.known.wait(scaled_timeout(20))
     assert len(SnapshotStore.at(str(tmp_path / "kept")).listing().saved) == 1
     assert sum(line.startswith("snapshot saved: ") for line in (*lines[0], *lines[1])) == 1
-    state = console.state[0]
+    state = console.backup_states[0]
     assert snapshot_findings(state) == [("ok", "the last one was saved 0s ago")]
     assert snapshot_findings(state, 1.2 * HOUR) == [("warning", "no good snapshot for 1h12m")]
     # A console on the same machine reads the recorder's state file.
@@ -221,7 +221,7 @@ def test_unexpected_error_is_reported_and_retried(start, saved, tmp_path) -> Non
     lines = start(session, tmp_path / "store", every=0.2)
     wait_for_line(lines, "snapshot saved: ")
     assert lines[0] == "no snapshot was saved: unexpected error: Panic: boom"
-    assert "Panic" in session.state[0].trouble
+    assert "Panic" in session.backup_states[0].trouble
 
 
 _DIE_WHILE_SAVING = """

@@ -65,10 +65,10 @@ def test_healthy_cluster_opens_without_a_warning(
     cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, late: int
 ) -> None:
     monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
-    monkeypatch.setattr("etcdtui.runtime.session.PENDING_WAIT", 600)
+    monkeypatch.setattr("etcdtui.runtime.pending.DISCOVERY_TIMEOUT", 600)
     provider = Examining(cluster, late)
     with opening(provider, tmp_path) as (session, fleet):
-        assert fleet.summaries()[0].condition in (Condition.CONNECTING, Condition.WARNING)
+        assert fleet.summaries()[0].condition is Condition.CONNECTING
         provider.late.clear()
         wait_until(lambda: bool(session.events()), "the first line")
         first = session.events()[0]
@@ -80,7 +80,7 @@ def test_hosts_that_stay_unknown_are_eventually_reported(
     cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
-    monkeypatch.setattr("etcdtui.runtime.session.PENDING_WAIT", 0)
+    monkeypatch.setattr("etcdtui.runtime.pending.DISCOVERY_TIMEOUT", 0)
     with opening(Examining(cluster, 3), tmp_path) as (session, fleet):
         assert fleet.summaries()[0].condition is Condition.UNREACHABLE
         assert session.events()[0].text.startswith("no endpoint answers")

@@ -132,7 +132,10 @@ class DirectContext:
     def state(self) -> ClusterState:
         return self._latest
 
-    def fresh(self, timeout: float) -> ClusterState:
+    def settled(self, *, fresh: bool = False) -> ClusterState:
+        return self.fresh() if fresh else self.state()
+
+    def fresh(self, timeout: float = 6) -> ClusterState:
         urls = list(
             dict.fromkeys([*self.provider.seeds(), *(r.endpoint for r in self._latest.rows if r.endpoint)])
         )

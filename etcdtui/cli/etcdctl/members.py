@@ -32,10 +32,10 @@ def _opened(args: argparse.Namespace) -> Iterator[tuple[Session, ClusterState]]:
     form_of(args)
     config = read_config(args)
     cluster.select(args, config.default)
-    with cli_session.opened(args, config, read_only=False) as (session, timeout):
+    with cli_session.opened(args, config, read_only=False) as session:
         if session.read_only:
             raise LineError(f"{session.profile} is read-only", REFUSED)
-        yield session, cli_session.wait_for_snapshot(session, timeout)
+        yield session, session.settled()
 
 
 def _execute(args: argparse.Namespace, session: Session, plan: Plan) -> None:

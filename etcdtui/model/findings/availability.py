@@ -22,6 +22,8 @@ def leader(state: ClusterState) -> Iterator[Finding]:
     """Check that the voters agree on a leader."""
     check = "leader agreement"
     voters = [(row, status) for row, status in state.answering if row.is_voter]
+    if not voters and state.pending:
+        return
     if not voters:
         yield critical(check, "leader unknown: no voter is responding", follows="members")
         return
@@ -60,6 +62,8 @@ def quorum(state: ClusterState) -> Iterator[Finding]:
     check, status = "quorum", quorum_status(state)
     if status.confirmed:
         yield ok(check, status.sentence())
+    elif (state.pending or state.timed_out) and (not status.known or status.is_uncertain):
+        yield not_checked(check, status.sentence())
     elif state.behind_proxy:
         yield critical(check, "a linearizable read through the gRPC proxy failed")
     elif not status.known:
@@ -122,8 +126,8 @@ def members(state: ClusterState) -> Iterator[Finding]:
     if state.behind_proxy:
         yield not_checked(check, state.members_error)
         return
-    results = []
-    if state.members_error:
+    results = [not_checked(check, state.timeout_sentence())] if state.timed_out else []
+    if state.members_error and not (state.pending or state.timed_out):
         text = f"the member list could not be read: {sanitize(state.members_error, 200)}"
         results.append(warning(check, text, follows="" if state.answers else check))
     hidden = []
@@ -136,9 +140,9 @@ def members(state: ClusterState) -> Iterator[Finding]:
                 results.append(warning(check, text, row=row.key, manual=_inspect(row)))
             else:
                 hidden.append(row)
-        elif row.state is State.UNKNOWN and row.reading.read_at is None:
-            # The endpoint is about to be polled, or its URL was only guessed from a host name.
-            continue
+        elif row.is_pending and not (state.timed_out and not state.answers):
+            # If no member at all can be polled, the operator has to know that nothing is being monitored.
+            results.append(not_checked(check, f"{names([row])}: {sanitize(row.reading.reason, 200)}"))
         elif state.members_known and row.member is None and _start(row):
             # The check "nodes" reports it. After a recovery it is empty, and must not just be started.
             continue

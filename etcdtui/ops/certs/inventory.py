@@ -21,7 +21,7 @@ from etcdtui.model.facts import Problem, Role
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import KEY_OF
 from etcdtui.ops.engine.action import Request
-from etcdtui.providers.base import HasNodes, Provider
+from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.client import clean_pem
 from etcdtui.providers.certs.layout import HasTlsFiles, PublicFile, TlsLayout
 from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
@@ -107,18 +107,6 @@ def member_rows(request: Request) -> dict[str, EndpointRow]:
     return dict(sorted(rows.items()))
 
 
-def _with_urls(rows: dict[str, EndpointRow], provider: Provider) -> dict[str, EndpointRow]:
-    """Add the URLs of nodes that were not yet probed at the last poll. Certificate checks need them."""
-    lacking = [name for name, row in rows.items() if not (row.member or (row.node and row.node.peer_urls))]
-    if not lacking or not isinstance(provider, HasNodes):
-        return rows
-    return rows | {
-        node.name: replace(rows[node.name], node=node, endpoint=node.client_urls[0])
-        for node in provider.nodes()
-        if node.name in lacking and node.client_urls
-    }
-
-
 class Inventory:
     """The TLS files of a cluster and of the profile. Raises an error that names an unreadable node."""
 
@@ -130,7 +118,6 @@ class Inventory:
             self.layouts: dict[str, TlsLayout] = dict(
                 zip(names, pool.map(provider.tls_layout, names), strict=True)
             )
-        self.rows = _with_urls(self.rows, request.provider)
         self.files: dict[File, PublicFile] = {}
         self.leaves: dict[File, Leaf] = {}
         self.member_cas: dict[File, None] = {}

@@ -49,11 +49,11 @@ class Context(Protocol):
     def state(self) -> ClusterState:
         """Return the latest state, however old it is."""
 
-    def fresh(self, timeout: float) -> ClusterState:
-        """Return a state in which status, members and nodes were all polled after this call.
+    def fresh(self) -> ClusterState:
+        """Return a state in which status, members and nodes were polled after this call, or are unknown."""
 
-        Blocks for at most `timeout` seconds. Endpoints that do not respond in time are reported as down.
-        """
+    def settled(self, *, fresh: bool = False) -> ClusterState:
+        """Wait until nothing is pending, and return the state."""
 
     def reader(self, url: str) -> EtcdReader:
         """Return the read-only API of an endpoint, by its URL."""
@@ -89,8 +89,6 @@ class Changed(str):
         return result
 
 
-FRESH_TIMEOUT = 6.0
-"""Timeout in seconds for getting a fresh state."""
 CALL_TIMEOUT = 8.0
 """Timeout in seconds for an etcd request. etcd itself gives up after 5 s plus two election timeouts."""
 
@@ -265,7 +263,7 @@ def stop(provider: StartStop, node: str, timeout: float) -> str:
 def _restart(args: Args, context: Context) -> str:
     """Restart a node unless it has already restarted. Args: ``node``, ``run`` (`Node.run` when planned)."""
     provider = orchestrated(context.provider)
-    state = context.fresh(FRESH_TIMEOUT)
+    state = context.fresh()
     node = state.node(args["node"])
     if node is not None and args["run"] and node.run not in ("", args["run"]):
         return f"{args['node']} was restarted already"

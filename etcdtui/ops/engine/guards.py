@@ -129,9 +129,21 @@ def initial_checks(plan: Plan) -> tuple[Check, ...]:
 
 def review(plan: Plan, state: ClusterState) -> tuple[Verdict, ...]:
     """Return the verdicts to show with a plan, refusals first. Verdicts without a reason are omitted."""
-    checks = (*data_loss_checks(plan, state), *initial_checks(plan))
+    checks = (*state_checks(plan, state), *initial_checks(plan))
     verdicts = (evaluate(check, state) for check in checks)
     return tuple(sorted((v for v in verdicts if v.reason), key=lambda v: (v.ok, not v.warning)))
+
+
+def state_checks(plan: Plan, state: ClusterState) -> tuple[Check, ...]:
+    """Return the checks before the first step that the state calls for: it is incomplete, or data is lost."""
+    is_blind = state.timed_out and any(step.verb not in _SAVING_VERBS for step in plan.steps)
+    return (*([Check("settled")] if is_blind else []), *data_loss_checks(plan, state))
+
+
+@guard("settled")
+def _settled(_args: Args, state: ClusterState) -> Answer:
+    """Refuse a plan that may be based on a part of the cluster."""
+    return Answer(not state.timed_out, state.timeout_sentence(), True)
 
 
 # -- lost data -----------------------------------------------------------------------------
@@ -315,15 +327,13 @@ def is_down(state: ClusterState, row: EndpointRow) -> bool:
     return may_vote < quorum_status(state).quorum
 
 
-def is_temporary(state: ClusterState) -> bool:
+def is_in_transition(state: ClusterState) -> bool:
     """Return whether the cause of a refusal may clear within seconds, so that a recheck is worthwhile.
 
-    This is true if a poll is pending, a node is running but not responding, the member list timed out, or an
-    election is in progress. Members are polled one after another, so during an election they can report
-    different leaders.
+    This is true if a node is running but not responding, a member failed to list the members, or an election
+    is in progress. Members are polled one after another, so they can then report different leaders.
     """
-    unread = state.members_error or not state.members_known
-    if state.is_pending or (state.answers and unread and not state.members_denied):
+    if state.answers and state.members_error and not state.members_denied:
         return True
     silent = any(
         row.node is not None and row.node.run_state is RunState.RUNNING and not row.reading.answered

@@ -38,7 +38,6 @@ from etcdtui.ops.engine.cancelling import (
 from etcdtui.ops.engine.data_checks import foreign_data
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
-    FRESH_TIMEOUT,
     Changed,
     Context,
     Executor,
@@ -259,7 +258,7 @@ class _Run:
         self._report(StepPhase.GUARD, "reading the cluster")
         while refused := self._refused(step):
             is_decided = self.override is not None or all(verdict.loses_data for verdict in refused)
-            can_retry = not is_decided and guards.is_temporary(self.state)
+            can_retry = not is_decided and guards.is_in_transition(self.state)
             if not can_retry or time.monotonic() >= deadline:
                 self._refuse_or_override(step, refused)
                 return
@@ -271,7 +270,7 @@ class _Run:
     def _refused(self, step: Step) -> list[guards.Verdict]:
         """Return the guards that fail on a fresh state. Raises if the plan cannot continue at all."""
         try:
-            self.state = self._fresh()
+            self.state = self._fresh(settled=True)
         except EtcdtuiError as error:
             self._refuse(step, f"the cluster could not be read: {error}")
         for check in guards.cluster_checks(self.plan, self.index):
@@ -287,7 +286,7 @@ class _Run:
             self._refuse(step, foreign)
         checks = guards.step_checks(self.plan, self.index)
         if not self.index:
-            checks = (*guards.data_loss_checks(self.plan, self.state), *checks)
+            checks = (*guards.state_checks(self.plan, self.state), *checks)
         return [v for c in checks if not (v := guards.evaluate(c, self.state)).ok]
 
     def _refuse_or_override(self, step: Step, refused: list[guards.Verdict]) -> None:
@@ -384,10 +383,10 @@ class _Run:
 
     # -- helpers ---------------------------------------------------------------------------
 
-    def _fresh(self) -> ClusterState:
+    def _fresh(self, *, settled: bool = False) -> ClusterState:
         """Return a fresh state. Members that were not polled since this call began are marked unknown."""
         requested_at = time.monotonic()
-        state = self.context.fresh(FRESH_TIMEOUT)
+        state = self.context.settled(fresh=True) if settled else self.context.fresh()
         rows = tuple(
             replace(
                 row,

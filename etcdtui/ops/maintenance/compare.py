@@ -12,7 +12,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.engine.executors import FRESH_TIMEOUT, Context, Lock, executor
+from etcdtui.ops.engine.executors import Context, Lock, executor
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.maintenance.executors import COMPACTED
 
@@ -84,7 +84,7 @@ def hash_data(
         without: the ID of a member to skip.
     """
     for _ in range(_ROUNDS):
-        readers = _readers(context.fresh(FRESH_TIMEOUT), context, partial=partial)
+        readers = _readers(context.fresh(), context, partial=partial)
         readers = [(row, api) for row, api in readers if row.member_id != without] or readers
         revision = min(row.reading.status.revision for row, _ in readers if row.reading.status)
         answers = {row.name: api.hash_kv(HASH_TIMEOUT, revision=revision) for row, api in readers}
@@ -126,7 +126,7 @@ def _count(args: Args, context: Context) -> str:
     Args: ``cluster_id``; ``keys``, the expected number or None; ``revisions``, of which the first that exists
     is used for counting; ``file``, the snapshot (missing in older plans).
     """
-    state, counts = context.fresh(FRESH_TIMEOUT), {}
+    state, counts = context.fresh(), {}
     belong = f"all members belong to cluster {args['cluster_id']:x}"
     for row, api in _readers(state, context):
         if row.reading.status is None or row.reading.status.cluster_id != args["cluster_id"]:

@@ -15,7 +15,6 @@ from etcdtui.model.versions import parse_version, safe_defrag
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     EXECUTORS,
-    FRESH_TIMEOUT,
     Context,
     Lock,
     executor,
@@ -104,7 +103,7 @@ def _compact_others(revision: int, context: Context) -> str:
 @executor("member.defrag", Lock.CLUSTER)
 def _defrag(args: Args, context: Context) -> str:
     """Defragment a member, transferring leadership first if it is the leader. Args: ``member`` (ID)."""
-    state = context.fresh(FRESH_TIMEOUT)
+    state = context.fresh()
     name = sanitize(state.label(args["member"]))
     target = transferee(state) if state.leader_id == args["member"] else None
     if target is not None:
@@ -140,7 +139,7 @@ def still_compacts(state: ClusterState, member: int) -> tuple[int, int] | None:
 def _wait_for_compaction(member: int, context: Context) -> None:
     """Wait until a member has finished a compaction, so that defragmenting reclaims all of the space."""
     seen, since = None, time.monotonic()
-    while (now := still_compacts(state := context.fresh(FRESH_TIMEOUT), member)) is not None:
+    while (now := still_compacts(state := context.fresh(), member)) is not None:
         if now != seen:
             seen, since = now, time.monotonic()
             name = sanitize(state.label(member))

@@ -21,7 +21,6 @@ from etcdtui.model.quorum import is_healthy_voter, transferee
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
-    FRESH_TIMEOUT,
     Context,
     Lock,
     executor,
@@ -94,14 +93,14 @@ def _add(args: Args, context: Context) -> str:
     if (member := added(context.state())) is not None:
         # If the response was lost, take the ID from the member list.
         report_member(args["peer_urls"], member.id)
-    name = member_name_in(args, context.fresh(FRESH_TIMEOUT))
+    name = member_name_in(args, context.fresh())
     return f"added {name} as a {'learner' if args['learner'] else 'voter'}"
 
 
 @executor("member.promote", Lock.CLUSTER)
 def _promote(args: Args, context: Context) -> str:
     """Call Cluster.MemberPromote on the leader. Args: the member."""
-    state = context.fresh(FRESH_TIMEOUT)
+    state = context.fresh()
     member = find(args, state.members)
     name = member_name_in(args, state)
     if member is None:
@@ -134,7 +133,7 @@ def _remove(args: Args, context: Context) -> str:
     moved = ""
     if state.leader_id == member.id:
         moved = f"leadership moved to {_transfer_leadership(state, member.id, context)}; "
-        state = context.fresh(FRESH_TIMEOUT)
+        state = context.fresh()
     _send(
         context,
         _request_target(state, member.id),
@@ -150,7 +149,7 @@ def _remove(args: Args, context: Context) -> str:
 @executor("member.update", Lock.CLUSTER)
 def _update(args: Args, context: Context) -> str:
     """Call Cluster.MemberUpdate on the leader. Args: ``member``, ``peer_urls``."""
-    state = context.fresh(FRESH_TIMEOUT)
+    state = context.fresh()
     new_urls = sorted(args["peer_urls"])
 
     def updated(shot: ClusterState) -> bool:
@@ -175,7 +174,7 @@ def _stable_state(args: Args, context: Context) -> ClusterState:
     """
     deadline = time.monotonic() + MIN_CONNECTED + 2
     while True:
-        state = context.fresh(FRESH_TIMEOUT)
+        state = context.fresh()
         if predict(args, state).wait <= 0 or time.monotonic() >= deadline:
             return state
         time.sleep(POLL_INTERVAL)
@@ -234,7 +233,7 @@ def _send(
             before_retry()
             member = _next_voter(context.state(), member, exclude)
     except (DeadlineExceeded, Unreachable, Refused) as error:
-        if happened(context.fresh(FRESH_TIMEOUT)):
+        if happened(context.fresh()):
             return
         if isinstance(error, Refused) and not is_transient(error):
             raise
@@ -250,7 +249,7 @@ def _next_voter(state: ClusterState, previous: int, exclude: int | None) -> int:
 
 def _require_quorum(change: Args, context: Context) -> None:
     """Raise GuardRefused if the change would now lose quorum, because other members have failed."""
-    verdict = evaluate(Check("quorum-after-change", change), context.fresh(FRESH_TIMEOUT))
+    verdict = evaluate(Check("quorum-after-change", change), context.fresh())
     if not verdict.ok:
         raise GuardRefused(verdict.reason)
 
@@ -275,7 +274,7 @@ def _transfer_leadership(state: ClusterState, member: int, context: Context) -> 
             lost = error
     # If the leader has just stopped, the other members still report it as leader until the next election.
     deadline = time.monotonic() + CALL_TIMEOUT
-    while not moved(now := context.fresh(FRESH_TIMEOUT)):
+    while not moved(now := context.fresh()):
         if time.monotonic() >= deadline:
             raise lost or Refused(f"{sanitize(state.label(member))} is still the leader", "try again")
         time.sleep(POLL_INTERVAL)
@@ -300,7 +299,7 @@ def _confirm_removal(args: Args, context: Context) -> str:
 
 def _poll_member_lists(args: Args, context: Context) -> tuple[int, list[str]]:
     """Return the number of responding members and the names of the members that still list the member."""
-    state = context.fresh(FRESH_TIMEOUT)
+    state = context.fresh()
     listed = {m.id for m in state.members}
     answered, listing = 0, []
     for row in state.rows:
@@ -326,7 +325,7 @@ def _prepare(args: Args, context: Context) -> str:
 
     Args: ``node``, ``peer_url``, ``client_url``, ``member_name``.
     """
-    provider, state = managed(context.provider), context.fresh(FRESH_TIMEOUT)
+    provider, state = managed(context.provider), context.fresh()
     new_node = NewNode(args["node"], args["peer_url"], args["client_url"], args.get("member_name", ""))
     if find({"peer_urls": [new_node.peer_url]}, state.members) is None:
         raise Refused(
@@ -348,7 +347,7 @@ def _require_data(args: Args, context: Context) -> str:
 def _decommission(args: Args, context: Context) -> str:
     """Stop the node if it runs, then decommission it and archive its data. Args: ``node``."""
     provider = managed(context.provider)
-    if context.fresh(FRESH_TIMEOUT).node(args["node"]) is None:
+    if context.fresh().node(args["node"]) is None:
         return f"{sanitize(args['node'])} is no longer in the node list"
     if not isinstance(provider, Orchestrated):
         stop(startable(context.provider), args["node"], STOP_TIMEOUT)

@@ -16,7 +16,7 @@ from etcdtui.errors import Refused
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.quorum import quorum_of, quorum_status, transferee
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.engine.executors import FRESH_TIMEOUT, Context, executor
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Step, wait_step
 from etcdtui.ops.engine.verifications import CheckResult, verification
@@ -171,7 +171,7 @@ def _empty(args: Args, context: Context) -> str:
     data and must not be deleted.
     """
     provider = orchestrated(context.provider)
-    member = find({"peer_urls": args["peer_urls"]}, context.fresh(FRESH_TIMEOUT).members)
+    member = find({"peer_urls": args["peer_urls"]}, context.fresh().members)
     if member is None:
         raise Refused(
             f"{sanitize(args['node'])}: no member has this node's peer URL anymore", "check the cluster again"

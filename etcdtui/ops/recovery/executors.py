@@ -5,7 +5,7 @@ from __future__ import annotations
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.data_checks import stored_data
-from etcdtui.ops.engine.executors import FRESH_TIMEOUT, Changed, Context, Lock, executor, startable
+from etcdtui.ops.engine.executors import Changed, Context, Lock, executor, startable
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.recovery.v2_keys import add_saved_keys
@@ -81,7 +81,7 @@ def _copy(args: Args, context: Context) -> str:
 @executor("member.update-sole", Lock.CLUSTER)
 def _update_sole_member(args: Args, context: Context) -> str:
     """Set the peer URLs of the only member. Idempotent. Args: ``node``, ``peer_urls``."""
-    state, name = context.fresh(FRESH_TIMEOUT), sanitize(args["node"])
+    state, name = context.fresh(), sanitize(args["node"])
     row = state.row_of_node(args["node"])
     if row is None or row.member is None or len(state.members) != 1:
         raise NodeError(f"{name} is not the only member", "set its peer URLs with update-peer-urls")

@@ -9,7 +9,6 @@ from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import minor_version
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
-    FRESH_TIMEOUT,
     Context,
     Lock,
     executor,
@@ -28,7 +27,7 @@ def _move_leader(args: Args, context: Context) -> str:
     Args: ``target`` (member ID), ``from`` (member ID or None). If ``from`` is set, the step is satisfied as
     soon as any other member is the leader.
     """
-    state = context.fresh(FRESH_TIMEOUT)
+    state = context.fresh()
     if leads(args, state):
         return f"{sanitize(state.label(state.leader_id))} leads already"
     leader = state.leader_id
@@ -38,7 +37,7 @@ def _move_leader(args: Args, context: Context) -> str:
         context.writer(leader).move_leader(args["target"], CALL_TIMEOUT)
     except (DeadlineExceeded, Unreachable, Refused):
         # The transfer may have succeeded even though the response was lost or an election interfered.
-        if not leads(args, context.fresh(FRESH_TIMEOUT)):
+        if not leads(args, context.fresh()):
             raise
     return f"leadership moved from {sanitize(state.label(leader))} to {sanitize(state.label(args['target']))}"
 
@@ -93,7 +92,7 @@ def _enabled_downgrade(context: Context) -> str:
 
     Raises Refused if a member's status lacks the downgrade field, e.g. when read through an old etcdctl.
     """
-    state = context.fresh(FRESH_TIMEOUT)
+    state = context.fresh()
     for row in state.rows:
         status = row.reading.status
         if status is None or not row.reading.answered or minor_version(status.version) < (3, 6):

@@ -16,7 +16,7 @@ from etcdtui.errors import NodeError, NotOffered, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
-from etcdtui.model.cluster import ClusterState, Node, RunState
+from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
@@ -119,6 +119,13 @@ class KubePods(PodLogs):
     """Reads pods and connects to their etcd. Shared by StatefulSets and static pods."""
 
     reading: Sequence[permissions.Permission] = permissions.READING
+    _member_urls: Sequence[str] = ()
+
+    def discover(self, members: Sequence[Member]) -> None:
+        self._member_urls = [url for member in members for url in member.client_urls]
+
+    def use_timeout(self, seconds: float) -> None:
+        self.profile = replace(self.profile, timeout=seconds)
 
     def connect(self, timeout: float = CONNECT_TIMEOUT) -> str:
         """Connect to the API server, find the pods and open port-forwards to them.
@@ -463,6 +470,9 @@ class KubeProvider(KubePods):
         """Return the pods, followed by the pods of the other StatefulSets. Raises ProviderError."""
         nodes = super().nodes()
         self.siblings.look_for(self.state().peers)
+        for url in self._member_urls:
+            with contextlib.suppress(ValueError):
+                self.siblings.at(urlsplit(url).hostname or "")
         return (*nodes, *(node for sibling in self.siblings.found.values() for node in sibling.nodes()))
 
     def close(self) -> None:

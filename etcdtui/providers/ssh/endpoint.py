@@ -37,6 +37,7 @@ from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
 
 CONNECT_WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""
+TUNNEL_TIMEOUT = 2.5
 LIVENESS_TIMEOUT = 0.7
 """Timeout in seconds for the SSH liveness check that follows a failed etcd request."""
 _OWN = ("target", "snapshot", "on_disconnect", "close")
@@ -227,7 +228,7 @@ class TunneledEndpoint:
             return tunnel_error
         if reading:
             for connection in host.connection.chain():
-                if not connection.answers(LIVENESS_TIMEOUT):
+                if not connection.answers(LIVENESS_TIMEOUT * connection.time_factor):
                     label = connection.hop.label
                     return ProviderError(f"no answer from {label}, the connection may be lost")
         return error
@@ -304,7 +305,7 @@ class TunneledEndpoint:
         parts = urlsplit(host.served_at(self.target.url))
         name, port = parts.hostname or "", parts.port or 2379
         try:
-            channel = host.connection.channel(name, port, 2.5)
+            channel = host.connection.channel(name, port, TUNNEL_TIMEOUT * host.connection.time_factor)
         except ChannelException as refusal:
             label = host.connection.hop.label
             if refusal.code == 1:

@@ -20,7 +20,7 @@ from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
 from etcdtui.model.advertised import is_loopback
-from etcdtui.model.cluster import ClusterState, Member, Node, RunState
+from etcdtui.model.cluster import DEFAULT_TIMEOUT, ClusterState, Member, Node, RunState
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
@@ -42,7 +42,6 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.provisioning import Provisioning
 
 CLIENT_PORT = 2379
-DISCOVERY_INTERVAL = 10.0
 _NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
 PROBE_WAIT = 1.3
 """Maximum seconds that `nodes` waits for the slowest host's probe."""
@@ -82,8 +81,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._closed = False
         # The caller of `dial` closes its endpoint. `close` closes any that remain.
         self._endpoints: weakref.WeakSet[TunneledEndpoint] = weakref.WeakSet()
-        self._discovered = float("-inf")
-        self._quick_discovery_retries = 3
+        self._member_list: Sequence[Member] = ()
+        self._discovered_from: Sequence[Member] = ()
+        self._time_factor = 1.0
         self._discovered_hosts: dict[str, SshHost] = {}
         """The settings of hosts from the member list, by ``[user@]name[:port]``."""
         self._member_urls: dict[str, tuple[str, ...]] = {}
@@ -172,7 +172,14 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if hops not in self._connections:
             via = self._connection(hops[:-1]) if len(hops) > 1 else None
             self._connections[hops] = Connection(hops[-1], via, self._secrets, self._connection_changed)
+            self._connections[hops].time_factor = self._time_factor
         return self._connections[hops]
+
+    def use_timeout(self, seconds: float) -> None:
+        with self._lock:
+            self._time_factor = max(1.0, seconds / DEFAULT_TIMEOUT)
+            for connection in self._connections.values():
+                connection.time_factor = self._time_factor
 
     def connect(self, timeout: float) -> str:
         """Connect to all hosts, probe each one, and return a one-line summary.
@@ -196,7 +203,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if not up:
             first = next(iter(hosts.values()))
             raise ProviderError(f"{self.name}: no host can be reached: {first.connection.why()}")
-        self.nodes()
+        self._probe()
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
         jumps = dict.fromkeys(jump.hop.label for host in up for jump in host.connection.chain()[:-1])
         through = f" through {', '.join(jumps)}" if jumps else ""
@@ -267,19 +274,22 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if Status.UP in (old, new):
             self._on_change()
 
-    def nodes(self) -> tuple[Node, ...]:
-        """Probe the hosts and return their nodes.
-
-        A host that does not respond in time has an unknown state.
-        """
-        hosts = self.hosts()
+    def discover(self, members: Sequence[Member]) -> None:
         if self.profile.discover or len(self.profile.hosts) == 1:
-            self._discover()
-            hosts = self.hosts()
-        began = time.monotonic()
-        for host in hosts.values():
+            self._member_list = members
+
+    def nodes(self) -> tuple[Node, ...]:
+        """Probe the hosts and return their nodes. A host that has not responded yet is pending."""
+        self._discover()
+        nodes = self._probe()
+        return self._probe() if self._discover() else nodes
+
+    def _probe(self) -> tuple[Node, ...]:
+        hosts = self.hosts().values()
+        deadline = time.monotonic() + PROBE_WAIT * self._time_factor
+        for host in hosts:
             host.start_probe()
-        seen = [(host, host.wait(began + PROBE_WAIT - time.monotonic())) for host in hosts.values()]
+        seen = [(host, host.wait(deadline - time.monotonic())) for host in hosts]
         return tuple(self._node(host, late=not in_time) for host, in_time in seen if not host.available)
 
     def note(self) -> str:
@@ -301,24 +311,17 @@ class SshProvider(NodeCapabilities, LoggedIn):
         node = replace(node, client_urls=self._urls(host), details=(*address, *node.details))
         if not late:
             return node
-        why = host.connection.why() or f"no answer from {host.connection.hop.label} within {PROBE_WAIT:g} s"
-        return replace(node, run_state=RunState.UNKNOWN, detail=why, pid=None)
+        why = host.connection.why() or f"no answer from {host.connection.hop.label} yet"
+        return replace(node, run_state=RunState.UNKNOWN, detail=why, pid=None, pending=not host.probe_failed)
 
-    def _discover(self) -> None:
-        """Connect to the hosts of members that are not in the profile."""
-        now, seed = time.monotonic(), next(iter(self._hosts.values()))
-        if now - self._discovered < DISCOVERY_INTERVAL or not seed.probed:
-            return
-        self._discovered = now
-        try:
-            with contextlib.closing(self.dial(self._urls(seed)[0])) as api:
-                members = api.member_list(1.0)
-        except EtcdtuiError:
-            # The first request also sets up a tunnel and can time out. Retry at the next poll.
-            if self._quick_discovery_retries:
-                self._quick_discovery_retries -= 1
-                self._discovered = float("-inf")
-            return
+    def _discover(self) -> bool:
+        """Connect to the hosts of members that are not in the profile. Return whether there are new hosts."""
+        members, hosts = self._member_list, self.hosts().values()
+        # Only its probe shows which member a host runs. Without it, the host could be added a second time.
+        probed = [host.probed for host in hosts if not host.probe_failed]
+        if members == self._discovered_from or not (probed and all(probed)):
+            return False
+        self._discovered_from = members
         for member in members:
             address = next(iter(_addresses(member)), "")
             if not address or is_loopback(f"//{address}") or self._has_host(member, address):
@@ -330,6 +333,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             except EtcdtuiError as error:
                 if (note := f"{address}: {error.message}") not in self.notes:
                     self.notes += (note,)
+        return len(self._hosts) > len(hosts)
 
     def _has_host(self, member: Member, address: str) -> bool:
         """Return whether a member's host is already connected, possibly under another of its addresses."""

@@ -67,7 +67,7 @@ class DataLossWatcher:
 
     def on_poll(self, state: ClusterState) -> None:
         """Start a background check if the members have changed. Does not block."""
-        if state.as_planned or state.paused or state.is_pending:
+        if state.as_planned or state.paused or state.pending:
             return
         rows = [(row.key, row.reading.answered, row.node and row.node.run_state) for row in state.rows]
         outline = rows, state.leadership, bool(state.revision_gaps), state.history[:1]

@@ -94,6 +94,8 @@ def _check_row(
 ) -> EndpointHealth:
     if row.reading.route is Route.HIDDEN:
         return EndpointHealth(row.endpoint, row.name, None, note=HIDDEN_NOTE)
+    if row.is_pending and state.timed_out:
+        return EndpointHealth(row.endpoint, row.name, None, note=f"not checked: {row.reading.reason}")
     try:
         reader = reader_of(row.endpoint)
     except EtcdtuiError as exc:

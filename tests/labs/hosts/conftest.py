@@ -20,6 +20,7 @@ DISCOVERING = {
     "test_purge",
     "test_salvage",
     "test_single_seed",
+    "test_slow_discovery",
     "test_v2_keys",
 }
 """The files in which etcdtui discovers hosts from the member list, or uses object storage."""

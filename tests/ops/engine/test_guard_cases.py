@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState, State
 from etcdtui.ops.engine import guards
-from etcdtui.ops.engine.guards import Verdict, evaluate, is_down, is_temporary
+from etcdtui.ops.engine.guards import Verdict, evaluate, is_down, is_in_transition
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from tests.ops.worlds import CLUSTER, NOW, answer, member, node, picture, silent, simple, url
 
@@ -191,7 +191,7 @@ UNSTARTED = Member(3, "", ("http://10.0.0.3:2380",))
         (simple(3), False),
         (simple(3, down=(3,)), False),
         (changed(simple(3), members_error="no answer"), True),
-        (changed(simple(3), members_known=False), True),
+        (changed(simple(3), members_known=False, members_error="no answer"), True),
         (changed(simple(3), members_known=False, members_denied=True), False),
         (changed(simple(3, down=(1, 2, 3)), members_error="no answer"), False),
         (seen({1: answer(1), 2: answer(2), 3: silent()}), True),
@@ -212,4 +212,4 @@ UNSTARTED = Member(3, "", ("http://10.0.0.3:2380",))
     ],
 )
 def test_temporary_refusals_are_recognized(state: ClusterState, temporary: bool) -> None:
-    assert is_temporary(state) is temporary
+    assert is_in_transition(state) is temporary

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState, State
 from etcdtui.ops.engine.action import Action, Request, Scope
-from etcdtui.ops.engine.guards import Verdict, evaluate, initial_checks, is_temporary, review
+from etcdtui.ops.engine.guards import Verdict, evaluate, initial_checks, is_in_transition, review
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.registry import ACTIONS
 from tests.model import build
@@ -115,18 +115,17 @@ def test_member_that_is_already_down_may_be_stopped() -> None:
 def test_refusal_is_temporary_if_the_next_poll_may_differ() -> None:
     members, nodes = tuple(member(n) for n in (1, 2, 3)), tuple(node(n) for n in (1, 2, 3))
     well = {url(n): answer(n) for n in (1, 2, 3)}
-    assert not is_temporary(picture(members, nodes, well))
+    assert not is_in_transition(picture(members, nodes, well))
     # n1 and n2 were polled before the election, and n3 after it or just before it learned the leader.
     for late in (answer(3, 3, 6), answer(3, 0)):
-        assert is_temporary(picture(members, nodes, {**well, url(3): late}))
+        assert is_in_transition(picture(members, nodes, {**well, url(3): late}))
     unread = picture(members, nodes, well, known=False)
-    assert is_temporary(replace(unread, members_error="no endpoint answers"))
-    assert not is_temporary(replace(unread, members_error="root alone may", members_denied=True))
-    assert is_temporary(picture((), (), {url(1): replace(silent(), pending=True)}, known=False))
+    assert is_in_transition(replace(unread, members_error="no endpoint answers"))
+    assert not is_in_transition(replace(unread, members_error="root alone may", members_denied=True))
     # An endpoint of another cluster and a stopped node are not temporary conditions.
-    assert not is_temporary(picture(members, nodes, {**well, url(3): answer(3, 3, 9, cluster=7)}))
+    assert not is_in_transition(picture(members, nodes, {**well, url(3): answer(3, 3, 9, cluster=7)}))
     ended = (*nodes[:2], node(3, RunState.STOPPED))
-    assert not is_temporary(picture(members, ended, {**well, url(3): silent()}))
+    assert not is_in_transition(picture(members, ended, {**well, url(3): silent()}))
 
 
 def test_no_member_is_stopped_during_an_election() -> None:

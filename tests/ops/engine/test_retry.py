@@ -13,7 +13,12 @@ from etcdtui.ops.engine.runner import GUARD_WAIT
 from tests.model.build import snapshot, up
 
 KNOWN = snapshot([up(1)])
-UNKNOWN = replace(KNOWN, members_known=False)
+UNKNOWN = replace(KNOWN, members_known=False, members_error="timed out")
+
+
+def polling(*states):
+    polls = iter(states)
+    return SimpleNamespace(settled=lambda **_: next(polls))
 
 
 @pytest.fixture
@@ -32,9 +37,9 @@ def slow_planning(monkeypatch):
 
 
 def test_slow_planning_is_retried(slow_planning):
-    assert retry.retry_if_temporary(slow_planning, lambda: KNOWN, UNKNOWN) == "a plan"
+    assert retry.retry_during_transition(slow_planning, polling(UNKNOWN, KNOWN)) == "a plan"
 
 
 def test_slow_planning_is_retried_only_once(slow_planning):
     with pytest.raises(MembersUnknown):
-        retry.retry_if_temporary(slow_planning, iter([UNKNOWN, KNOWN]).__next__, UNKNOWN)
+        retry.retry_during_transition(slow_planning, polling(UNKNOWN, UNKNOWN, KNOWN))

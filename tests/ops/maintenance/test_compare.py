@@ -45,7 +45,7 @@ class Member:
 def do(state: ClusterState, step: Any, *members: Member) -> str:
     apis = {url(number): member for number, member in enumerate(members, 1)}
     context = SimpleNamespace(
-        fresh=lambda _timeout: state, state=lambda: state, reader=lambda endpoint: apis[endpoint]
+        fresh=lambda: state, state=lambda: state, reader=lambda endpoint: apis[endpoint]
     )
     return EXECUTORS[step.verb](step.args, cast("Context", context))
 

@@ -327,7 +327,7 @@ def test_removal_is_confirmed_only_by_the_remaining_members(
     answers = {url(n): answer(n, cluster=CLUSTER) for n in rows}
     shot = picture(shot.members, shot.nodes, answers)
     context = SimpleNamespace(
-        fresh=lambda _timeout: shot, writer=lambda _id: SimpleNamespace(member_list=lambda _timeout: others)
+        fresh=lambda: shot, writer=lambda _id: SimpleNamespace(member_list=lambda _timeout: others)
     )
     assert executors._poll_member_lists({"member": 3}, cast("Context", context)) == found
 

@@ -294,22 +294,22 @@ class OneEndpoint:
     """A Context with a single endpoint that acts as the leader n1."""
 
     api: EtcdWriter
-    state: ClusterState
+    polled: ClusterState
     provider: PlanningProvider = field(default_factory=PlanningProvider)
     audit: AuditLog = field(default_factory=lambda: AuditLog(Path("/nonexistent")))
     profile: str = "lab"
 
     def state(self) -> ClusterState:
-        return self.state
+        return self.polled
 
-    def fresh(self, timeout: float) -> ClusterState:
-        return self.state
+    def fresh(self) -> ClusterState:
+        return self.polled
 
     def reader(self, url: str) -> EtcdWriter:
         return self.api
 
     def writer(self, member_id: int) -> EtcdWriter:
-        assert member_id == self.state.leader_id
+        assert member_id == self.polled.leader_id
         return self.api
 
 

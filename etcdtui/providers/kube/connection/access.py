@@ -12,6 +12,7 @@ from typing import Any
 
 from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.connection.login import Login
+from etcdtui.providers.timeouts import effective_timeout
 
 RENEWAL_INTERVAL = 5.0
 """Minimum interval in seconds between credential renewals, because an exec plugin may open a browser."""
@@ -52,6 +53,7 @@ class Access:
     """
 
     def __init__(self, opened: KubeContext, read: Callable[[], KubeContext]) -> None:
+        self.time_factor = 1.0
         self._read = read
         self._renewing = threading.Lock()
         """Held during a renewal, so that the exec plugin runs only once for all waiting threads."""
@@ -60,6 +62,10 @@ class Access:
         self._opened = opened
         self._login = opened.log_in(None)
         self._shown = self._build_credentials()
+
+    def timeout(self, usual: float) -> float:
+        """Return a timeout in seconds, extended for a slow profile and during a plan step."""
+        return effective_timeout(usual * self.time_factor)
 
     @property
     def configuration(self) -> Any:

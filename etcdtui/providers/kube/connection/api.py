@@ -26,10 +26,9 @@ from etcdtui.providers.kube.connection.transport import (
     connection_pools,
     reason_of,
 )
-from etcdtui.providers.timeouts import effective_timeout
 
 TIMEOUT = 5.0
-"""Timeout for read requests, in seconds. `effective_timeout` can extend it."""
+"""Timeout for read requests, in seconds. `Access.timeout` can extend it."""
 API_WRITE_TIMEOUT = 30.0
 """Timeout for write requests, in seconds. Writes wait for admission webhooks and for the disk."""
 STOP_INTERVAL = 0.3
@@ -152,7 +151,7 @@ class Api:
 
     def get(self, path: str, query: Query = None, timeout: float = TIMEOUT) -> Json:
         """Send a GET for a path such as ``/api/v1/namespaces/x/pods``. Raises ApiError."""
-        return self._json("GET", path, query, timeout=effective_timeout(timeout))
+        return self._json("GET", path, query, timeout=self.access.timeout(timeout))
 
     def find(self, path: str) -> Json | None:
         """Return an object; None if it does not exist. Raises ApiError."""
@@ -317,7 +316,7 @@ class Api:
                 headers=headers,
                 body=json.dumps(body) if body is not None else None,
                 timeout=urllib3.Timeout(
-                    connect=min(effective_timeout(CONNECT_TIMEOUT), timeout), read=timeout
+                    connect=min(self.access.timeout(CONNECT_TIMEOUT), timeout), read=timeout
                 ),
                 retries=False,
                 preload_content=False,

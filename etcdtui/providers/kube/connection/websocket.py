@@ -19,7 +19,6 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.connection.access import Access, RequestCredentials
 from etcdtui.providers.kube.connection.api import ApiError, ApiUntrusted, Attempts, retry_after
 from etcdtui.providers.kube.connection.transport import connected_socket, connection_errors, reason_of
-from etcdtui.providers.timeouts import effective_timeout
 
 CONNECT_TIMEOUT = 5.0
 """Timeout in seconds for opening a websocket."""
@@ -52,7 +51,7 @@ def _open_once(access: Access, shown: RequestCredentials, path: str) -> Any:
     server = f"API server {sanitize(host, 100)}"
     headers = [f"{name}: {value}" for name, value in shown.headers]
     try:
-        connected = connected_socket(access.configuration, effective_timeout(CONNECT_TIMEOUT))
+        connected = connected_socket(access.configuration, access.timeout(CONNECT_TIMEOUT))
     except connection_errors() as error:
         untrusted = isinstance(error.args[0] if error.args else None, ssl.SSLCertVerificationError)
         raise (ApiUntrusted if untrusted else ApiError)(f"{server}: {reason_of(error)}") from None
@@ -63,7 +62,7 @@ def _open_once(access: Access, shown: RequestCredentials, path: str) -> Any:
             socket=connected,
             header=headers,
             subprotocols=[CHANNELS],
-            timeout=effective_timeout(CONNECT_TIMEOUT),
+            timeout=access.timeout(CONNECT_TIMEOUT),
             suppress_origin=True,
             # A redirect would send the token to another server.
             redirect_limit=0,

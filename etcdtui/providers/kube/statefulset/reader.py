@@ -176,6 +176,7 @@ class StatefulSetReader:
         read: Callable[[StatefulSetReader], None],
     ) -> None:
         self.access = open_access(profile.context, profile.kubeconfig, keys=keys)
+        self.access.time_factor = max(1.0, (profile.timeout or 0) / profile.least_timeout)
         self.api = Api(self.access)
         self._changed = changed
         self._on_read = read

@@ -164,6 +164,8 @@ class Connection:
         self.via = via
         self.status = Status.IDLE
         self.reason = f"connecting to {hop.label}"
+        self.time_factor = 1.0
+        """Extends the timeouts of commands and tunnels on a slow host."""
         self._times_up = 0
         self._secrets = secrets
         self._changed = changed

@@ -144,6 +144,7 @@ class Shell:
             ProviderError: the host is unreachable.
             OutcomeUnknown: the command was sent, but no exit status was received.
         """
+        timeout *= self.connection.time_factor
         deadline = time.monotonic() + timeout
         channel = self.connection.session(timeout)
         try:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import threading
 import time
+from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
@@ -50,8 +51,8 @@ class EtcdHost(Host):
         """Free and total bytes of the data and WAL disks, as of the last probe."""
         self.latest = Node(name)
         """The most recently observed state of the node."""
-        self._was_connecting = False
-        """Whether the last probe failed only because the connection was not established yet."""
+        self.probe_failed = False
+        """Whether the last probe failed. A login that is still in progress is not a failure."""
         self._thread: threading.Thread | None = None
         self._thread_lock = threading.Lock()
         self._client_tls: dict[HostTls, ClientTls] = {}
@@ -93,7 +94,7 @@ class EtcdHost(Host):
         """Return an error if the host has not been probed successfully yet, else None."""
         if self.probed:
             return None
-        if self.latest.detail and not self._was_connecting:
+        if self.latest.detail and self.probe_failed:
             return ProviderError(self.latest.detail)
         return NotYet(f"detecting how etcd is run on {self.name}")
 
@@ -186,9 +187,11 @@ class EtcdHost(Host):
         try:
             probe = self.probe()
         except ProviderError as error:
-            self._was_connecting = isinstance(error, NotYet)
+            self.probe_failed = not isinstance(error, NotYet)
             self.mismatches, self.space = (), ()
-            return self._node(RunState.UNKNOWN, sanitize(error.message), None)
+            node = self._node(RunState.UNKNOWN, sanitize(error.message), None)
+            return replace(node, pending=not self.probe_failed)
+        self.probe_failed = False
         seen = probe, self.etcd, self.configured, self.trouble
         self.mismatches, self.space = mismatches(*seen), probe.space
         state, detail, pid = describe(*seen)

@@ -185,7 +185,7 @@ class Host:
                 if self._watch is not None:
                     self._watch.close()
                 self._watch = Watch(self.name, self.connection, PROBE, args)
-            probe = parse_probe(self._watch.ask(timeout))
+            probe = parse_probe(self._watch.ask(timeout * self.connection.time_factor))
             if self._last_probe is not None:
                 probe.owner = self._last_probe.owner
                 runners = {process.pid: process.runner for process in self._last_probe.processes}

@@ -1,0 +1,33 @@
+"""A delay in any stage of discovery over SSH changes no plan and no finding."""
+
+import contextlib
+
+import pytest
+
+from etcdtui.providers.ssh.connection.connection import Connection
+from etcdtui.providers.ssh.endpoint import TunneledEndpoint
+from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.provider import SshProvider
+from etcdtui.runtime.poller import Poller
+from tests.labs.hosts.opened import opened
+from tests.support.delays import assert_delays_change_nothing
+
+STAGES = {
+    "login to the first host": (Connection, "_connect", lambda connection: connection.hop.name == "n1"),
+    "probe of the first host": (Host, "probe", lambda host: host.name == "n1"),
+    "tunnel": (TunneledEndpoint, "_connect"),
+    "member list": (Poller, "_call", lambda _poller, _url, purpose, _call: purpose == "members"),
+    "route to a discovered host": (SshProvider, "_add_discovered"),
+    "login to a discovered host": (Connection, "_connect", lambda connection: connection.hop.name == "n3"),
+    "probe of a discovered host": (Host, "probe", lambda host: host.name == "n3"),
+}
+
+
+@pytest.mark.timeout(600)
+def test_delay_changes_no_plan_and_no_finding(lab, cluster, tmp_path):
+    @contextlib.contextmanager
+    def open_session():
+        with opened(lab, tmp_path, hosts=("n1",), connect=0) as seen:
+            yield seen.session
+
+    assert_delays_change_nothing(open_session, "n3", STAGES)

@@ -1,0 +1,29 @@
+"""A delay in any stage of discovery on Kubernetes changes no plan and no finding."""
+
+import contextlib
+
+import pytest
+
+from etcdtui.providers.kube.provider import KubeProvider
+from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
+from etcdtui.runtime.poller import Poller
+from tests.labs.kube.support import console_on
+from tests.support.delays import assert_delays_change_nothing
+
+pytestmark = [pytest.mark.kube, pytest.mark.long, pytest.mark.timeout(600)]
+
+STAGES = {
+    "StatefulSet": (StatefulSetReader, "__init__"),
+    "pods": (StatefulSetReader, "refresh"),
+    "port-forward": (KubeProvider, "_forward_to", lambda _provider, pod, *_: pod == "etcd-2"),
+    "member list": (Poller, "_call", lambda _poller, _url, purpose, _call: purpose == "members"),
+}
+
+
+def test_delay_changes_no_plan_and_no_finding(three, tmp_path):
+    @contextlib.contextmanager
+    def open_session():
+        with console_on(three, tmp_path) as console:
+            yield console.session
+
+    assert_delays_change_nothing(open_session, "etcd-2", STAGES)

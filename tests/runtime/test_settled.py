@@ -1,0 +1,127 @@
+"""Commands, planners and the diagnosis wait for a settled state, and never blame etcd for our timeout."""
+
+import contextlib
+import math
+import threading
+import time
+from argparse import Namespace
+
+import pytest
+
+from etcdtui.cli import status
+from etcdtui.errors import DeadlineExceeded, NotYet, ProviderError
+from etcdtui.model.cluster import EndpointRow, State
+from etcdtui.model.findings import findings
+from etcdtui.ops.engine.plan import Outcome
+from etcdtui.providers.local.provider import LocalProvider
+from etcdtui.runtime.poller import Poller
+from etcdtui.ui.render import header_lines
+from tests.providers.local.support import wait_until
+from tests.support.consoles import cluster, console, ready, session_on
+from tests.support.delays import assert_delays_change_nothing
+
+STAGES = {
+    "nodes": (LocalProvider, "nodes"),
+    "every status": (Poller, "_call", lambda _poller, _url, purpose, _call: purpose == "status"),
+    "one status": (Poller, "_call", lambda poller, url, *_: url == poller.provider.seeds()[1]),
+    "member list": (Poller, "_call", lambda _poller, _url, purpose, _call: purpose == "members"),
+}
+
+
+@pytest.fixture(scope="module")
+def directory(tmp_path_factory):
+    root = tmp_path_factory.mktemp("settled")
+    with cluster(root / "demo") as provider:
+        with console(provider, root) as session:
+            ready(session)
+        yield provider.directory
+
+
+@pytest.mark.slow
+def test_delay_changes_no_plan_and_no_finding(directory, tmp_path):
+    def open_session():
+        return session_on(LocalProvider(directory), tmp_path)
+
+    assert_delays_change_nothing(open_session, "n3", STAGES, seconds=1)
+
+
+class Hindered(LocalProvider):
+    """Real members whose requests first call `hinder`. It does not prove how a real tunnel fails."""
+
+    def __init__(self, directory, hinder):
+        super().__init__(directory)
+        self.hinder = hinder
+
+    def dial(self, url):
+        self.hinder(self.seeds().index(url))
+        return super().dial(url)
+
+    def discover(self, members):
+        pass
+
+    use_timeout = on_change = discover
+    new_events = tuple
+
+
+def failing(error, times=math.inf):
+    """Return a function that fails the requests to n3."""
+    calls = []
+
+    def hinder(index):
+        if index == 2 and len(calls) < times:
+            calls.append(index)
+            raise error
+
+    return hinder
+
+
+def test_state_lists_what_is_pending_and_a_key_press_waits_for_it(directory, tmp_path):
+    released = threading.Event()
+    provider = Hindered(directory, lambda index: index and released.wait())
+    with session_on(provider, tmp_path) as session:
+        try:
+            expected = ("the status of n2", "the status of n3")
+            wait_until(lambda: session.state().pending == expected, "only two statuses are missing")
+            state = session.settled(time.monotonic())
+            assert state.find("n3").state_text == "? pending"
+            assert [f.message for f in findings(state) if f.is_problem and f.check != "known issues"] == []
+            header = "".join(span.text for span in header_lines(state, False, 80)[1])
+            assert "waiting for the status of n2, the status of n3" in header
+        finally:
+            released.set()
+        # The operator selected the row while it was only an endpoint.
+        plan = session.prepare("stop-node", EndpointRow(provider.seeds()[2]))
+        assert (plan.title, [v.reason for v in session.verdicts(plan) if not v.ok]) == ("stop n3", [])
+
+
+@pytest.mark.parametrize(
+    ("hinder", "outcome"),
+    [
+        (failing(ProviderError("no route to host")), State.UNKNOWN),
+        (failing(DeadlineExceeded("no answer")), State.DOWN),
+        (failing(DeadlineExceeded("the tunnel was slow"), 1), None),
+        (failing(NotYet("logging in"), 5), None),
+    ],
+)
+def test_failed_attempt_counts_as_finished(directory, tmp_path, monkeypatch, hinder, outcome):
+    monkeypatch.setattr("etcdtui.runtime.readings.CpuStarvation.was_recent", lambda *_: False)
+    with session_on(Hindered(directory, hinder), tmp_path) as session:
+        state = session.settled()
+    assert (state.pending, state.timed_out, state.find("n3").reading.outcome) == ((), (), outcome)
+
+
+def test_our_timeout_is_no_verdict_and_refuses_changes(directory, tmp_path, monkeypatch, capsys):
+    monkeypatch.setattr("etcdtui.runtime.pending.DISCOVERY_TIMEOUT", 0)
+    monkeypatch.setattr("etcdtui.ops.engine.runner.GUARD_WAIT", 0)
+    with session_on(Hindered(directory, failing(NotYet("logging in"))), tmp_path) as session:
+        wait_until(lambda: session.state().timed_out == ("the status of n3",), "only n3 is missing")
+        monkeypatch.setattr(status, "read_config", lambda _args: None)
+        monkeypatch.setattr(status, "choose_several", lambda *_: ())
+        monkeypatch.setattr(status, "opened", lambda *_: contextlib.nullcontext(session))
+        assert status.status(Namespace(output="table")) == 1
+        assert "incomplete: etcdtui timed out waiting for the status of n3" in capsys.readouterr().err
+        assert [
+            f.message for f in session.check_health().findings if f.is_problem and "n3" in f.message
+        ] == []
+        result = session.execute(session.prepare("stop-node", session.state().find("n3")))
+        assert result.outcome is Outcome.REFUSED and "timed out waiting" in result.message
