@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import os
 import sys
@@ -163,6 +164,13 @@ def replace_file(path: Path, text: str | bytes, *, mode: int = 0o600, durable: b
     except BaseException:
         Path(name).unlink(missing_ok=True)
         raise
+
+
+def save_record(path: Path, text: str, *, durable: bool = False) -> None:
+    """Replace a state file that etcdtui can work without, and create its directory. Ignores disk errors."""
+    with contextlib.suppress(OSError):
+        path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+        replace_file(path, text, durable=durable)
 
 
 def save_crash(error: BaseException) -> str:

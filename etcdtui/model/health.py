@@ -78,6 +78,11 @@ class Finding:
     def is_problem(self) -> bool:
         return self.severity in (Severity.WARNING, Severity.CRITICAL)
 
+    def offering(self, *candidates: Remedy) -> Finding:
+        """Return it with other candidates, the best first."""
+        best = candidates[0] if candidates else Remedy("")
+        return replace(self, remedy=best.action, row=best.row or self.row, candidates=candidates)
+
     def caused_by(self, check: str) -> Finding:
         """Return it as a consequence of another check's finding, without advice of its own."""
         return replace(self, follows=check, remedy="", candidates=(), manual="")

@@ -251,7 +251,5 @@ class Backups:
         else:
             file = state_file(profile)
             state = {"format": _STATE_FORMAT, "saved_at": saved_at, "trouble": self._error}
-            with contextlib.suppress(OSError):
-                file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-                paths.replace_file(file, json.dumps(state))
+            paths.save_record(file, json.dumps(state), durable=True)
         self._session.know_backups(BackupState(self._settings.every, saved_at, sanitize(self._error, 300)))

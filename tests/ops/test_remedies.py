@@ -49,7 +49,7 @@ def test_every_offered_remedy_can_be_planned():
         actions = {action.id: action for action in actions_for(provider, read_only=False)}
         planner = RemedyPlanner(state, provider, Snapshots())
         for proposed in findings(state):
-            finding = planner.choose(proposed)
+            (finding,) = planner.choose_all([proposed])
             if not finding.remedy:
                 assert not proposed.remedies or manual_of(finding), (seed, finding)
                 continue

@@ -57,13 +57,10 @@ def combine(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, .
 
     def avoid_broken(finding: Finding) -> Finding:
         if finding.check == "quorum" and finding.severity is Severity.CRITICAL:
-            candidates = availability.quorum_remedies(state, broken)
-        elif finding.check == "members":
-            candidates = tuple(remedy for remedy in finding.remedies if remedy.action != "start-all")
-        else:
-            return finding
-        best = candidates[0] if candidates else Remedy("")
-        return replace(finding, remedy=best.action, row=best.row or finding.row, candidates=candidates)
+            return finding.offering(*availability.quorum_remedies(state, broken))
+        if finding.check == "members":
+            return finding.offering(*(remedy for remedy in finding.remedies if remedy.action != "start-all"))
+        return finding
 
     return tuple(map(avoid_broken, linked))
 

@@ -91,11 +91,8 @@ def remember(state: ClusterState) -> None:
 
 
 def _write(cluster_id: int, known: Mapping[int, LastSeen]) -> None:
-    file = _file(cluster_id)
     text = json.dumps({f"{key:x}": asdict(value) for key, value in known.items()}, indent=1)
-    with contextlib.suppress(OSError):
-        file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        paths.replace_file(file, text, durable=False)
+    paths.save_record(_file(cluster_id), text)
 
 
 def accept(name: str, held: StoredData) -> None:

@@ -6,7 +6,6 @@ unrelated cluster, it may be stopped and replaced.
 
 from __future__ import annotations
 
-import contextlib
 import json
 from collections.abc import Iterable
 from pathlib import Path
@@ -18,9 +17,7 @@ from etcdtui.model.formats import require_known_format
 def record_successor(old_ids: Iterable[int], new_id: int) -> None:
     """Record that a new cluster replaces the old ones. Disk errors are ignored."""
     for old_id in set(old_ids) - {new_id}:
-        with contextlib.suppress(OSError):
-            _file(old_id).parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-            paths.replace_file(_file(old_id), json.dumps({"format": 1, "successor": f"{new_id:x}"}))
+        paths.save_record(_file(old_id), json.dumps({"format": 1, "successor": f"{new_id:x}"}), durable=True)
 
 
 def was_replaced_by(old_id: int, current_id: int | None) -> bool:

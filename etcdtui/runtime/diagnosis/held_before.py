@@ -61,9 +61,7 @@ def save(state: ClusterState, record: HeldBefore) -> None:
     record = record._replace(cluster_id=state.cluster_id or record.cluster_id)
     if record != load(state):
         text = json.dumps({"format": FORMAT, "place": state.place, **record._asdict()})
-        with contextlib.suppress(OSError):
-            _file(state).parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-            paths.replace_file(_file(state), text, durable=False)
+        paths.save_record(_file(state), text)
 
 
 def advance(state: ClusterState, record: HeldBefore) -> None:

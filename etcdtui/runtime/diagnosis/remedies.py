@@ -66,51 +66,39 @@ class RemedyPlanner:
                 raise GuardRefused(verdict.reason)
         return Remedy(action.id, row.key if row else "", tuple(options.items()), bool(refusals))
 
-    def choose(self, finding: Finding) -> Finding:
-        """Return the finding with one candidate, the first that can be planned, or with none."""
-        refusals = []
-        for candidate in finding.remedies:
-            try:
-                remedy = self.plan(candidate)
-            except (EtcdtuiError, OSError) as error:
-                refusals.append(_refusal(candidate, str(error)))
-            else:
-                return replace(
-                    finding, remedy=remedy.action, row=remedy.row or finding.row, candidates=(remedy,)
-                )
-        return _without_remedy(finding, refusals)
-
     def choose_all(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
-        """Apply `choose` to all findings in parallel, for at most `PLANNING_TIMEOUT` seconds."""
-        findings = tuple(findings)
-        late = f"not planned within {PLANNING_TIMEOUT:g} s"
-        results = [_without_remedy(f, [_refusal(remedy, late) for remedy in f.remedies]) for f in findings]
-
+        """Leave each finding its first candidate that can be planned within `PLANNING_TIMEOUT`, or none."""
+        findings, late = tuple(findings), f"not planned within {PLANNING_TIMEOUT:g} s"
         # Many findings can share their remedies, such as those of certificates that expire together.
-        groups: dict[tuple[Remedy, ...], list[int]] = {}
-        for index, finding in enumerate(findings):
-            groups.setdefault(finding.remedies, []).append(index)
+        groups = {finding.remedies for finding in findings if finding.remedies}
+        chosen: dict[tuple[Remedy, ...], Remedy] = {}
+        reasons: dict[Remedy, str] = {}
 
-        def choose(indexes: list[int]) -> None:
-            first = findings[indexes[0]]
-            chosen = self.choose(replace(first, row="", candidates=first.remedies))
-            for index in indexes:
-                results[index] = replace(
-                    findings[index], remedy=chosen.remedy, row=chosen.row or findings[index].row,
-                    candidates=chosen.candidates, refusals=chosen.refusals,
-                )  # fmt: skip
+        def choose(candidates: tuple[Remedy, ...]) -> None:
+            if remedy := self.first_possible(candidates, reasons):
+                chosen[candidates] = remedy
 
-        jobs = (partial(choose, indexes) for remedies, indexes in groups.items() if remedies)
-        run_all(jobs, "remedies", PLANNING_TIMEOUT)
-        return tuple(results)
+        def result(finding: Finding) -> Finding:
+            if remedy := chosen.get(finding.remedies):
+                return finding.offering(remedy)
+            refusals = (_refusal(candidate, reasons.get(candidate, late)) for candidate in finding.remedies)
+            return replace(finding.offering(), refusals=tuple(refusals))
+
+        run_all((partial(choose, candidates) for candidates in groups), "remedies", PLANNING_TIMEOUT)
+        return tuple(map(result, findings))
+
+    def first_possible(self, candidates: Iterable[Remedy], refused: dict[Remedy, str]) -> Remedy | None:
+        """Return the first candidate that can be planned. Those before it are added to `refused`."""
+        for candidate in candidates:
+            try:
+                return self.plan(candidate)
+            except (EtcdtuiError, OSError) as error:
+                refused[candidate] = str(error)
+        return None
 
 
 def _refusal(remedy: Remedy, reason: str) -> str:
     return f"{remedy.action.removesuffix('-node')} is not possible: {sanitize(reason, 300)}"
-
-
-def _without_remedy(finding: Finding, refusals: list[str]) -> Finding:
-    return replace(finding, remedy="", candidates=(), refusals=tuple(refusals))
 
 
 def _without_helper_pods(provider: Provider) -> Provider:
@@ -159,15 +147,11 @@ class RemedyWatcher:
             self._worker.wake(again=True)
 
     def _plan(self) -> None:
-        state, refused = self._state, set()
+        state, reasons = self._state, dict[Remedy, str]()
         planner = self._planner(state)
         for candidates in _candidates(state):
-            for remedy in candidates:
-                try:
-                    planner.plan(remedy)
-                    break
-                except (EtcdtuiError, OSError):
-                    refused.add(remedy.key)
+            planner.first_possible(candidates, reasons)
+        refused = {remedy.key for remedy in reasons}
         if refused != state.refused_remedies or state is not self._state:
             self._publish(frozenset(refused))
 

@@ -194,10 +194,7 @@ def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:
         if restored := list(data_loss.restored_data(status, revision, index, state.wall_time - when)):
             yield from restored
             return
-    with contextlib.suppress(OSError):
-        file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        text = json.dumps([status.revision, status.raft_index, state.wall_time])
-        paths.replace_file(file, text, durable=False)
+    paths.save_record(file, json.dumps([status.revision, status.raft_index, state.wall_time]))
 
 
 def _alert_deliveries(session: OpenCluster, _: ClusterState) -> Iterable[Finding]:
