@@ -247,12 +247,6 @@ def change_warnings(changes: Changes, db_size: int) -> Iterator[str]:
             yield f"warning: not checked: whether etcd can open {text}"
 
 
-def compacts(settings: MemberSettings) -> bool:
-    """Return whether auto-compaction is enabled and effective."""
-    retention = settings.get(RETENTION, "0")
-    return not any(_compaction_problems(retention, settings.get(MODE), sets_mode=True))
-
-
 def _compaction_problems(retention: str, mode: str, sets_mode: bool) -> Iterator[str]:
     if retention in ("0", "0s"):
         if sets_mode:
