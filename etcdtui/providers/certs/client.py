@@ -95,7 +95,7 @@ def _read(path: str, what: str, expected: re.Pattern[bytes]) -> bytes:
 
 
 def ca_error(certificates: str) -> str:
-    """Return why OpenSSL cannot load CA certificates in PEM format. Empty if it can."""
+    """Return OpenSSL's error for CA certificates in PEM format. Empty if they are usable."""
     try:
         client_context(data=certificates)
     except ssl.SSLError as error:

@@ -1,7 +1,7 @@
 """The rules by which Go's crypto/x509, and so etcd, rejects a certificate chain.
 
 cryptography checks the signatures. Its path validation follows the rules for public web servers, and rejects
-certificates that etcd accepts, such as those with Ed25519 keys.
+certificates that etcd accepts, such as a CA with an Ed25519 key.
 """
 
 from __future__ import annotations

@@ -9,7 +9,7 @@ from dataclasses import replace
 from cryptography import x509
 from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives import serialization
-from cryptography.x509.oid import NameOID
+from cryptography.x509.oid import NameOID, PublicKeyAlgorithmOID
 
 from etcdtui.model.advertised import parse_ip
 from etcdtui.model.facts import CertificateFact, Problem, Role
@@ -52,7 +52,7 @@ def inspect(members: Members) -> tuple[CertificateFact, ...]:
 
 
 def judge(member: MemberTls, role: Role, chain: Chain, members: Members, now: float | None) -> list[Problem]:
-    """Return the problems that a chain would have in a role, including those of its CAs.
+    """Return the problems that a chain and its CAs would have in a role.
 
     The validity periods are judged at the Unix time `now`, and ignored without one.
     The member also counts as its own peer, so that the certificates of a single member let a second one join.
@@ -182,18 +182,29 @@ class _Check:
                 yield from (own for own in self._as_gateway() if own.is_renewable or not is_broken)
         elif role.is_peer and member.peer_hosts and others:
             if role is Role.PEER:
-                yield from usage_problems(self.leaf, "serverAuth")
-                yield from name_problems(self.leaf, member.peer_hosts)
+                yield from self._serves(member.peer_hosts, others)
                 yield from self._verified_by(others, "peer", "serverAuth")
             else:
                 yield from self._source_address(others)
             if role is Role.PEER_CLIENT or not member.settings.get("peer-client-cert-file"):
                 yield from self._as_client("peer", others)
 
+    def _serves(self, hosts: Iterable[str], peers: Members) -> Iterator[Problem]:
+        yield from usage_problems(self.leaf, "serverAuth")
+        yield from name_problems(self.leaf, hosts)
+        # cipher-suites does not apply to TLS 1.3.
+        if self.member.settings.get("tls-max-version") != "TLS1.2":
+            return
+        if any(peer.settings.get("tls-min-version") == "TLS1.3" for peer in peers):
+            yield Problem("is served with tls-max-version TLS1.2, but a peer has tls-min-version TLS1.3")
+        is_rsa = self.leaf.public_key_algorithm_oid == PublicKeyAlgorithmOID.RSAES_PKCS1_v1_5
+        kind, suites = "RSA" if is_rsa else "ECDSA", self.member.settings.get("cipher-suites")
+        if suites and f"_{kind}_" not in suites:
+            yield Problem(f"needs an {kind} cipher, but cipher-suites has none")
+
     def _as_server(self) -> Iterator[Problem]:
         member, client = self.member, self.member.client
-        yield from usage_problems(self.leaf, "serverAuth")
-        yield from name_problems(self.leaf, member.client_hosts)
+        yield from self._serves(member.client_hosts, ())
         advertised = [host for host in member.advertised_hosts if host not in member.client_hosts]
         yield from _warnings(name_problems(self.leaf, advertised), ", which the member advertises to clients")
         trusted = load(client.ca) if client and client.verify else []

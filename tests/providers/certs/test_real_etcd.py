@@ -32,7 +32,7 @@ from tests.support.tools import binaries, etcd, release
 
 HOST = ("127.0.0.1",)
 CA, EXPIRED = Authority(), Authority("expired", days=-1)
-VALIDATED_OPTIONS = {
+NESTED_OPTIONS = {
     "client-cert-auth", "peer-client-cert-auth", "auto-tls", "peer-auto-tls", "client-cert-allowed-hostname",
     "peer-cert-allowed-cn", "peer-cert-allowed-hostname", "peer-skip-client-san-verification",
     "experimental-peer-skip-client-san-verification",
@@ -49,7 +49,7 @@ def test_every_tls_flag_in_the_help_is_known(version):
     flags = set(re.findall(r"(?m)^\s+--([\w-]+)", result.stdout + result.stderr))
     tls = {flag for flag in flags if re.search(r"cert|tls|cipher|secure|\b(key|ca|crl|san)\b", flag)}
     assert "peer-crl-file" in tls
-    assert tls - VALIDATED_OPTIONS - OTHER_OPTIONS <= set(FILE_KINDS)
+    assert tls - NESTED_OPTIONS - OTHER_OPTIONS <= set(FILE_KINDS)
     assert set(FILE_KINDS) <= tls or parse_version(version) < (3, 6)
 
 
@@ -107,7 +107,8 @@ OLD = Authority("old", days=-1, parent=CA)
 SERVER_ONLY, NO_SIGNING = pair("", usages=[SERVER]), x509.KeyUsage(True, *[False] * 8)
 USAGE, DENIED, UNKNOWN = "incompatible key usage", "authentication failed", "unknown authority"
 BUNDLE = {"peer-trusted-ca-file": EXPIRED.pem + CA.pem}
-V35 = (3, 5)
+V35, V358 = (3, 5), (3, 5, 8)
+TLS12, RSA_ONLY = {"tls-max-version": "TLS1.2"}, {"cipher-suites": ["TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"]}
 CASES = {
     "valid": Case({}),
     "expired server": Case(pair("", days=-1), "etcdctl", "bad certificate", "expired"),
@@ -142,7 +143,11 @@ CASES = {
     "forbidden name": Case(peer_under(within("10.0.0.0/8")), "peers", "not permitted", "may not certify"),
     "path within limit": Case(peer_at_depth_two(1)),
     "path too long": Case(peer_at_depth_two(0), "peers", "too many intermediates", "allows only 0"),
-    "SHA-1": Case({}, "peers", "insecure algorithm", "SHA-1", (3, 5, 8)),
+    "SHA-1": Case({}, "peers", "insecure algorithm", "SHA-1", V358),
+    "TLS 1.2": Case(TLS12 | {"cipher-suites": ["TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"]}, since=V358),
+    "TLS versions": Case(TLS12, "peers", "versions", "tls-min", V358, peer={"tls-min-version": "TLS1.3"}),
+    "cipher of another key": Case(TLS12 | RSA_ONLY, "peers", "no cipher suite", "ECDSA cipher", V358),
+    "ciphers with TLS 1.3": Case(RSA_ONLY, since=V358),
     "no names": Case(pair("", names=[]), "etcdctl", "bad certificate", "names: none"),
     "allowed CN": Case({"peer-cert-allowed-cn": ["etcd"]}),
     "other CN": Case({"peer-cert-allowed-cn": ["x"]}, "peers", DENIED, "allowed-cn"),
@@ -170,7 +175,7 @@ def as_file(settings):
         side, key = "peer" if name.startswith("peer-") else "client", name.removeprefix("peer-")
         if "crl" in name:
             config[f"{side.title()}TLSInfo"] = {"CRLFile": value}
-        elif name in FILE_KINDS or name in VALIDATED_OPTIONS:
+        elif name in FILE_KINDS or name in NESTED_OPTIONS:
             config.setdefault(f"{side}-transport-security", {})[re.sub(".*-allowed", "allowed", key)] = value
         else:
             config[name] = value
