@@ -4,11 +4,13 @@ import contextlib
 
 import pytest
 
+from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.endpoint import TunneledEndpoint
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.poller import Poller
+from etcdtui.runtime.session import Session
 from tests.labs.hosts.opened import opened
 from tests.support.delays import assert_delays_change_nothing
 
@@ -23,8 +25,16 @@ STAGES = {
 }
 
 
-@pytest.mark.timeout(600)
-def test_delay_changes_no_plan_and_no_finding(lab, cluster, tmp_path):
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("every_action", [False, pytest.param(True, marks=pytest.mark.long)])
+def test_delay_changes_no_plan_and_no_finding(lab, cluster, tmp_path, monkeypatch, every_action):
+    if not every_action:
+        # Most other actions read files on every host while they are planned.
+        quick = [
+            action for action in ACTIONS if action.id in ("stop-node", "stop-all", "start-all", "promote")
+        ]
+        monkeypatch.setattr(Session, "actions", lambda _session: quick)
+
     @contextlib.contextmanager
     def open_session():
         with opened(lab, tmp_path, hosts=("n1",), connect=0) as seen:
