@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import difflib
 import json
+import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Protocol, runtime_checkable
@@ -139,7 +140,8 @@ def plan_set(request: Request) -> Plan:
 
 def plan_unset(request: Request) -> Plan:
     """Plan to return settings to their defaults on all members."""
-    names = [name for word in request.options["names"].split() for name, _ in split_assignments(word)]
+    # Without its dashes, a flag does not take the next name as its value.
+    names = [name for name, _ in split_assignments(re.sub(r"(?<!\S)-+", "", request.options["names"]))]
     return _plan(request, UNSET.id, f"unset {sanitize(', '.join(names))}", dict.fromkeys(names))
 
 

@@ -27,10 +27,10 @@ ln -s "$(command -v "$etcd")" "$work/trial" && printf %s "$config" >"$work/confi
 "$work/trial" "$@" >"$work/out.log" 2>&1 </dev/null &
 pid=$! n=0
 while kill -0 $pid 2>/dev/null && [ $((n += 1)) -lt 300 ]; do
-    ! grep -sqE '{_SERVING}|failed to publish' "$work"/*.log || n=300
+    ! grep -sqE '{_SERVING}|request is too large' "$work"/*.log || n=300
     sleep 0.1
 done
-kill -0 $pid 2>/dev/null || {{ wait $pid; echo "exit status $?"; pid=; }}
+if kill -0 $pid 2>/dev/null; then echo running; else wait $pid; echo "exit status $?"; pid=; fi
 for log in "$work"/*.log; do head -n 400 "$log"; done
 """
 _LIMIT_OF_TRIAL = re.compile(
@@ -63,9 +63,18 @@ def run_trial(etcd: str, launch: Launch, changes: Changes, run: Callable[[bytes]
     lines.append(shlex.join(["set", "--", *([f"--config-file={work}/config"] if config else flags)]))
     # The braces keep a truncated script from running.
     log = run("\n".join(("{", *lines, _SCRIPT, "exit; }\n")).encode())
-    reason = exit_reason(log.splitlines()).replace(work, "TRIAL")
+    # etcd labels every error of its startup as a failed discovery.
+    reason = exit_reason(log.splitlines()).replace(work, "TRIAL").removeprefix("discovery failed: ")
     if re.search(r"(?m)^exit status [12]$", log) and not _LIMIT_OF_TRIAL.search(reason):
+        if not launch.is_complete and not config:
+            # We may have misread the script. Blame a change only if etcd starts without it.
+            if not changes:
+                raise NodeError(f"its settings are only partly known, and etcd rejects those: {reason}")
+            run_trial(etcd, launch, {}, run)
         return reason
+    if "request is too large" in reason:
+        # Since 3.6, etcd retries this forever instead of serving.
+        return f"max-request-bytes is too small: {reason}"
     if not re.search(_SERVING, log):
-        raise NodeError(f"the trial did not become ready: {reason}")
+        raise NodeError("etcd did not become ready in time" if log.startswith("running") else reason)
     return ""

@@ -61,6 +61,7 @@ def test_trial_touches_nothing_of_the_member(form, minor, tmp_path):
         ({"cipher-suites": "TLS_NOPE"}, "TLS_NOPE"),
         ({"tls-min-version": "TLS1.3", "tls-max-version": "TLS1.2"}, "greater than max"),
         ({"enable-log-rotation": "true"}, "log-outputs"),
+        ({"max-request-bytes": "10"}, "too small"),
         ({"feature-gates": "Nope=true"}, "Nope"),
         ({"auth-token": "jwt,priv-key=missing"}, "auth"),
         ({"compaction-batch-limit": "5", "experimental-compaction-batch-limit": "5"}, "at the same time"),
@@ -88,3 +89,11 @@ def test_wrong_type_in_a_file_is_rejected(line):
 def test_binary_that_cannot_run_is_not_a_rejection(tmp_path):
     with pytest.raises(NodeError):
         run_trial(str(tmp_path / "missing"), Launch(), {}, run)
+
+
+def test_settings_from_a_script_are_rejected_only_because_of_a_change():
+    misread = Launch((Setting("max-wals", "$((2 + 3))", ""),), is_complete=False)
+    for changes in ({}, {"max-snapshots": "3"}):
+        with pytest.raises(NodeError, match="partly known"):
+            run_trial(str(etcd()), misread, changes, run)
+    assert "NOPE" in run_trial(str(etcd()), Launch(is_complete=False), {"cipher-suites": "NOPE"}, run)

@@ -35,8 +35,8 @@ def test_quota_is_raised_under_nospace_and_a_member_that_does_not_start_is_rolle
 
         with pytest.raises(UsageError, match="n1: etcd rejects the settings"):
             prepare(session, "settings-set", options={"settings": "auth-token=jwt,priv-key=missing"})
-        plan = prepare(session, "settings-set", options={"settings": "max-request-bytes=10"})
-        assert "max-request-bytes=10 is below 256KiB" in " ".join(plan.consequences)
+        plan = prepare(session, "settings-set", options={"settings": "max-request-bytes=1000"})
+        assert "max-request-bytes=1000 is below 256KiB" in " ".join(plan.consequences)
 
         result = do(session, "settings-set", override=provider.name, settings="log-outputs=/missing/etcd.log")
         assert result.outcome is Outcome.FAILED and "rolled back: restored" in result.message, result.message

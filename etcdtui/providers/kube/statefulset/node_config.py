@@ -86,5 +86,7 @@ def _in_scripts(provider: KubeProviderBase, owner: Any) -> Iterator[Setting]:
         with contextlib.suppress(ApiError):
             data = config_map_data(provider, config_map)
             for setting in of_script("\n".join(data.values()), f"ConfigMap {config_map}"):
-                if setting.name in TYPES or setting.name in FILE_KINDS or is_version_specific(setting.name):
+                is_known = setting.name in (*TYPES, *FILE_KINDS) or is_version_specific(setting.name)
+                # etcdctl and curl have flags with these names too.
+                if is_known and not (setting.is_flag and setting.name in ("debug", "proxy")):
                     yield setting

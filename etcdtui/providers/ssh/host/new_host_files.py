@@ -13,7 +13,7 @@ from typing import Any
 
 from etcdtui.errors import NodeError
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
-from etcdtui.model.settings.config_file import load, regenerate_config
+from etcdtui.model.settings.config_file import dump, load, regenerate_config
 from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.manifest import etcd_container
@@ -164,42 +164,35 @@ def _flags(settings: Mapping[str, Any]) -> list[str]:
 
 def _manifest(pattern: Source, flags: Mapping[str, str], name: str) -> str:
     """Return a static pod manifest that runs the sibling's image and mounts only etcd's own files."""
-    import yaml
-
     image = image_of(pattern, name)
     files = {posixpath.dirname(str(v)) for k, v in flags.items() if k.endswith("-file") and v}
     for place in files:
         _require(_CERT_DIRS.fullmatch(place), name, f"{place} would be visible to the pod")
     places = {"etcd-data": str(flags["data-dir"]), **{f"files-{n}": p for n, p in enumerate(sorted(files))}}
-    return str(
-        yaml.safe_dump(
-            {
-                "apiVersion": "v1",
-                "kind": "Pod",
-                "metadata": {
-                    "name": "etcd", "namespace": "kube-system",
-                    "labels": {"component": "etcd", "tier": "control-plane"},
-                    "annotations": {ADVERTISED: flags.get("advertise-client-urls", "")},
-                },
-                "spec": {
-                    "hostNetwork": True,
-                    "priorityClassName": "system-node-critical",
-                    "containers": [
-                        {
-                            "name": "etcd", "image": image, "command": ["etcd", *_flags(flags)],
-                            "resources": {"requests": {"cpu": "100m", "memory": "100Mi"}},
-                            "volumeMounts": [
-                                {"name": n, "mountPath": p, "readOnly": n != "etcd-data"}
-                                for n, p in places.items()
-                            ],
-                        }
-                    ],
-                    "volumes": [
-                        {"name": n, "hostPath": {"path": p, "type": "DirectoryOrCreate"}}
+    return dump({
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {
+            "name": "etcd", "namespace": "kube-system",
+            "labels": {"component": "etcd", "tier": "control-plane"},
+            "annotations": {ADVERTISED: flags.get("advertise-client-urls", "")},
+        },
+        "spec": {
+            "hostNetwork": True,
+            "priorityClassName": "system-node-critical",
+            "containers": [
+                {
+                    "name": "etcd", "image": image, "command": ["etcd", *_flags(flags)],
+                    "resources": {"requests": {"cpu": "100m", "memory": "100Mi"}},
+                    "volumeMounts": [
+                        {"name": n, "mountPath": p, "readOnly": n != "etcd-data"}
                         for n, p in places.items()
                     ],
-                },
-            },
-            sort_keys=False, width=100_000,
-        )
-    )  # fmt: skip
+                }
+            ],
+            "volumes": [
+                {"name": n, "hostPath": {"path": p, "type": "DirectoryOrCreate"}}
+                for n, p in places.items()
+            ],
+        },
+    })  # fmt: skip
