@@ -140,6 +140,7 @@ ELSEWHERE = {
     "certs",
     "certs list",
     "change-address",
+    "harden",
 }
 """Commands that need a terminal, hosts or Kubernetes, or that run until they are stopped."""
 PREPARED = {"resume", "finish", "undo", "forget", "run", "upgrade", "downgrade", "free-space", "defrag"}

@@ -15,7 +15,7 @@ from etcdtui.cli.target import choose_several, read_config
 from etcdtui.cli.verdict import is_out_of_service
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
-from etcdtui.model.findings.rules import Rule, cause_of, manual_of, ranked, rule_of, unchecked
+from etcdtui.model.findings.rules import Rule, advice, cause_of, manual_of, ranked, rule_of, unchecked
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
 
@@ -31,7 +31,7 @@ class _Diagnosis(NamedTuple):
     """The result for one cluster."""
 
     findings: tuple[Finding, ...]
-    """Problems by urgency, then requested checks that passed, then checks that could not run."""
+    """Problems by urgency, then requested checks that passed, advice, and checks that could not run."""
     exit_code: int
     summary: str
     """The line to print if there is no problem; otherwise empty."""
@@ -79,7 +79,8 @@ def _diagnose(args: argparse.Namespace, session: Session) -> _Diagnosis:
     passed = [f for f in findings if f.severity is Severity.OK and f.check in ("data", "writes", "clients")]
     checked = plural(sum(endpoint.health is not None for endpoint in report.endpoints), "endpoint")
     summary = f"nothing is wrong{' in the checks that ran' if skipped else ''}: {checked} checked"
-    return _Diagnosis((*problems, *passed, *skipped), exit_code, "" if problems or passed else summary, state)
+    listed = (*problems, *passed, *advice(findings), *skipped)
+    return _Diagnosis(listed, exit_code, "" if problems or passed else summary, state)
 
 
 def _reply(args: argparse.Namespace, session: Session) -> Reply:
@@ -87,7 +88,7 @@ def _reply(args: argparse.Namespace, session: Session) -> Reply:
 
     result = _diagnose(args, session)
     skipped = unchecked(result.findings)
-    shown = [finding for finding in result.findings if finding not in skipped]
+    shown = [finding for finding in result.findings if finding.is_problem or finding.severity is Severity.OK]
     text = _headline(shown[0]) if shown else result.summary
     if len(shown) > 1:
         text += f" (and {len(shown) - 1} more)"
@@ -99,7 +100,7 @@ def _reply(args: argparse.Namespace, session: Session) -> Reply:
 
 
 def _rule(finding: Finding) -> Rule | None:
-    return rule_of(finding) if finding.is_problem else None
+    return rule_of(finding) if finding.is_problem or finding.severity is Severity.ADVICE else None
 
 
 def _headline(finding: Finding) -> str:

@@ -14,6 +14,8 @@ class Severity(StrEnum):
     OK = "ok"
     WARNING = "warning"
     CRITICAL = "critical"
+    ADVICE = "advice"
+    """Only for findings: an optional improvement. It affects no exit code and no alert."""
     NOT_CHECKED = "not checked"
     """Only for findings: the check could not run."""
 

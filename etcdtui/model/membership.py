@@ -308,3 +308,18 @@ def cluster_id(members: Iterable[int]) -> int:
 
 def _sha1_id(text: bytes) -> int:
     return int.from_bytes(hashlib.sha1(text, usedforsecurity=False).digest()[:8], "big")
+
+
+def hardening_changes(settings: Mapping[str, str]) -> dict[str, str | None]:
+    """Return the changes that prevent etcd from starting with an empty data directory.
+
+    With initial-cluster-state ``new``, it could bootstrap a second cluster. If initial-cluster lists other
+    members, it would rejoin under its old ID and vote without the writes that it had acknowledged.
+    """
+    changes: dict[str, str | None] = {"initial-cluster-state": "existing"}
+    name, urls = settings.get("name"), settings.get("initial-advertise-peer-urls")
+    if name and urls:
+        # etcd refuses to start if both discovery and initial-cluster are set.
+        changes |= dict.fromkeys(key for key in settings if key.startswith("discovery"))
+        changes["initial-cluster"] = initial_cluster_flag({name: urls})
+    return {key: value for key, value in changes.items() if settings.get(key) != value}

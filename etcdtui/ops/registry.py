@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.model.health import Remedy
-from etcdtui.ops import addresses, auth, bootstrap, keys, nodes, settings, start_all
+from etcdtui.ops import addresses, auth, bootstrap, harden, keys, nodes, settings, start_all
 from etcdtui.ops.backups import actions as backup_actions
 from etcdtui.ops.certs import actions as certs_actions
 from etcdtui.ops.engine.action import Action, Request, Scope
@@ -49,6 +49,7 @@ ACTIONS: tuple[Action, ...] = (
     maintenance_actions.DEFRAG_MEMBER,
     maintenance_actions.FREE_SPACE,
     maintenance_actions.DISARM_ALARM,
+    harden.HARDEN,
     certs_actions.RENEW,
     certs_actions.ROTATE_CA,
     purge_actions.PURGE,

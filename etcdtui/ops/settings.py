@@ -39,6 +39,7 @@ from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.node_files import FileEdit
 
 LOG_LINES = 500
+_PASSWORD = re.compile(r"""([-_]password"?[=:\s]\s*(?:- )?)("[^"\n]*"|'[^'\n]*'|\S+)""", re.IGNORECASE)
 _LOGGED = ("snapshot-count", "heartbeat-interval", "election-timeout", "max-request-bytes", "pre-vote", MODE)
 """Settings that etcd's log line ``starting an etcd server`` reports in a comparable form."""
 
@@ -238,22 +239,27 @@ def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes:
 
 
 def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[str]:
-    """Yield a diff for each file, and the provider's remarks. Nodes with the same diff share it."""
+    """Yield a diff for each file, and the provider's remarks."""
+    yield from diff_lines(edits)
+    remarks = (managed(provider).settings_remarks(node, own) for node, own in sorted(edits.items()))
+    yield from dict.fromkeys(remark for own in remarks for remark in own)
+
+
+def diff_lines(edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[str]:
+    """Yield a diff for each file. Nodes with the same diff share it."""
     diffs: dict[tuple[str, ...], list[str]] = {}
-    remarks: dict[str, None] = {}
     for node, own in sorted(edits.items()):
-        remarks |= dict.fromkeys(managed(provider).settings_remarks(node, own))
         for edit in own:
             diffs.setdefault((edit.path, *_diff(edit)), []).append(node)
     for (path, *lines), names in diffs.items():
         yield sanitize(f"{path} ({', '.join(names)}):")
         yield from (f"  {sanitize(line, 600)}" for line in lines)
-    yield from remarks
 
 
 def _diff(edit: FileEdit) -> Iterable[str]:
     """Return only the changed lines. Other lines may hold passwords, and the review is stored in the plan."""
-    lines = list(difflib.unified_diff(edit.before.splitlines(), edit.after.splitlines(), n=0, lineterm=""))
+    before, after = (_PASSWORD.sub(r"\1(hidden)", text).splitlines() for text in (edit.before, edit.after))
+    lines = list(difflib.unified_diff(before, after, n=0, lineterm=""))
     return (f"{line[0]} {line[1:].strip()}" for line in lines[2:] if not line.startswith("@@"))
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import PLANNED_WORK
-from etcdtui.model.findings.rules import cause_of, manual_of, ranked, unchecked
+from etcdtui.model.findings.rules import advice, cause_of, manual_of, ranked, unchecked
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ui.render import SIGN
@@ -20,7 +20,7 @@ _ALWAYS_LISTED = (PLANNED_WORK, "data")
 def finding_lines(
     findings: Iterable[Finding], remedies: Mapping[str, str], *, details: bool = False, fold: bool = False
 ) -> Iterator[Line]:
-    """Yield the problems by urgency, then the checks that could not run, then the checks that passed.
+    """Yield the problems by urgency, then advice, checks that could not run, and checks that passed.
 
     Args:
         remedies: the title and key of every available action, by ID.
@@ -30,7 +30,7 @@ def finding_lines(
     findings, previous = tuple(findings), ""
     passed = [finding for finding in findings if finding.severity is Severity.OK]
     listed = [finding for finding in passed if not fold or finding.check in _ALWAYS_LISTED]
-    for finding in (*ranked(findings), *unchecked(findings), *listed):
+    for finding in (*ranked(findings), *advice(findings), *unchecked(findings), *listed):
         if finding.follows:
             yield (Span(f"{_INDENT}└ {sanitize(finding.check)}: {sanitize(finding.message)}", "dim"),)
             continue

@@ -59,6 +59,7 @@ SIGN = {
     Severity.CRITICAL: ("✖", "bad"),
     Severity.WARNING: ("▲", "warn"),
     Severity.OK: ("✔", "ok"),
+    Severity.ADVICE: ("i", "dim"),
     Severity.NOT_CHECKED: ("?", "dim"),
 }
 COLUMNS_IN_DETAILS = frozenset({"errors", "is_leader", "is_learner", "rtt", "age"})

@@ -53,12 +53,6 @@ def tls(root: Path, size: int, version: str) -> Iterator[Staged]:
 def ssh(root: Path, size: int, version: str) -> Iterator[Staged]:
     """Run each member on its own SSH host entry, with all of them behind a jump host."""
     with sshds(root, 2) as servers, running(root / "c", size, version) as cluster:
-        # A member that still has its bootstrap flags is the finding "initial state".
-        for proc in cluster.procs:
-            proc.kill()
-            proc.argv[proc.argv.index("--initial-cluster-state") + 1] = "existing"
-        cluster.start()
-        cluster.wait_healthy()
         key = keygen(root / "id")
         for server in servers:
             server.authorize(key)

@@ -165,7 +165,7 @@ RULES = (
          "a node runs no member of this cluster",
          "A membership change was interrupted or made manually.", "op-guide/runtime-configuration/"),
     Rule("initial state",
-         "a member would start with an empty data directory if its data were lost",
+         "advice: a member would start with an empty data directory if its data were lost",
          "Its --initial-cluster-state is still new, or its --initial-cluster lists other members. "
          "It would vote without the writes that it acknowledged.",
          "op-guide/configuration/"),
@@ -230,7 +230,7 @@ def link_causes(findings: Iterable[Finding]) -> tuple[Finding, ...]:
 def cause_of(finding: Finding) -> str:
     """Return the cause of a problem in a sentence; empty for a consequence of another finding."""
     rule = rule_of(finding)
-    if not finding.is_problem or finding.follows:
+    if finding.severity in (Severity.OK, Severity.NOT_CHECKED) or finding.follows:
         return ""
     return finding.cause or (rule.cause if rule is not None else "")
 
@@ -240,6 +240,10 @@ def manual_of(finding: Finding) -> str:
     if finding.remedy or finding.follows:
         return ""
     return finding.manual or next(iter(finding.refusals), "")
+
+
+def advice(findings: Iterable[Finding]) -> tuple[Finding, ...]:
+    return tuple(finding for finding in findings if finding.severity is Severity.ADVICE)
 
 
 def unchecked(findings: Iterable[Finding]) -> tuple[Finding, ...]:

@@ -5,6 +5,7 @@ Such a voter would vote for any candidate, even one that lacks writes the voter 
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
@@ -12,13 +13,16 @@ from dataclasses import dataclass, replace
 from etcdtui.errors import GuardRefused, NotOffered, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Node, RunState
 from etcdtui.model.quorum import TRANSFER_LAG, is_responding, quorum_of
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
+from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.last_seen import LastSeen, last_seen
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import DataInspectable
+from etcdtui.providers.capabilities import DataInspectable, HasHosts
 from etcdtui.providers.data_dir import StoredData, find_gap, newest
+from etcdtui.providers.node_config import HasNodeConfig
 
 _CLUSTER_DATA_VERBS = ("data.shelve", "data.copy", "node.force-new")
 """Verbs that require the node's data to belong to one of the plan's clusters."""
@@ -171,12 +175,24 @@ def check_start(provider: Provider, state: ClusterState, name: str) -> StartChec
     if held.empty:
         check = _check_empty(provider, state, node, held)
         return replace(check, hint=f"{UNDO}; else {check.hint}") if held.archived else check
+    if held.members != 1 and (where := _force_new_source(provider, name)):
+        text = f"{sanitize(name)} has {FORCE_NEW_CLUSTER} set, which would split it from the cluster"
+        return StartCheck(name, held, text, f"remove the setting from {sanitize(where, 200)}")
     last = last_seen(held.cluster_id, state).get(held.member_id)
     if last is None or held.raft_index >= last.raft_index or _is_outdated(state, last):
         return StartCheck(name, held)
     text = f"{sanitize(name)} holds older data than before: {held.sentence()}"
     was = f"at {last.when} it was at revision {last.revision}, raft index {last.raft_index}"
     return StartCheck(name, held, f"{text}; {was}", overridable=True)
+
+
+def _force_new_source(provider: Provider, node: str) -> str:
+    """Return the file in which force-new-cluster is enabled; empty if it is not, or if that is unknown."""
+    if isinstance(provider, HasHosts) and isinstance(provider, HasNodeConfig):
+        with contextlib.suppress(ProviderError, OutcomeUnknown):
+            if is_enabled(settings := provider.node_config(node).settings, FORCE_NEW_CLUSTER):
+                return settings.values[FORCE_NEW_CLUSTER].where
+    return ""
 
 
 def check_votes(provider: Provider, state: ClusterState, check: StartCheck) -> StartCheck:
@@ -248,7 +264,9 @@ def _check_empty(provider: DataInspectable, state: ClusterState, node: Node, hel
         enough = count == 2 or sum(map(is_responding, state.voters)) >= quorum_of(count)
         safe = enough or all(status.revision <= 1 for status in state.answers)
         text = f"{name} holds no data, and too few members are running to check whether it lost any"
-        return StartCheck(node.name, held, "" if safe else text, START_OTHERS)
+        if enough or not safe:
+            return StartCheck(node.name, held, "" if safe else text, START_OTHERS)
+    # A cluster also looks new if the running members have lost their data, so read the other disks.
     others, unread = _data_of_others(provider, state, node)
     best = newest(data for data in others.values() if data.has_writes)
     if best is not None and best.members != 2:

@@ -111,7 +111,8 @@ class NodeCapabilities:
         return self._configurable_host(node).data_dir.restore_disks()
 
     def describe_archive(self, node: str, archive_id: str) -> str:
-        return self._configurable_host(node).data_dir.describe_archive(f"shelf-{archive_id}")
+        move = self._configurable_host(node).data_dir.describe_archive(f"shelf-{archive_id}")
+        return f"{move}; set initial-cluster to {node} alone and initial-cluster-state to existing"
 
     def archive(self, node: str, archive_id: str) -> str:
         return self._configurable_host(node).data_dir.archive(archive_id)

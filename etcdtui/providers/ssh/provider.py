@@ -541,7 +541,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return replace(node, client_url=host.served_at(node.client_url))
 
     def describe_require_data(self, node: str) -> str:
-        return f"set initial-cluster of {node} to list only itself"
+        return f"set initial-cluster of {node} to list only itself, unless that needs a restart"
 
     def require_data(self, node: str) -> str:
         return self._host(node).data_dir.require()

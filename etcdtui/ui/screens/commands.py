@@ -52,6 +52,7 @@ SYNONYMS: Mapping[str, str] = {
     "action.salvage": "corrupt rescue repair wal",
     "action.settings-set": "set flags config quota edit",
     "action.settings-unset": "flags config default reset",
+    "action.harden": "initial-cluster-state existing",
     "action.change-address": "address ip dns move",
     "action.certs-renew": "certs tls ssl expired",
     "action.certs-rotate-ca": "certs tls ssl authority",

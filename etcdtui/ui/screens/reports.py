@@ -14,7 +14,7 @@ from textual.timer import Timer
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import findings
-from etcdtui.model.findings.rules import ranked
+from etcdtui.model.findings.rules import advice, ranked
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.quorum import loss_sentence
 from etcdtui.model.space import space_of
@@ -209,7 +209,7 @@ class HealthScreen(Panel[Finding]):
 
     def on_key(self, event: Key) -> None:
         """If the key's action fixes a finding, close the panel with the most urgent such finding."""
-        for finding in ranked(self._report.findings):
+        for finding in (*ranked(self._report.findings), *advice(self._report.findings)):
             if event.key in self._keys.get(finding.remedy, "").split(","):
                 event.stop().prevent_default()
                 self.dismiss(finding)

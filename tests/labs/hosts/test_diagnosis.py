@@ -29,7 +29,7 @@ def test_member_at_its_memory_limit_is_reported(lab: Lab, cluster: LabCluster, t
         resolve_incident(
             "A member reaches its memory limit.", cli, "lab",
             manual=lambda _: (limit("infinity"), node.run("systemctl", "start", "etcd.service")),
-            remaining=("memory", "restarts", "initial state", "known issues"),
+            remaining=("memory", "restarts", "known issues"),
         )  # fmt: skip
     finally:
         limit("infinity")

@@ -48,13 +48,10 @@ def test_wiped_host_cannot_form_a_quorum_with_a_lagging_host(
         seen.settled(2)
         with pytest.raises(GuardRefused, match=r"and member \w+ has run"):
             seen.act("start-node", loses.name)
-        assert seen.provider.hosts()[keeps.name].etcd.settings["initial-cluster-state"] == "existing"
+        assert seen.provider.hosts()[keeps.name].etcd.settings["initial-cluster-state"] == "new"
         seen.done("replace-member", loses.name)
         seen.settled()
-        if kinds[2] == "static":
-            # Changing the manifest restarts the pod, so that is left to its next restart.
-            assert len(bootstrapping(seen)) == 1
-            seen.done("restart-node", loses.name)
+        seen.done("harden", restart=True)
         assert bootstrapping(seen) == []
     output = cluster.etcdctl(loses, "get", "key", "--prefix", "--keys-only")
     assert len(output.split()) == 10

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import threading
 import time
 from functools import partial
@@ -63,7 +62,6 @@ def collect(
 
 
 def test_systemd_static_pod_and_process_are_found_stopped_and_started(hosts: Lab, tmp_path: Path) -> None:
-    """Uses a fresh cluster, because a start by etcdtui sets the initial cluster state to ``existing``."""
     lab = hosts
     LabCluster(lab, MIXED).up()
     with opened(lab, tmp_path) as seen:
@@ -88,10 +86,7 @@ def test_systemd_static_pod_and_process_are_found_stopped_and_started(hosts: Lab
         seen.until(lambda s: len([n for n in s.nodes if n.run_state is RunState.STOPPED]) == 3)
         seen.done("start-all")
         seen.settled(timeout=60)
-        # The manifest is changed so that the node neither bootstraps nor joins if it loses its data.
-        existing = manifest.replace("initial-cluster-state=new", "initial-cluster-state=existing")
-        existing = re.sub(r"(--initial-cluster=)\S*(n2=http[^,\s]+)\S*", r"\1\2", existing)
-        assert lab["n2"].run("cat", MANIFEST_FILE) == existing != manifest
+        assert lab["n2"].run("cat", MANIFEST_FILE) == manifest
         assert not lab["n2"].run("sh", "-c", f"ls {ASIDE} 2>/dev/null || :")
         for name in ("n1", "n2", "n3"):
             before = seen.row(name).node.pid

@@ -101,7 +101,11 @@ LOST, NONE = "n3 has lost its data: /data holds no data, and ", "n3 holds no dat
          f"{NONE}n1 has some", None),
         # A new cluster that is started node by node: nothing was written yet.
         (unlisted(ALL_DOWN), Disks(n1=replace(bootstrapped(1), raft_term=2), n2=EMPTY, n3=EMPTY), "", None),
-        (says(never_started(simple(3, down=(2, 3))), revision=1), Disks(n3=EMPTY), "", ["n3"]),
+        (says(never_started(simple(3, down=(2, 3))), revision=1),
+         Disks(n1=bootstrapped(1), n2=EMPTY, n3=EMPTY), "", ["n3", "n1", "n2"]),
+        # The cluster only looks new: n1 was started empty, and the stopped n2 still has the data.
+        (says(never_started(simple(3, down=(2, 3))), revision=1),
+         Disks(n1=bootstrapped(1), n2=full(2), n3=EMPTY), f"{NONE}n2 has some", None),
         (unlisted(ALL_DOWN), Disks(n1=full(1, members=2), n2=EMPTY, n3=EMPTY), "", None),
         (ALL_DOWN, Disks(n1=EMPTY, n2=None, n3=EMPTY), f"{LOST}member 3 has run", None),
     ],

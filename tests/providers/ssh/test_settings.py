@@ -11,6 +11,7 @@ import pytest
 import yaml
 
 from etcdtui.errors import NodeError
+from etcdtui.model.membership import hardening_changes
 from etcdtui.model.settings.environment import parse_environment_file
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
@@ -26,7 +27,6 @@ from etcdtui.providers.ssh.host.settings import (
     changed_manifest,
     closest_address,
     exec_start,
-    for_data_only,
     member_name,
     with_host,
 )
@@ -279,4 +279,4 @@ ALONE = {"initial-cluster": "a=http://a:2380,a=http://a:2381", "initial-cluster-
 def test_member_with_data_is_configured_not_to_start_without_it(
     settings: dict[str, str], changes: dict[str, str | None]
 ) -> None:
-    assert for_data_only(settings) == changes
+    assert hardening_changes(settings) == changes

@@ -376,7 +376,7 @@ def test_exited_unit_without_etcd_is_started_with_restart() -> None:
     states = [describe(parse_probe(text + more), detected, SshHost(), "")[0] for more in ("", runs)]
     assert states == [RunState.STOPPED, RunState.RUNNING]
     host: Any = SimpleNamespace(etcd=detected, require=lambda _: None, unit_property=lambda _: "exited")
-    service = Service(host, cast("Any", None), cast("Any", None))
+    service = Service(host, cast("Any", None))
     assert service.command("start").argv[1] == "restart"
 
 

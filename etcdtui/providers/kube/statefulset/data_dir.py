@@ -125,7 +125,8 @@ class DataDir:
     def describe_archive(self, node: str, archive_id: str) -> str:
         place = self._pods.place(node)
         moved = f"mv {place.data_dir}/member {place.beside(f'shelf-{archive_id}')}/"
-        return f"{self._pods.describe(node)}; {moved}"
+        edit = f"; set {_STATE} to existing in its ConfigMap" if self._client.state().etcd.own_file else ""
+        return f"{self._pods.describe(node)}; {moved}{edit}"
 
     def archive(self, node: str, archive_id: str) -> str:
         """Archive a stopped node's data on the same PVC and return a message with the archive path.
@@ -282,7 +283,12 @@ class DataDir:
     ) -> str:
         flags = [*restore_flags(node, initial_cluster, token), "--data-dir", self._pods.place(node).data_dir]
         command = f"etcdutl snapshot restore {FILE} {shlex.join(flags)}"
-        return f"in {self._pods.describe(node)}: {snapshot} > {FILE}; {command}"
+        edit = (
+            "; set initial-cluster and its token in its ConfigMap"
+            if self._client.state().etcd.own_file
+            else ""
+        )
+        return f"in {self._pods.describe(node)}: {snapshot} > {FILE}; {command}{edit}"
 
     def restore_node(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0

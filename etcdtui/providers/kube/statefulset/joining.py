@@ -199,7 +199,8 @@ class Joining:
         if change.files:
             self._client.require_permissions(permissions.PATCH_FILES)
             path = self._path(next(iter(change.files)))
-        return short_call("PATCH", path, f"{CLUSTER}, {STATE}: existing")
+        strategy = "" if change.files and not change.container else ", updateStrategy: OnDelete"
+        return short_call("PATCH", path, f"{CLUSTER}, {STATE}: existing{strategy}")
 
     def prepare(self, members: Mapping[str, str]) -> str:
         """Configure new pods to join the given members, and return a summary.

@@ -11,14 +11,15 @@ from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered
 from etcdtui.model.formats import newer
-from etcdtui.model.membership import initial_cluster_flag, restore_flags
+from etcdtui.model.membership import hardening_changes, initial_cluster_flag, restore_flags
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, inspect, measure
 from etcdtui.providers.ssh.connection.shell import TAKE, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files, sha256, stamp
 from etcdtui.providers.ssh.host.host import RECORDS
-from etcdtui.providers.ssh.host.settings import change_settings, for_data_only, owner, read
+from etcdtui.providers.ssh.host.settings import change_settings, owner, read
 from etcdtui.providers.ssh.host.tools import FIND_TOOL, tool_arguments
 from etcdtui.providers.ssh.host.writer import WRITER
 
@@ -118,29 +119,21 @@ class DataDir:
 
     def require(self) -> str:
         """Reduce an added member's initial-cluster to itself, so that it cannot start without its data."""
-        name = self.host.name
-        if self.host.etcd.manager is ServiceManager.STATIC_POD:
-            # Changing the manifest would make the kubelet restart etcd immediately.
-            return f"{name}: its manifest still lists the other members until etcdtui next starts it"
-        self.mark_existing()
-        return f"{name}: does not start without its data"
+        host, source = self.host, read(self.host)
+        if changes := hardening_changes(source.settings):
+            if source.manager is not ServiceManager.SYSTEMD and not source.config_file:
+                # The kubelet restarts etcd if its manifest changes, and a process keeps its command line.
+                return (
+                    f"{host.name}: not changed, because that needs a restart: run `etcdtui harden --restart`"
+                )
+            change_settings(self.files, source, changes)
+        return f"{host.name}: does not start without its data"
 
     def restore_disks(self) -> tuple[Disk, ...]:
         """Return the file systems of the data directory and of the home directory, used for the upload."""
         host = self.host
         home = checked(host.shell.run(["sh", "-c", "cd && pwd"]), host.name).text.strip()
         return measure(host.name, lambda argv: self.files.run(argv).out, self._full_path(), home)
-
-    def mark_existing(self) -> None:
-        """If the member has data, configure it so that it cannot start without that data.
-
-        See `for_data_only`.
-        """
-        host = self.host
-        if host.configured.command or not host.etcd.data_dir or not self.holds_member():
-            return
-        if changes := for_data_only(host.etcd.settings):
-            change_settings(self.files, read(host), changes)
 
     @property
     def _shown(self) -> str:
@@ -156,9 +149,10 @@ class DataDir:
         host, name = self.host, f"shelf-{archive_id}"
         host.require_stopped("archived")
         before = read(host)
+        changes = hardening_changes(before.settings)
         note = json.dumps({key: before.settings.get(key) for key in MEMBERSHIP_SETTINGS}).encode()
         self._run(TAKE + _NOTE, self.path(), name, NOTE, str(len(note)), stdin=note)
-        if changes := for_data_only(host.etcd.settings):
+        if changes or FORCE_NEW_CLUSTER in before.manifest_text:
             # Do this before moving the data, so that the empty node can neither bootstrap nor join a cluster.
             change_settings(self.files, before, changes)
         return self._move(name)
@@ -214,7 +208,9 @@ class DataDir:
         flags = [*restore_flags(host.member_name, members, token), "--data-dir", data]
         argv = [tool.text.strip(), "snapshot", "restore", Path(snapshot).name, *flags]
         owned = f"chown -R --reference={shlex.quote(data)} {shlex.quote(f'{data}/member')}"
-        return self.host.shell.describe(f"sftp put {shlex.quote(snapshot)}; {shlex.join(argv)}; {owned}")
+        return self.host.shell.describe(
+            f"sftp put {shlex.quote(snapshot)}; {shlex.join(argv)}; {owned}; set initial-cluster-token"
+        )
 
     def restore(
         self,

@@ -7,13 +7,12 @@ from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.events import Severity
-from etcdtui.model.findings.base import warning
+from etcdtui.model.findings.base import problem, warning
 from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.membership import hardening_changes
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.sudo import Root
-from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.settings import for_data_only
 from etcdtui.providers.ssh.host.supervision import Action
 
 CHECK = "drift"
@@ -33,23 +32,25 @@ def drift(hosts: Mapping[str, EtcdHost], state: ClusterState) -> tuple[Finding, 
 
 
 def _bootstrapping(hosts: Mapping[str, EtcdHost]) -> Iterator[Finding]:
-    """Yield a finding about hosts where etcd would bootstrap or vote again if it lost its data."""
+    """Yield advice about hosts where etcd would bootstrap or vote again if it lost its data."""
     if names := [sanitize(host.name) for host in hosts.values() if _starts_empty(host)]:
-        text = f"{', '.join(names)}: would start with an empty data directory after a data loss"
-        remedy = "a restart with etcdtui updates initial-cluster-state and initial-cluster"
-        yield Finding("initial state", Severity.WARNING, f"{text}; {remedy}", "rolling-restart")
+        text = f"{', '.join(names)}: would start with an empty data directory; `harden` prevents that"
+        # Planning a remedy reads root's files, and advice does not justify a password prompt.
+        would_prompt = any(host.shell.root is Root.PASSWORD for host in hosts.values())
+        remedies = (
+            () if would_prompt else (Remedy("harden"), Remedy("harden", options=(("restart", "true"),)))
+        )
+        yield problem(Severity.ADVICE, "initial state", text, *remedies)
 
 
 def _starts_empty(host: EtcdHost) -> bool:
-    kept = host.configured.command or host.etcd.refusal(Action.CONFIGURE)[0]
+    kept = (host.configured.command and not host.configured_file) or host.etcd.refusal(Action.CONFIGURE)[0]
     if not host.etcd.data_dir or host.available or kept:
         return False
     settings = {**host.etcd.settings, **host.etcd.next_settings}
     state = settings.get("initial-cluster-state", "")
     if state == "existing":
-        # For a manually started process, the next start uses the saved command line, not the current flags.
-        is_manual = host.etcd.manager is ServiceManager.PROCESS
-        return not is_manual and "initial-cluster" in for_data_only(settings)
+        return "initial-cluster" in hardening_changes(settings)
     # Without root, a missing setting may just be in a file that we cannot read.
     return state == "new" or (not state and host.shell.root in (Root.IS, Root.SUDO))
 

@@ -62,7 +62,7 @@ class EtcdHost(Host):
     def service(self) -> Service:
         from etcdtui.providers.ssh.host.service import Service
 
-        return Service(self, self.log, self.data_dir)
+        return Service(self, self.log)
 
     @cached_property
     def log(self) -> Log:

@@ -8,7 +8,7 @@ import re
 from dataclasses import replace
 
 from etcdtui.errors import NodeError
-from etcdtui.model.settings.arguments import of_argv, without_force_new
+from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import Launch, listen_addresses, resolve
 from etcdtui.model.settings.environment import of_environment, parse_environment_file
 from etcdtui.model.settings.setting import Setting, describe
@@ -20,7 +20,7 @@ from etcdtui.providers.ssh.host import detect
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import command_in, read_pod
-from etcdtui.providers.ssh.host.probe import ProbeResult, Process
+from etcdtui.providers.ssh.host.probe import ProbeResult, Process, stopped_manifest
 from etcdtui.providers.ssh.host.settings import closest_address
 from etcdtui.providers.ssh.host.shell_command import is_server
 from etcdtui.providers.ssh.host.tls_content import TLS_CONTENT, tls_file
@@ -203,9 +203,8 @@ def read_launch(host: Host, probe: ProbeResult, texts: dict[str, str]) -> Launch
                 problems.append(f"the environment file {sanitize(path, 200)} of {where} does not exist")
     elif service.manager is ServiceManager.STATIC_POD and service.manifest:
         argv, env, _ = command_in(read_pod(service.manifest, read))
-        where, variables = service.manifest, of_environment(env, service.manifest)
-        # etcdtui removes this flag from the manifest before it starts the pod.
-        argv = without_force_new(argv)
+        where = stopped_manifest(service.manifest) if probe.manifest == "aside" else service.manifest
+        variables = of_environment(env, where)
     given, text = (*variables, *of_argv(argv, where)), ""
     if path := resolve(given).get("config-file"):
         path = posixpath.join(cwd or "/", path)
@@ -213,5 +212,5 @@ def read_launch(host: Host, probe: ProbeResult, texts: dict[str, str]) -> Launch
             if process and process.contained and not read(path):
                 path = f"/proc/{process.pid}/root{path}"
             text = read(path)
-    is_complete = is_exact or (where == service.manifest and len(argv) > 1 and not path)
+    is_complete = is_exact or (bool(service.manifest) and len(argv) > 1 and not path)
     return Launch(given, argv if is_exact else (), path, text, is_complete, tuple(problems))

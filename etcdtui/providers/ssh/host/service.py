@@ -11,17 +11,13 @@ from dataclasses import dataclass, replace
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
-from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.providers.ssh.connection.shell import TIMEOUT, checked, shown
-from etcdtui.providers.ssh.host.data_dir import DataDir
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager, is_configured
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.log import Log
 from etcdtui.providers.ssh.host.probe import Process, stopped_manifest
-from etcdtui.providers.ssh.host.settings import for_data_only
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action, supervisor_of
-from etcdtui.providers.ssh.host.writer import WRITER
 
 PROBE_WAIT = 15.0
 """Timeout in seconds for a probe during a change. It is long so that a busy host does not abort it."""
@@ -46,16 +42,6 @@ if link=$(readlink -- "$from") && [ "$link" = "${link#/}" ]; then
     else case $link in "${there##*/}"/*) link=${link#*/};; *) link=../$link;; esac; fi
     ln -s -- "$link" "$to" && rm -- "$from"
 else mv -n -- "$from" "$to"; fi && [ -e "$to" ] && [ ! -e "$from" ]
-"""
-# --force-new-cluster is for one start only, so it is removed before the next start.
-_UNFORCE = f"""
-set -e
-if grep -qs -e --{FORCE_NEW_CLUSTER} -- "$1"; then
-    file=$(real "$1")
-    trap 'rm -f -- "$file.etcdtui-part"' EXIT
-    sed /--{FORCE_NEW_CLUSTER}/d -- "$file" | stage "$file"
-    commit "$file.etcdtui-part" "$file"
-fi
 """
 _SPAWN = """
 log=$1 pidfile=$2 folder=$3; shift 3
@@ -86,19 +72,6 @@ class Command:
 def _move(source: str, target: str) -> Command:
     return Command(
         ["sh", "-c", _MOVE, "sh", source, target], root=True, description=f"mv -n {source} {target}"
-    )
-
-
-def move_in(host: Host) -> Command:
-    """Return the command that moves a static pod's manifest back into the manifest directory."""
-    return _move(stopped_manifest(host.etcd.manifest), host.etcd.manifest)
-
-
-def _start_pod(host: Host) -> Command:
-    command = move_in(host)
-    manifest = host.etcd.manifest
-    return replace(
-        command, argv=["sh", "-c", WRITER + _UNFORCE + _MOVE, "sh", stopped_manifest(manifest), manifest]
     )
 
 
@@ -178,8 +151,8 @@ class Service:
     Methods that contact the host raise ProviderError if it is unreachable.
     """
 
-    def __init__(self, host: Host, log: Log, data_dir: DataDir) -> None:
-        self.host, self._log, self._data_dir = host, log, data_dir
+    def __init__(self, host: Host, log: Log) -> None:
+        self.host, self._log = host, log
         self._planned: dict[str, str] = {}
         """The commands that the review showed, by verb."""
 
@@ -196,9 +169,6 @@ class Service:
             )
         # Build the command now, because the detected service may have changed since the plan was created.
         command = self.command("start")
-        if host.etcd.refusal(Action.CONFIGURE) == ("", ""):
-            self._data_dir.mark_existing()
-            command = self.command("start")
         waits = self._restart_delay()
         ended = host.unit_property("ExecMainPID") if waits else ""
         self.run(command)
@@ -345,7 +315,7 @@ class Service:
                     ["systemctl", "restart" if exited else verb, "--no-block", detected.unit], root=True
                 )
             case ServiceManager.STATIC_POD, "start":
-                return _start_pod(host)
+                return _move(stopped_manifest(detected.manifest), detected.manifest)
             case ServiceManager.STATIC_POD, "stop":
                 return _move(detected.manifest, stopped_manifest(detected.manifest))
             case ServiceManager.SUPERVISED, _:
@@ -373,14 +343,8 @@ class Service:
 
     def describe_command(self, verb: str, pid: int | None) -> str:
         """Describe the command for ``start``, ``stop`` or ``kill`` in a review. Raises NodeError."""
-        host = self.host
-        self._planned[verb] = text = self._describe(self.command(verb, pid))
-        kept = host.configured.command or host.etcd.refusal(Action.CONFIGURE)[0]
-        if verb != "start" or kept or not for_data_only(host.etcd.settings):
-            return text
-        return (
-            f"{text}; if it has data, it will no longer start without it (initial-cluster: itself, existing)"
-        )
+        self._planned[verb] = self._describe(self.command(verb, pid))
+        return self._planned[verb]
 
 
 @contextlib.contextmanager

@@ -12,8 +12,7 @@ from functools import partial
 from urllib.parse import urlsplit, urlunsplit
 
 from etcdtui.errors import NodeError
-from etcdtui.model.membership import initial_cluster_flag
-from etcdtui.model.settings.arguments import changed_flags, parse_flags
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, changed_flags, parse_flags
 from etcdtui.model.settings.config_file import changed_file, dump, load
 from etcdtui.model.settings.environment import environment_lines, parse_environment_file, parse_variables
 from etcdtui.model.settings.setting import Changes, variable_of
@@ -27,21 +26,6 @@ from etcdtui.providers.ssh.host.unit import environment_files, start_of, unit_va
 
 ADVERTISED = "kubeadm.kubernetes.io/etcd.advertise-client-urls"
 """kubeadm reads the client URLs from this annotation, not from the command line."""
-
-
-def for_data_only(settings: Mapping[str, str]) -> Changes:
-    """Return the changes that prevent etcd from starting with an empty data directory.
-
-    With initial-cluster-state ``new``, it could bootstrap a second cluster. If initial-cluster lists other
-    members, it would rejoin under its old ID and vote without the writes that it had acknowledged.
-    """
-    changes: dict[str, str | None] = {"initial-cluster-state": "existing"}
-    name, urls = settings.get("name"), settings.get("initial-advertise-peer-urls")
-    if name and urls:
-        # etcd refuses to start if both discovery and initial-cluster are set.
-        changes |= dict.fromkeys(key for key in settings if key.startswith("discovery"))
-        changes["initial-cluster"] = initial_cluster_flag({name: urls})
-    return {key: value for key, value in changes.items() if settings.get(key) != value}
 
 
 def assignment(name: str, value: str, *, plain: bool = False) -> str:
@@ -419,6 +403,9 @@ def change_settings(files: Files, before: Source, changes: Changes) -> None:
         settings = {name: value for name, value in merged.items() if value is not None}
         host.forget(replace(host.etcd, argv=tuple(argv), settings=settings, env=env))
     else:
+        if FORCE_NEW_CLUSTER in before.manifest_text:
+            # A leftover of a manual recovery. The node gets new data, which the flag would split off.
+            changes = {**changes, FORCE_NEW_CLUSTER: None}
         for path, text in changed(before, changes).items():
             files.write(path, text)
         if before.manager is ServiceManager.SYSTEMD:
