@@ -24,7 +24,7 @@ from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.kube.connection.websocket import Container
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset import data_dir_search, reader
+from etcdtui.providers.kube.statefulset import data_dir_search, reader, trial_start
 from etcdtui.providers.kube.statefulset.data_dir import DataDir
 from tests.model.build import CLUSTER, up
 from tests.providers.kube.sets import DEVIATIONS, SIZE, Shape, objects, pairs, refusal, shape_of
@@ -131,6 +131,8 @@ def offline(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
         raise NodeError(f"{container.pod} does not run")
 
     monkeypatch.setattr(data_dir_search, "execute", no_pod)
+    monkeypatch.setattr(trial_start, "execute", no_pod)
+    monkeypatch.setattr(trial_start, "run_until", no_pod)
     monkeypatch.setattr(DataDir, "inspect_data", inspected)
     monkeypatch.setattr(reader.PodWatch, "start", lambda _: None)
     monkeypatch.setattr(reader.StatefulSetReader, "_read_ahead", lambda _: None)

@@ -46,8 +46,8 @@ def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str
             settings_of(launch.config_text) or (running.is_complete and not has_variables)
         ):
             raise
-    # Nothing could remove a directory either. So etcd gets one that cannot exist, and exits after it has
-    # validated its settings. Only a terminal can signal the end of its input.
+    # A scratch directory could not be removed without a shell. With an impossible data directory, etcd exits
+    # after it has validated its settings. It runs in a terminal, because exec has no other way to send EOF.
     flags, _, config = isolated(launch, changes, "/dev/null")
     text = json.dumps(load(config), indent=1) + "\n\x04" if config else ""
     argv = [etcd, "--config-file=/dev/stdin"] if config else [etcd, *flags]
