@@ -111,3 +111,15 @@ def test_every_file_is_described_in_the_architecture_or_its_package_docstring() 
     files = [file for file in package.rglob("*.py") if not file.name.startswith("__")]
     others = [str(file.relative_to(ROOT)) for file in files if file.parent not in folders - {package}]
     assert not [name for name in others if name not in text]
+
+
+def test_only_the_findings_package_makes_verdicts() -> None:
+    """Other code collects facts. It may only report that it failed to."""
+    allowed, strangers = {"not_checked", "failed_check", "names"}, []
+    for file in set((ROOT / "etcdtui").rglob("*.py")) - set((ROOT / "etcdtui/model/findings").iterdir()):
+        text = file.read_text()
+        imported = re.findall(r"findings\.base import (\([^)]*|.*)", text)
+        constructors = set(re.findall(r"\w+", " ".join(imported))) - allowed
+        if constructors or re.search(r"\bFinding\(|findings import .*\b(base|_ok|_warning)\b", text):
+            strangers.append(str(file.relative_to(ROOT)))
+    assert not strangers

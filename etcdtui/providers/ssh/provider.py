@@ -299,9 +299,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between members, units, processes and data."""
-        from etcdtui.providers.ssh.host.drift import drift
+        from etcdtui.model.findings.hosts import drift
+        from etcdtui.providers.ssh.host.drift import host_facts
 
-        return drift(self.hosts(), state)
+        return tuple(drift([host_facts(host) for host in self.hosts().values()], state))
 
     def _node(self, host: EtcdHost, *, late: bool) -> Node:
         from etcdtui.providers.ssh.connection.connection import Status

@@ -1,0 +1,55 @@
+"""Checks for drift between the members and the units, processes and data on their hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.events import Severity
+from etcdtui.model.findings.base import ok, problem, warning
+from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.text import sanitize
+
+CHECK = "drift"
+
+
+class HostFacts(NamedTuple):
+    name: str
+    address: str
+    has_etcd: bool
+    mismatches: Sequence[str]
+    starts_empty: bool
+    """Whether its etcd would bootstrap or vote again if it lost its data."""
+    needs_password: bool
+
+
+def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
+    """Yield a finding for each mismatch, or an OK finding, and the advice to harden the hosts."""
+    texts = (f"{sanitize(host.name)}: {text}" for host in hosts if host.has_etcd for text in host.mismatches)
+    mismatches = [*_without_etcd(hosts, state), *(warning(CHECK, text) for text in texts)]
+    yield from mismatches or [ok(CHECK, "members, units, processes and data agree")]
+    if names := [sanitize(host.name) for host in hosts if host.starts_empty]:
+        text = f"{', '.join(names)}: would start with an empty data directory; `harden` prevents that"
+        # Planning a remedy reads root's files, and advice does not justify a password prompt.
+        would_prompt = any(host.needs_password for host in hosts)
+        remedies = Remedy("harden"), Remedy("harden", options=(("restart", "true"),))
+        yield problem(Severity.ADVICE, "initial state", text, *(() if would_prompt else remedies))
+
+
+def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
+    """Yield the members that are down and whose host has no etcd service."""
+    for row in state.rows:
+        if row.member is None or row.reading.answered:
+            continue
+        names = {urlsplit(url).hostname for url in (*row.member.peer_urls, *row.member.client_urls)}
+        host = next((host for host in hosts if {host.address.lower(), host.name.lower()} & names), None)
+        if host is not None and not host.has_etcd:
+            label = f"member {sanitize(row.member.label)} ({row.member.hex_id})"
+            yield warning(
+                CHECK,
+                f"{label} is down, and nothing on {host.name} is set up to run it: no unit, static pod or "
+                "process. Remove the member to free the host",
+                Remedy("remove-member", row.key),
+            )

@@ -1,0 +1,20 @@
+"""Drift between members and hosts, from plain facts."""
+
+from etcdtui.model.findings.hosts import HostFacts, drift
+from tests.ops.worlds import simple
+
+BARE = HostFacts("db3", "10.0.0.3", False, (), False, False)
+
+
+def test_member_is_only_removed_if_it_is_down_and_its_host_has_no_etcd():
+    down = simple(3, down=(3,))
+    assert [(f.remedy, f.row) for f in drift([BARE], down)] == [("remove-member", "3")]
+    assert not any(f.is_problem for f in drift([BARE], simple(3)))
+    assert not any(f.is_problem for f in drift([BARE._replace(has_etcd=True)], down))
+
+
+def test_hardening_is_not_planned_if_that_would_ask_for_a_password():
+    for needs_password, remedy in ((False, "harden"), (True, "")):
+        host = BARE._replace(has_etcd=True, starts_empty=True, needs_password=needs_password)
+        _, advice = drift([host], simple(3))
+        assert (advice.check, advice.remedy) == ("initial state", remedy)
