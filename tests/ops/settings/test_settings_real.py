@@ -38,7 +38,12 @@ def test_quota_is_raised_under_nospace_and_a_member_that_does_not_start_is_rolle
         plan = prepare(session, "settings-set", options={"settings": "max-request-bytes=1000"})
         assert "max-request-bytes=1000 is below 256KiB" in " ".join(plan.consequences)
 
-        result = do(session, "settings-set", override=provider.name, settings="log-outputs=/missing/etcd.log")
+        result = do(
+            session,
+            "settings-set",
+            override=provider.name,
+            settings="logger=zap log-outputs=/missing/etcd.log",
+        )
         assert result.outcome is Outcome.FAILED and "rolled back: restored" in result.message, result.message
         assert "log-outputs" not in session.provider.running_settings("n1")
         assert session.writer(member).get(b"0", 5) is not None
