@@ -96,9 +96,8 @@ def plan_harden(request: Request) -> Plan:
         else:
             restarted[node.name] = replace(change, title=f"{title} and restart it")
     if not edits:
-        raise (
-            GuardRefused("; ".join(skipped)) if skipped else AlreadyDone(f"all members are already {verb}ed")
-        )
+        # After a UsageError, the console opens the form, where restarts can be allowed.
+        raise UsageError("; ".join(skipped)) if skipped else AlreadyDone(f"all members are already {verb}ed")
     if restarted:
         steps += change_steps(request, list(restarted.values()), Restart.ROLLING)
     consequences = (

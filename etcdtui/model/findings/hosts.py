@@ -34,7 +34,7 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
         text = f"{', '.join(names)}: would start with an empty data directory; `harden` prevents that"
         # Planning a remedy reads root's files, and advice does not justify a password prompt.
         would_prompt = any(host.needs_password for host in hosts)
-        remedies = Remedy("harden"), Remedy("harden", options=(("restart", "true"),))
+        remedies = Remedy("harden"), Remedy("harden", options=(("restart", "yes"),))
         yield problem(Severity.ADVICE, "initial state", text, *(() if would_prompt else remedies))
 
 
