@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import contextlib
+from collections.abc import Iterator
+
 from etcdtui import exit_codes
 
 
@@ -173,3 +176,22 @@ class OutcomeUnknown(EtcdtuiError):
     """A change was sent, but its result was not received; check the cluster before repeating it."""
 
     exit_code = exit_codes.UNKNOWN
+
+
+@contextlib.contextmanager
+def os_errors(kind: type[EtcdtuiError], subject: object, hint: str = "") -> Iterator[None]:
+    """Convert an OSError to `kind`, with the message ``SUBJECT: REASON``."""
+    try:
+        yield
+    except OSError as error:
+        raise kind(f"{subject}: {error.strerror or error}", hint) from None
+
+
+@contextlib.contextmanager
+def file_errors(kind: type[EtcdtuiError], problem: str = "", *, default: object = None) -> Iterator[None]:
+    """Like `os_errors`, for work on several files. The message names the file that failed, or `default`."""
+    try:
+        yield
+    except OSError as error:
+        parts = (error.filename or default, problem, error.strerror or error)
+        raise kind(": ".join(str(part) for part in parts if part)) from None

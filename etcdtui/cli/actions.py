@@ -24,7 +24,7 @@ from etcdtui.cli.results import print_json, print_outcome
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.config.profiles import DEMO, Profile
-from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
+from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError, os_errors
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
@@ -109,11 +109,10 @@ def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
     if any(field.kind is Kind.SECRET for field in action.fields):
         raise UsageError(f"{sanitize(plan.title)}: plans with passwords cannot be saved", "run it directly")
     text = json.dumps(plan_object(plan, session.profile), indent=2)
-    try:
-        with os.fdopen(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "w") as file:
+    with os_errors(UsageError, f"{path}: cannot save the plan"):
+        descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+        with os.fdopen(descriptor, "w") as file:
             file.write(text + "\n")
-    except OSError as error:
-        raise UsageError(f"{path}: cannot save the plan: {error.strerror}") from None
     message = f"saved to {path}; run it with `etcdtui run {path}`"
     if args.output == "json":
         print_outcome("saved", message, plan=plan, state=session.state(), file=str(path))

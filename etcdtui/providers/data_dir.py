@@ -17,7 +17,7 @@ from functools import partial
 from pathlib import Path
 from typing import Protocol
 
-from etcdtui.errors import NodeError
+from etcdtui.errors import NodeError, file_errors, os_errors
 from etcdtui.etcd.storage.database import (
     BLOCK,
     DAMAGED,
@@ -197,7 +197,7 @@ def download(files: DataFiles, member: Path, *patterns: str) -> int:
     sizes = {
         name: size for name, (size, _) in files.list().items() if any(fnmatch(name, p) for p in patterns)
     }
-    try:
+    with os_errors(NodeError, member, "free some space"):
         for name, size in sizes.items():
             # The names come from another host.
             target = member / ("wal" if name.startswith("wal/") else "snap") / Path(name).name
@@ -210,8 +210,6 @@ def download(files: DataFiles, member: Path, *patterns: str) -> int:
                     if chunk.endswith(bytes(BLOCK)) and files.has_only_zeros(name, stream.tell()):
                         stream.truncate(size)
                         break
-    except OSError as error:
-        raise NodeError(f"{member}: {error.strerror}", "free some space") from None
     return len(sizes)
 
 
@@ -302,7 +300,7 @@ class LocalFiles:
         self._member = data_dir / "member"
 
     def list(self) -> Mapping[str, tuple[int, int]]:
-        try:
+        with file_errors(NodeError, "cannot be read"):
             stats = {
                 p: p.stat()
                 for p in (
@@ -312,20 +310,14 @@ class LocalFiles:
                 )
                 if p.exists()
             }
-        except OSError as error:
-            raise NodeError(f"{error.filename}: cannot be read: {error.strerror}") from None
         return {
             str(p.relative_to(self._member)): (info.st_size, int(info.st_mtime)) for p, info in stats.items()
         }
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
-        try:
-            with (self._member / name).open("rb") as stream:
-                return [
-                    stream.read(count * BLOCK) for first, count in parts if stream.seek(first * BLOCK) >= 0
-                ]
-        except OSError as error:
-            raise NodeError(f"{self._member / name}: cannot be read: {error.strerror}") from None
+        path = self._member / name
+        with os_errors(NodeError, f"{path}: cannot be read"), path.open("rb") as stream:
+            return [stream.read(count * BLOCK) for first, count in parts if stream.seek(first * BLOCK) >= 0]
 
     def has_only_zeros(self, name: str, offset: int) -> bool:
         del name, offset

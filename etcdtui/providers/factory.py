@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple, cast
 
 from etcdtui import paths
 from etcdtui.config.profiles import ClientProfile, EndpointsProfile, LocalProfile, Profile, TlsPaths
-from etcdtui.errors import NotOffered, UsageError
+from etcdtui.errors import NotOffered, UsageError, os_errors
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Connectable, CredentialSources, LoggedIn
 from etcdtui.user_files import first_line, read_user_file
@@ -295,10 +295,8 @@ def _credentials(
 
 def _read_password(profile: str, file: Path) -> str:
     source = f"profile {profile}: password_file {file}"
-    try:
+    with os_errors(UsageError, source):
         data = read_user_file(file)
-    except OSError as error:
-        raise UsageError(f"{source}: {error.strerror}") from None
     return _password_in(data, f"{source} is empty")
 
 

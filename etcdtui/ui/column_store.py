@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.paths import replace_file, state_dir
 
 if TYPE_CHECKING:
@@ -59,10 +59,6 @@ def remember(choice: ColumnChoice, settings: UiSettings) -> None:
 
     configured = settings.columns, settings.sort
     values = {"columns": choice.keys, "sort": choice.sort, "configured": configured}
-    try:
+    with os_errors(EtcdtuiError, f"could not save the column choice: {_file()}"):
         _file().parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         replace_file(_file(), json.dumps(values) + "\n", durable=False)
-    except OSError as error:
-        raise EtcdtuiError(
-            f"could not save the column choice: {_file()}: {error.strerror or error}"
-        ) from None

@@ -20,7 +20,7 @@ from itertools import islice
 from pathlib import Path
 from typing import BinaryIO
 
-from etcdtui.errors import NodeError, UsageError
+from etcdtui.errors import NodeError, UsageError, os_errors
 from etcdtui.etcd.storage.database import (
     BLOCK,
     BRANCH,
@@ -93,10 +93,8 @@ class SnapshotFile:
     def __init__(self, path: Path, prefix: bytes = b"") -> None:
         self._indexed: tuple[bytes, ...] = (prefix,)
         self.path = path / "member/snap/db" if path.is_dir() else path
-        try:
+        with os_errors(UsageError, f"{self.path}: cannot be read"):
             self._stream = self.path.open("rb")
-        except OSError as error:
-            raise UsageError(f"{self.path}: cannot be read: {error.strerror}") from None
         self._index = sqlite3.connect("", check_same_thread=False, isolation_level=None)
         self._lock = threading.Lock()
         try:

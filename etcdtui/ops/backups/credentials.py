@@ -18,7 +18,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import UsageError
+from etcdtui.errors import UsageError, os_errors
 from etcdtui.model.text import sanitize
 
 Options = dict[str, Any]
@@ -35,10 +35,8 @@ def _with_client(config: Options, endpoint: str, ca: str) -> Options:
     """Add the options of the HTTP client."""
     client: Options = {"connect_timeout": "10s", "allow_http": endpoint.startswith("http://")}
     if ca:
-        try:
+        with os_errors(UsageError, ca, "check AWS_CA_BUNDLE"):
             client["root_certificate"] = Path(ca).expanduser().read_bytes()
-        except OSError as error:
-            raise UsageError(f"{ca}: {error.strerror}", "check AWS_CA_BUNDLE") from None
     return {**config, "client_options": client}
 
 

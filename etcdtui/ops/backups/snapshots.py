@@ -25,7 +25,7 @@ from pathlib import Path
 from typing import IO, Any
 
 from etcdtui import paths
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.storage.database import DAMAGED, Database, read_file
 from etcdtui.etcd.storage.stream_hash import Contents
 from etcdtui.model.text import sanitize, si_bytes
@@ -226,12 +226,9 @@ def _delete_abandoned(directory: Path) -> None:
 
 def blocks(path: Path) -> Iterator[bytes]:
     """Yield the content of a file. Raises SnapshotError."""
-    try:
-        with path.open("rb") as stream:
-            while block := stream.read(_READ_BYTES):
-                yield block
-    except OSError as error:
-        raise SnapshotError(f"{path}: {error.strerror}") from None
+    with os_errors(SnapshotError, path), path.open("rb") as stream:
+        while block := stream.read(_READ_BYTES):
+            yield block
 
 
 def with_checksum(chunks: Iterable[bytes]) -> Iterator[bytes]:
@@ -298,7 +295,7 @@ def check(path: Path) -> tuple[int, str]:
     Raises SnapshotError if the file is not a snapshot, is incomplete or is damaged.
     """
     checksum = Checksum()
-    try:
+    with os_errors(SnapshotError, path):
         before = path.stat()
         if not stat.S_ISREG(before.st_mode):
             raise SnapshotError(f"{path}: not a file", "specify a snapshot file saved by etcd")
@@ -309,8 +306,6 @@ def check(path: Path) -> tuple[int, str]:
             while count := stream.readinto(block):
                 checksum.add(block[:count])
         after = path.stat()
-    except OSError as error:
-        raise SnapshotError(f"{path}: {error.strerror}") from None
     size = after.st_size
     if (size, after.st_mtime_ns) != (before.st_size, before.st_mtime_ns):
         raise SnapshotError(f"{path}: it is still being written", "wait until it is complete")
@@ -392,10 +387,8 @@ def parse_origin(record: bytes) -> Origin | None:
 
 def list_snapshots(directory: Path) -> tuple[Saved, ...]:
     """Return the unencrypted snapshots that etcdtui saved in a directory, oldest first."""
-    try:
+    with os_errors(SnapshotError, directory):
         files = sorted(directory.glob("*.db"))
-    except OSError as error:
-        raise SnapshotError(f"{directory}: {error.strerror}") from None
     return oldest_first(Saved(path, origin) for path in files if (origin := origin_of(path)) is not None)
 
 

@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 
 from etcdtui import paths
-from etcdtui.errors import EtcdtuiError, NodeError, UsageError
+from etcdtui.errors import EtcdtuiError, NodeError, UsageError, os_errors
 from etcdtui.model.formats import newer
 from etcdtui.model.text import sanitize
 from etcdtui.ops.certs.inventory import HERE, File, store_directory, tls_provider
@@ -182,7 +182,7 @@ class Rotation:
     def save(self, provider: Provider) -> None:
         """Store the progress, and the CA bundle for clients. Raises NodeError."""
         directory = store_directory(provider)
-        try:
+        with os_errors(NodeError, directory):
             directory.mkdir(parents=True, exist_ok=True, mode=0o700)
             if self.rounds < 3:
                 paths.replace_file(directory / "rotation.json", json.dumps(asdict(self)))
@@ -190,8 +190,6 @@ class Rotation:
             paths.replace_file(bundle_file(provider), "".join(bundle))
             if self.rounds == 3:
                 (directory / "rotation.json").unlink(missing_ok=True)
-        except OSError as error:
-            raise NodeError(f"{directory}: {error.strerror}") from None
 
 
 def bundle_file(provider: Provider) -> Path:

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from cryptography import x509
 
 from etcdtui import exit_codes, paths
-from etcdtui.errors import GuardRefused, NotOffered, UsageError
+from etcdtui.errors import GuardRefused, NotOffered, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.facts import Problem, Role
@@ -83,10 +83,8 @@ def store_directory(provider: Provider) -> Path:
 
 def read_public(path: Path) -> PublicFile:
     """Return the public content of a file on this machine. Raises UsageError."""
-    try:
+    with os_errors(UsageError, sanitize(str(path), 300)):
         content = clean_pem(read_user_file(path))
-    except OSError as error:
-        raise UsageError(f"{sanitize(str(path), 300)}: {error.strerror}") from None
     return PublicFile(content, public_key_of(content).pem)
 
 

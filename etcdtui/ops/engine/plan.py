@@ -28,7 +28,7 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import PlanStale, UsageError
+from etcdtui.errors import PlanStale, UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan_migration import saved_plan
@@ -218,10 +218,8 @@ def read_file(path: Path) -> Plan:
 
     Raises UsageError if the file is missing, damaged, not a plan, or in a newer format.
     """
-    try:
+    with os_errors(UsageError, f"{path}: cannot be read"):
         raw = read_private(path, MAX_BYTES + 1)
-    except OSError as error:
-        raise UsageError(f"{path}: cannot be read: {error.strerror or error}") from None
     try:
         data = json.loads(raw) if len(raw) <= MAX_BYTES else None
     except (ValueError, RecursionError) as error:

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
 from etcdtui import paths
-from etcdtui.errors import EtcdtuiError, NodeError, UsageError
+from etcdtui.errors import EtcdtuiError, NodeError, UsageError, file_errors, os_errors
 from etcdtui.etcd.salvage.rescue import MemberFiles
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.text import sanitize
@@ -30,18 +30,16 @@ _ARCHIVE_ERRORS = (tarfile.TarError, EOFError, zlib.error, lzma.LZMAError, gzip.
 @contextlib.contextmanager
 def work_directory(parent: Path) -> Iterator[Path]:
     """Yield a private temporary directory. It is not in /tmp, which is often small and in memory."""
-    try:
+    with os_errors(UsageError, f"{parent}: cannot be written"):
         parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         directory = tempfile.TemporaryDirectory(prefix=".etcdtui-salvage-", dir=parent)
-    except OSError as error:
-        raise UsageError(f"{parent}: cannot be written: {error.strerror}") from None
     with directory:
         yield Path(directory.name)
 
 
 def find_files(path: Path, wal_dir: Path | None = None) -> MemberFiles:
     """Return the files of a data directory, given that directory, a directory in it, or a database file."""
-    try:
+    with file_errors(UsageError, "cannot be read"):
         folder = (path.parent if path.is_file() else path).resolve()
         if folder.name in ("snap", "wal") and not (path / "member").is_dir():
             member = folder.parent
@@ -55,8 +53,6 @@ def find_files(path: Path, wal_dir: Path | None = None) -> MemberFiles:
         # Unlike `exists`, this reports a missing permission.
         with contextlib.suppress(FileNotFoundError, NotADirectoryError):
             database.stat()
-    except OSError as error:
-        raise UsageError(f"{error.filename}: cannot be read: {error.strerror}") from None
     if not wal and not database.is_file():
         raise UsageError(
             f"{path}: has neither member/snap/db nor a WAL file", "specify an etcd data directory"

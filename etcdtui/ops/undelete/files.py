@@ -14,7 +14,7 @@ from urllib.parse import quote
 
 import yaml
 
-from etcdtui.errors import UsageError
+from etcdtui.errors import UsageError, file_errors
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.objects import KubernetesObject, decode, encryption
 from etcdtui.model.text import plural
@@ -60,7 +60,7 @@ class Written(NamedTuple):
 def write_files(keys: Iterable[KeyValue], directory: Path) -> Written:
     """Write each key to a file below a new directory. Raises UsageError."""
     kinds = Counter[str]()
-    try:
+    with file_errors(UsageError, "cannot be written", default=directory):
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
         if any(directory.iterdir()):
             raise UsageError(f"{directory}: not empty", "name a new directory")
@@ -76,8 +76,6 @@ def write_files(keys: Iterable[KeyValue], directory: Path) -> Written:
             with os.fdopen(os.open(file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as stream:
                 stream.write(kv.value if decoded is None else _to_yaml(_manifest(decoded)))
             kinds[kind] += 1
-    except OSError as error:
-        raise UsageError(f"{error.filename or directory}: cannot be written: {error.strerror}") from None
     warnings = [note.format(plural(kinds[kind], kind)) for kind, note in _NOTES.items() if kinds[kind]]
     return Written(kinds.total(), warnings)
 

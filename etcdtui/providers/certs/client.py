@@ -6,7 +6,7 @@ import re
 import ssl
 from pathlib import Path
 
-from etcdtui.errors import UsageError
+from etcdtui.errors import UsageError, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.user_files import decode_text, read_user_file
 
@@ -82,10 +82,8 @@ def client_context(ca: str | None = None, data: str | None = None, *, verify: bo
 
 
 def _read(path: str, what: str, expected: re.Pattern[bytes]) -> bytes:
-    try:
+    with os_errors(UsageError, f"{path}: cannot read {what}"):
         data = clean_pem(read_user_file(Path(path).expanduser()))
-    except OSError as error:
-        raise UsageError(f"{path}: cannot read {what}: {error.strerror}") from None
     if _ENCRYPTED.search(data):
         hint = "decrypt it with `openssl pkey -in FILE -out NEWFILE` and chmod 600 the result"
         raise UsageError(f"{path}: the private key is encrypted, which gRPC cannot use", hint)

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from cryptography import x509
 
-from etcdtui.errors import ProviderError
+from etcdtui.errors import ProviderError, file_errors, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.paths import replace_file
 from etcdtui.providers.certs.issue import Names, Pair, common_name, general_names, issue, make_ca, utc_now
@@ -87,13 +87,11 @@ class PkiStore:
     @contextlib.contextmanager
     def _locked(self) -> Iterator[None]:
         """Lock the directory against other threads and consoles, creating it if needed."""
-        try:
+        with os_errors(ProviderError, self.directory):
             self.directory.mkdir(parents=True, exist_ok=True, mode=0o700)
             if stat.S_IMODE(self.directory.stat().st_mode) & 0o077:
                 self.directory.chmod(0o700)
             descriptor = os.open(self.directory, os.O_RDONLY)
-        except OSError as error:
-            raise ProviderError(f"{self.directory}: {error.strerror}") from None
         try:
             fcntl.flock(descriptor, fcntl.LOCK_EX)
             yield
@@ -115,10 +113,8 @@ class PkiStore:
 
     def _write(self, name: str, pair: Pair) -> Pair:
         cert, key = self._paths(name)
-        try:
+        with file_errors(ProviderError, default=cert):
             # The key is written first, because `_read` rejects a CA without its key.
             replace_file(key, pair.key)
             replace_file(cert, pair.cert)
-        except OSError as error:
-            raise ProviderError(f"{error.filename or cert}: {error.strerror}") from None
         return pair

@@ -12,7 +12,7 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import ProviderError
+from etcdtui.errors import ProviderError, os_errors
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.untrusted import read_json
 from etcdtui.paths import read_private, replace_file
@@ -29,10 +29,8 @@ def write_json(path: Path, value: Mapping[str, Any], *, durable: bool = False) -
 
     Raises ProviderError if the file cannot be written.
     """
-    try:
+    with os_errors(ProviderError, f"{path}: cannot be written"):
         replace_file(path, json.dumps(value, indent=2) + "\n", durable=durable)
-    except OSError as error:
-        raise ProviderError(f"{path}: cannot be written: {error.strerror}") from None
 
 
 class JsonFile:
@@ -74,10 +72,8 @@ def locked(directory: Path, timeout: float) -> Iterator[None]:
     Raises ProviderError if the lock is not acquired within `timeout` seconds or the directory is not
     writable.
     """
-    try:
+    with os_errors(ProviderError, f"{directory}: cannot be written"):
         descriptor = os.open(directory / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
-    except OSError as error:
-        raise ProviderError(f"{directory}: cannot be written: {error.strerror}") from None
     try:
         _acquire(descriptor, directory, time.monotonic() + timeout)
         yield

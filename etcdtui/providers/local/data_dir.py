@@ -12,7 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import NodeError, ProviderError
+from etcdtui.errors import NodeError, ProviderError, file_errors, os_errors
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.formats import (
     require_known_format,
@@ -73,10 +73,8 @@ class LocalArchive:
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
         place = self._cluster.node(node).data_dir.resolve().parent
-        try:
+        with os_errors(ProviderError, place):
             device, free = place.stat().st_dev, shutil.disk_usage(place).free
-        except OSError as error:
-            raise ProviderError(f"{place}: {error.strerror}") from None
         return (Disk(str(device), str(place), free),)
 
     def archive_dir(self, node: str, archive_id: str) -> Path:
@@ -104,7 +102,7 @@ class LocalArchive:
             local = self._cluster.node(node)
             local.check_stopped()
             archived = self.archived(node, archive_id)
-            try:
+            with file_errors(ProviderError, f"cannot be moved to {archive}"):
                 if holds_member(local.data_dir) and archived.exists():
                     raise NodeError(f"{node}: {archived} exists, and {local.data_dir} holds other data")
                 archive.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -116,10 +114,6 @@ class LocalArchive:
                 self._cluster.save(spec.changed(emptied))
                 if local.data_dir.exists() and not archived.exists():
                     move_away(local.data_dir, archived)
-            except OSError as error:
-                raise ProviderError(
-                    f"{error.filename}: cannot be moved to {archive}: {error.strerror}"
-                ) from None
         return f"{node}: its data is in {archive}" if archived.exists() else f"{node}: has no data directory"
 
     def describe_unarchive(self, node: str, archive_id: str) -> str:
@@ -142,15 +136,13 @@ class LocalArchive:
             local = self._cluster.node(node)
             local.check_stopped()
             archived, settings = self.archived(node, archive_id), start_settings(note, archive)
-            try:
+            with file_errors(ProviderError, "cannot be moved back"):
                 if archived.exists():
                     check_no_member(node, local.data_dir)
                     _move_back(archived, local.data_dir)
                 self._cluster.save(spec.changed(replace(local.spec, **settings)))
                 (archive / NOTE).unlink()
                 archive.rmdir()
-            except OSError as error:
-                raise ProviderError(f"{error.filename}: cannot be moved back: {error.strerror}") from None
         return f"{node}: its data is back in {local.data_dir}"
 
 
@@ -194,10 +186,8 @@ def start_settings(note: dict[str, Any], archive: Path) -> dict[str, str]:
 def holds_member(data_dir: Path) -> bool:
     """Return whether a data directory holds a member's data, which is in ``member/``."""
     inside = data_dir / "member"
-    try:
+    with os_errors(ProviderError, f"{inside}: cannot be read"):
         return inside.is_dir() and any(inside.iterdir())
-    except OSError as error:
-        raise ProviderError(f"{inside}: cannot be read: {error.strerror}") from None
 
 
 def check_no_member(node: str, data_dir: Path) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.config.profiles import MAX_NODES
-from etcdtui.errors import ProviderError, UsageError
+from etcdtui.errors import ProviderError, UsageError, os_errors
 from etcdtui.providers.local.cluster_file import ClusterSpec, SpecFile, bootstrap_spec, locked, save_spec
 from etcdtui.providers.local.ports import free_ports
 from etcdtui.providers.local.provider import STARTUP_FAILURE_WINDOW, LocalProvider
@@ -44,10 +44,8 @@ def open_demo(
     if nodes is not None and not 1 <= nodes <= MAX_NODES:
         raise UsageError(f"--nodes {nodes}: a demo has 1 to {MAX_NODES} nodes")
     where = directory or paths.demo_dir()
-    try:
+    with os_errors(ProviderError, f"{where}: cannot be created"):
         where.mkdir(mode=0o700, parents=True, exist_ok=True)
-    except OSError as error:
-        raise ProviderError(f"{where}: cannot be created: {error.strerror}") from None
     where = where.resolve()
     with locked(where, 10.0):
         spec = SpecFile(where).read()

@@ -7,7 +7,7 @@ import os
 import time
 from pathlib import Path
 
-from etcdtui.errors import NodesLocked, ProviderError
+from etcdtui.errors import NodesLocked, ProviderError, os_errors
 
 LOCK_FILE = ".plan-lock"
 """Name of the file that is locked while a plan runs."""
@@ -64,7 +64,5 @@ def who_locked(directory: Path) -> NodesLocked | None:
 
 
 def _open(directory: Path) -> int:
-    try:
+    with os_errors(ProviderError, f"{directory}: cannot be locked"):
         return os.open(directory / LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
-    except OSError as error:
-        raise ProviderError(f"{directory}: cannot be locked: {error.strerror}") from None

@@ -13,7 +13,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from etcdtui.errors import NodeError, NodesLocked, ProviderError, UsageError
+from etcdtui.errors import NodeError, NodesLocked, ProviderError, UsageError, os_errors
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.health import Finding
@@ -69,10 +69,8 @@ class LocalLogs:
     def _log(self, node: str) -> Iterator[Path]:
         """Yield the path of a node's log, converting OSError to NodeError."""
         log = self._cluster.node(node).log
-        try:
+        with os_errors(NodeError, f"{node}: {log}"):
             yield log
-        except OSError as error:
-            raise NodeError(f"{node}: {log}: {error.strerror}") from None
 
 
 class LocalReleases:

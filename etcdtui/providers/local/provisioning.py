@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from itertools import count as numbers
 from pathlib import Path
 
-from etcdtui.errors import NodeError, ProviderError
+from etcdtui.errors import NodeError, ProviderError, file_errors
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
@@ -153,12 +153,10 @@ class LocalProvisioning:
             return None
         stamp = datetime.now(UTC).strftime("%Y%m%dT%H%M%S.%fZ")
         archive = self.directory / ASIDE / f"{node}-{stamp}"
-        try:
+        with file_errors(ProviderError, f"cannot be moved to {archive}"):
             archive.mkdir(mode=0o700, parents=True)
             for path in existing:
                 move_away(path, archive / path.name)
-        except OSError as error:
-            raise ProviderError(f"{error.filename}: cannot be moved to {archive}: {error.strerror}") from None
         return archive
 
 

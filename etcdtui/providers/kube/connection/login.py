@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 
-from etcdtui.errors import ProviderError
+from etcdtui.errors import ProviderError, os_errors
 from etcdtui.paths import replace_file
 from etcdtui.providers.certs.client import ca_error, clean_pem, client_context
 from etcdtui.providers.kube.connection.exec_plugin import Credential, run_plugin
@@ -178,10 +178,8 @@ def write_key(data: bytes, keys: Path) -> str:
     """
     file = keys / f"{hashlib.sha256(data).hexdigest()[:32]}.pem"
     if not file.exists():
-        try:
+        with os_errors(ProviderError, f"{keys}: cannot write a key"):
             replace_file(file, data.decode("utf-8", "replace"), durable=False)
-        except OSError as error:
-            raise ProviderError(f"{keys}: cannot write a key: {error.strerror}") from None
     return str(file)
 
 

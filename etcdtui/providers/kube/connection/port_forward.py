@@ -24,6 +24,7 @@ from etcdtui.errors import (
     ProviderError,
     TlsFailed,
     Unreachable,
+    os_errors,
 )
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
 from etcdtui.etcd.sockets import Listener, delete_directory, make_directory, new_path
@@ -238,10 +239,8 @@ class PortForwards:
             if forward is None:
                 path = f"/api/v1/namespaces/{namespace}/pods/{pod}"
                 address = new_path(self.directory)
-                try:
+                with os_errors(ProviderError, address):
                     forward = PortForward(access, path, port, address)
-                except OSError as error:
-                    raise ProviderError(f"{address}: {error.strerror}") from None
                 self._by_pod_port[pod, port] = forward
             return forward
 

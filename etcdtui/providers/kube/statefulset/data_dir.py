@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
-from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.errors import NodeError, NotOffered, ProviderError, os_errors
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.environment import restorable
@@ -330,15 +330,13 @@ class DataDir:
 
     def _upload(self, helper: Helper, path: Path, target: str = FILE) -> None:
         """Upload a file unless the pod has a copy with the same SHA-256. Raises ProviderError."""
-        try:
+        with os_errors(ProviderError, path):
             size, expected = path.stat().st_size, _digest_of(path)
             if self._digest(helper, target) != expected:
                 self._client.events.report(
                     Severity.OK, f"{helper.node}: copying {path.name}, {si_bytes(size)}"
                 )
                 self._pods.put(helper, _blocks(path), size, target)
-        except OSError as error:
-            raise ProviderError(f"{path}: {error.strerror}") from None
         if self._digest(helper, target) != expected:
             raise NodeError(f"{helper.node}: {path.name} was corrupted during the upload", "try again")
 

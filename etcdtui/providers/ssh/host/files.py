@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
+from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError, os_errors
 from etcdtui.model.text import si_bytes
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.shell import checked
@@ -30,11 +30,8 @@ def stamp() -> str:
 
 def sha256(path: Path) -> str:
     """Return the SHA-256 of a local file. Raises ProviderError if it cannot be read."""
-    try:
-        with path.open("rb") as file:
-            return hashlib.file_digest(file, "sha256").hexdigest()
-    except OSError as error:
-        raise ProviderError(f"{path}: {error.strerror}") from None
+    with os_errors(ProviderError, path), path.open("rb") as file:
+        return hashlib.file_digest(file, "sha256").hexdigest()
 
 
 class Files:
