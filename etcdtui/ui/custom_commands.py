@@ -11,7 +11,6 @@ import shlex
 import signal
 import sys
 import termios
-import time
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
@@ -19,6 +18,7 @@ from urllib.parse import urlsplit
 from etcdtui.errors import UsageError
 from etcdtui.model.events import Severity
 from etcdtui.model.text import sanitize
+from etcdtui.polling import wait_until
 from etcdtui.providers.base import DetectsSettings
 
 if TYPE_CHECKING:
@@ -178,12 +178,8 @@ def _terminate(pid: int) -> None:
     with contextlib.suppress(ProcessLookupError, ChildProcessError):
         for number in (signal.SIGHUP, signal.SIGTERM, signal.SIGCONT):
             os.killpg(pid, number)
-        deadline = time.monotonic() + _EXIT_GRACE
-        while time.monotonic() < deadline:
-            if os.waitpid(pid, os.WNOHANG)[0]:
-                return
-            time.sleep(0.01)
-        os.killpg(pid, signal.SIGKILL)
+        if not wait_until(lambda: os.waitpid(pid, os.WNOHANG)[0], _EXIT_GRACE, 0.01):
+            os.killpg(pid, signal.SIGKILL)
 
 
 async def _wait_for_enter(fd: int, prompt: str) -> None:

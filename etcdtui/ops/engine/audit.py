@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import fcntl
 import getpass
 import json
 import os
@@ -19,6 +18,7 @@ from typing import Any
 
 from etcdtui.errors import AuditError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.polling import acquire_flock
 
 LOCK_TIMEOUT = 3.0
 """Timeout in seconds for acquiring the file lock from another writer."""
@@ -168,7 +168,8 @@ class AuditLog:
             raise self._error("cannot be written", error) from error
 
     def _append(self, handle: int, line: bytes) -> None:
-        _lock(handle)
+        if not acquire_flock(handle, LOCK_TIMEOUT):
+            raise OSError("locked by another process")
         size = os.fstat(handle).st_size
         # If a previous writer crashed mid-line, start a new line so that our record stays parsable.
         if size and os.pread(handle, 1, size - 1) != b"\n":
@@ -199,19 +200,6 @@ class AuditLog:
             f"the audit log {self.path} {what}: {error.strerror or error}",
             "changes are refused until the audit log works",
         )
-
-
-def _lock(handle: int) -> None:
-    deadline = time.monotonic() + LOCK_TIMEOUT
-    while True:
-        try:
-            fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError as error:
-            if time.monotonic() > deadline:
-                raise OSError("locked by another process") from error
-            time.sleep(0.01)
-        else:
-            return
 
 
 def sync_directory(directory: Path) -> None:

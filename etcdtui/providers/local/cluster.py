@@ -15,6 +15,7 @@ from etcdtui.model.quorum import quorum_of
 from etcdtui.model.untrusted import MAX_JSON_LENGTH, read_json
 from etcdtui.model.versions import minor_version, version_key
 from etcdtui.paths import cache_dir
+from etcdtui.polling import attempts
 from etcdtui.providers.data_dir import LocalFiles, find_gap, inspect, is_outvoted
 from etcdtui.providers.local import logs
 from etcdtui.providers.local.binaries import Binary, find_etcd, find_releases
@@ -410,14 +411,12 @@ def join_error(local: LocalNode) -> NodeError | None:
 
     Returns None if it has joined or is still waiting for its peers after `JOIN_TIMEOUT`.
     """
-    deadline = time.monotonic() + JOIN_TIMEOUT
-    while local.spec.initial_state == "existing" and not _has_wal(local.data_dir):
+    for _ in attempts(JOIN_TIMEOUT, 0.02):
+        if local.spec.initial_state != "existing" or _has_wal(local.data_dir):
+            break
         state = local.observe("")
         if state.pid is None:
             return NodeError(f"{local.name}: etcd {state.detail}", f"its log is {local.log}")
-        if time.monotonic() >= deadline:
-            break
-        time.sleep(0.02)
     return None
 
 

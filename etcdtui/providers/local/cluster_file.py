@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import contextlib
-import fcntl
 import json
 import os
-import time
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
@@ -16,6 +14,7 @@ from etcdtui.errors import ProviderError, os_errors
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.untrusted import read_json
 from etcdtui.paths import read_private, replace_file
+from etcdtui.polling import acquire_flock
 
 LOCK_FILE = ".lock"
 """Held while nodes are started or stopped, or ``cluster.json`` is written."""
@@ -75,25 +74,13 @@ def locked(directory: Path, timeout: float) -> Iterator[None]:
     with os_errors(ProviderError, f"{directory}: cannot be written"):
         descriptor = os.open(directory / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
     try:
-        _acquire(descriptor, directory, time.monotonic() + timeout)
+        if not acquire_flock(descriptor, timeout):
+            text = f"{directory}: another etcdtui is starting or stopping this cluster"
+            raise ProviderError(text, "try again in a moment")
         yield
     finally:
         # This releases the lock.
         os.close(descriptor)
-
-
-def _acquire(descriptor: int, directory: Path, deadline: float) -> None:
-    while True:
-        try:
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            return
-        except BlockingIOError:
-            if time.monotonic() >= deadline:
-                raise ProviderError(
-                    f"{directory}: another etcdtui is starting or stopping this cluster",
-                    "try again in a moment",
-                ) from None
-        time.sleep(0.01)
 
 
 CLUSTER_FILE = "cluster.json"

@@ -22,6 +22,7 @@ from etcdtui.model.formats import (
 )
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.text import sanitize
+from etcdtui.polling import attempts
 from etcdtui.providers.local import logs, ports
 from etcdtui.providers.local.cluster_file import JsonFile, NodeSpec, locked, write_json
 
@@ -163,12 +164,10 @@ def describe_exit(code: int, reason: str = "") -> str:
 
 def wait_for_exit(processes: Sequence[psutil.Process], timeout: float) -> list[psutil.Process]:
     """Wait for the processes to exit and reap them. Return any still running after `timeout` seconds."""
-    deadline = time.monotonic() + timeout
     alive = list(processes)
-    while alive := [process for process in alive if is_running(process)]:
-        if time.monotonic() >= deadline:
+    for _ in attempts(timeout, 0.01):
+        if not (alive := [process for process in alive if is_running(process)]):
             break
-        time.sleep(0.01)
     return alive
 
 

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import fcntl
 import os
-import time
 from pathlib import Path
 
 from etcdtui.errors import NodesLocked, ProviderError, os_errors
+from etcdtui.polling import acquire_flock
 
 LOCK_FILE = ".plan-lock"
 """Name of the file that is locked while a plan runs."""
-_ATTEMPTS = 5
+_LOCK_TIMEOUT = 0.1
 
 
 class NodeLock:
@@ -25,17 +25,11 @@ class NodeLock:
 
     def __init__(self, directory: Path, holder: str) -> None:
         self._descriptor: int | None = _open(directory)
-        for left in reversed(range(_ATTEMPTS)):
-            try:
-                fcntl.flock(self._descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-                break
-            except BlockingIOError:
-                # Retry, because `who_locked` also takes the lock briefly.
-                time.sleep(0.02)
-            if not left:
-                current_holder = os.pread(self._descriptor, 4096, 0).decode(errors="replace")
-                self.release()
-                raise NodesLocked(current_holder, forcible=False)
+        # Wait, because `who_locked` also takes the lock briefly.
+        if not acquire_flock(self._descriptor, _LOCK_TIMEOUT):
+            current_holder = os.pread(self._descriptor, 4096, 0).decode(errors="replace")
+            self.release()
+            raise NodesLocked(current_holder, forcible=False)
         os.ftruncate(self._descriptor, 0)
         os.pwrite(self._descriptor, holder.encode(), 0)
 

@@ -18,6 +18,7 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.health import Finding
 from etcdtui.model.versions import minor_version, version_key
+from etcdtui.polling import wait_until
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.endpoints import target
@@ -194,12 +195,8 @@ _PORT_RELEASE_TIMEOUT = 2.0
 
 def _port_used_by_other_process(node: LocalNode) -> bool:
     """Return whether another process is listening on the client port of a stopped node."""
-    deadline = time.monotonic() + _PORT_RELEASE_TIMEOUT
-    while node.process() is None and accepts(port_of(node.spec.client_url)):
-        if time.monotonic() > deadline:
-            return True
-        time.sleep(0.05)
-    return False
+    port = port_of(node.spec.client_url)
+    return not wait_until(lambda: node.process() or not accepts(port), _PORT_RELEASE_TIMEOUT, 0.05)
 
 
 class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, LocalReleases):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import time
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -18,6 +17,7 @@ from etcdtui.model.cluster import Node
 from etcdtui.model.health import Finding
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.text import plural, sanitize
+from etcdtui.polling import wait_until
 from etcdtui.providers.bootstrap import (
     BootstrapStep,
     PreflightResult,
@@ -262,9 +262,7 @@ class KubeBootstrapProvider(KubeProvider):
 
         A StatefulSet does not update pods that have never been ready, so we must replace them.
         """
-        reader, deadline = self.reader(), time.monotonic() + POD_TERMINATION_GRACE
-        while not reader.read_set().revision and time.monotonic() < deadline:
-            time.sleep(OBJECT_POLL_INTERVAL)
+        wait_until(lambda: self.reader().read_set().revision, POD_TERMINATION_GRACE, OBJECT_POLL_INTERVAL)
         state = self.refresh_all()
         container = state.etcd.container
         return [name for name in state.outdated if not has_started(state.pods[name], container)]

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 import secrets
-import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
@@ -20,6 +19,7 @@ from etcdtui.model.formats import read_annotations, with_format
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import is_token_of, token_of, unique_token
 from etcdtui.model.text import plural, sanitize
+from etcdtui.polling import attempts, wait_until
 from etcdtui.providers.bootstrap import BootstrapStep, check_unchanged, is_bootstrapped
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight
@@ -69,12 +69,11 @@ def release_pvcs(api: Api, manifests: Manifests, stateful_set: Json, path: str) 
     if (stateful_set["spec"].get(policy) or {}).get("whenDeleted") != "Delete":
         return
     api.patch(path, {"spec": {policy: {"whenDeleted": "Retain"}}})
-    deadline = time.monotonic() + PVC_RELEASE_TIMEOUT
-    while bound := [m["name"] for m in pvcs_of(api, manifests) if uid in _owners(m)]:
-        if time.monotonic() > deadline:
-            text = f"PVC {', '.join(bound)} would still be deleted with the StatefulSet"
-            raise ProviderError(text, "try again once its pods are ready")
-        time.sleep(OBJECT_POLL_INTERVAL)
+    for _ in attempts(PVC_RELEASE_TIMEOUT, OBJECT_POLL_INTERVAL):
+        if not (bound := [m["name"] for m in pvcs_of(api, manifests) if uid in _owners(m)]):
+            return
+    text = f"PVC {', '.join(bound)} would still be deleted with the StatefulSet"
+    raise ProviderError(text, "try again once its pods are ready")
 
 
 def _owners(meta: Json) -> list[str]:
@@ -247,13 +246,10 @@ class Installation:
             raise _bootstrapped_again(made)
         release_pvcs(self.api, made, live, path)
         self.api.delete(path, live["metadata"]["uid"], propagationPolicy="Foreground")
-        deadline = time.monotonic() + DELETE_TIMEOUT
-        while self.api.find(path) is not None:
-            if time.monotonic() > deadline:
-                raise ProviderError(
-                    f"StatefulSet {made.name} still exists {DELETE_TIMEOUT:g} s after it was deleted"
-                )
-            time.sleep(OBJECT_POLL_INTERVAL)
+        if not wait_until(lambda: self.api.find(path) is None, DELETE_TIMEOUT, OBJECT_POLL_INTERVAL):
+            raise ProviderError(
+                f"StatefulSet {made.name} still exists {DELETE_TIMEOUT:g} s after it was deleted"
+            )
         return f"StatefulSet {made.namespace}/{made.name} and its pods are gone"
 
     def delete_objects(self) -> str:

@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import Login
+from etcdtui.polling import attempts
 from etcdtui.providers.base import LoggedIn
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.permissions import Permission, missing_permissions
@@ -187,8 +188,8 @@ class KubeProviderBase(LoggedIn):
         Raises NodeError if the StatefulSet is scaled up again or the pod still exists after `timeout`
         seconds.
         """
-        deadline, next_check = time.monotonic() + timeout, time.monotonic() + REVERT_CHECK_INTERVAL
-        while True:
+        next_check = time.monotonic() + REVERT_CHECK_INTERVAL
+        for _ in attempts(timeout, OBJECT_POLL_INTERVAL):
             gone = node not in self.reader().pods()
             if gone or time.monotonic() >= next_check:
                 next_check = time.monotonic() + REVERT_CHECK_INTERVAL
@@ -198,25 +199,22 @@ class KubeProviderBase(LoggedIn):
                     )
             if gone:
                 return
-            if time.monotonic() > deadline:
-                raise NodeError(f"{node}: pod still exists after {timeout:g} s", "check its events")
-            time.sleep(OBJECT_POLL_INTERVAL)
+        raise NodeError(f"{node}: pod still exists after {timeout:g} s", "check its events")
 
     def wait_for_scale_down(self, pods: Iterable[str], timeout: float) -> None:
         """Wait up to `timeout` seconds for the pods of a StatefulSet that was scaled to 0 to be deleted.
 
         Raises NodeError if another client scales it up again.
         """
-        deadline, names = time.monotonic() + timeout, set(pods)
-        while True:
+        names = set(pods)
+        for _ in attempts(timeout, OBJECT_POLL_INTERVAL):
             left = names & self.reader().pods().keys()
             if (etcd := self.reader().read_set()).replicas:
                 raise NodeError(
                     f"{etcd.name}: {etcd.set_back()} while it was stopped", "disable that scaling first"
                 )
-            if not left or time.monotonic() > deadline:
+            if not left:
                 return
-            time.sleep(OBJECT_POLL_INTERVAL)
 
     def delete_pod(self, node: str, **options: Any) -> None:
         """Delete a pod, passing `options` as DeleteOptions. Raises NodeError or ApiError."""
@@ -274,9 +272,8 @@ class KubeProviderBase(LoggedIn):
 
         Raises ProviderError.
         """
-        deadline = time.monotonic() + HELPER_TIMEOUT
         requested: set[str] = set()
-        while True:
+        for _ in attempts(HELPER_TIMEOUT, OBJECT_POLL_INTERVAL):
             left = {n: p for n, p in self.helpers().items() if name in ("", n)}
             for helper, pod in left.items():
                 if helper not in requested:
@@ -285,12 +282,10 @@ class KubeProviderBase(LoggedIn):
                     requested.add(helper)
             if not left or not wait:
                 return
-            if time.monotonic() > deadline:
-                raise ProviderError(
-                    f"helper pod {', '.join(left)} still exists after {HELPER_TIMEOUT:g} s",
-                    "check its events",
-                )
-            time.sleep(OBJECT_POLL_INTERVAL)
+        raise ProviderError(
+            f"helper pod {', '.join(left)} still exists after {HELPER_TIMEOUT:g} s",
+            "check its events",
+        )
 
     def refresh_all(self) -> StatefulSetState:
         """Read everything again, including PVCs, budgets and files. Raises ProviderError."""

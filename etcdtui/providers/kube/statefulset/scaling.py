@@ -15,6 +15,7 @@ from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.settings.config_file import load, settings_of
 from etcdtui.model.settings.etcd_config import as_yaml
 from etcdtui.model.text import sanitize
+from etcdtui.polling import attempts
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
@@ -291,15 +292,12 @@ class Scaling:
         return f"{node}: deleted PVC {', '.join(pvcs)}" if pvcs else f"{node}: no PVC to delete"
 
     def _wait_for_pvc_deletion(self, node: str, pvcs: list[str]) -> None:
-        deadline = time.monotonic() + PVC_DELETE_TIMEOUT
-        while True:
+        for _ in attempts(PVC_DELETE_TIMEOUT, OBJECT_POLL_INTERVAL):
             existing = self._client.refresh_all().pvcs
             left = [pvc for pvc in pvcs if existing is None or pvc in existing]
             if not left:
                 return
-            if time.monotonic() > deadline:
-                raise NodeError(f"{node}: PVC {', '.join(left)} still exists after {PVC_DELETE_TIMEOUT:g} s")
-            time.sleep(OBJECT_POLL_INTERVAL)
+        raise NodeError(f"{node}: PVC {', '.join(left)} still exists after {PVC_DELETE_TIMEOUT:g} s")
 
     def _pvc_path(self, pvc: str) -> str:
         return f"{self._client.reader().core}/persistentvolumeclaims/{pvc}"
