@@ -24,7 +24,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import managed
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import Api, ApiError
+from etcdtui.providers.kube.connection.api import Api, ApiError, ApiForbidden
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
 from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
@@ -176,9 +176,8 @@ class KubePods(PodLogs):
         reading = self._permissions_to_read()
         try:
             reader = self.reader()
-        except ApiError as error:
-            if error.status != 403:
-                raise
+        except ApiForbidden:
+            pass
         else:
             return permissions.check_permissions(reader.api, reader.namespace, read_only, reading)
         profile = self.profile

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any, Generic, TypeVar, cast
 
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.connection.api import ApiForbidden
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 
 Merge = Callable[[Sequence[Any]], Any]
@@ -127,9 +127,7 @@ class Siblings(Generic[OfSet]):
         path = f"/apis/apps/v1/namespaces/{namespace}/statefulsets/{name}"
         try:
             return self._provider.reader().api.find(path) is not None
-        except ApiError as error:
-            if error.status != 403:
-                raise
+        except ApiForbidden:
             return False
 
     def close(self) -> None:

@@ -19,7 +19,7 @@ from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
 from etcdtui.providers.kube.provider import KubePods
 from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
-from etcdtui.providers.kube.statefulset.resources import etcd_container, options
+from etcdtui.providers.kube.statefulset.resources import Json, etcd_container, options
 from etcdtui.providers.kube.statefulset.selection import SELECTOR, SYSTEM, is_static
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
@@ -30,7 +30,6 @@ REASON = (
     "stop nor restart them (deleting one deletes only its mirror pod)"
 )
 HINT = "use a profile of kind ssh for that; all etcd API actions work with this profile"
-Json = Mapping[str, Any]
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,7 @@ from etcdtui.providers.bootstrap import PreflightResult
 from etcdtui.providers.certs.issue import utc_now
 from etcdtui.providers.certs.provided import problems_of
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
-from etcdtui.providers.kube.connection.api import Api, ApiError
+from etcdtui.providers.kube.connection.api import Api, ApiForbidden
 
 _FILES = ("ca.crt", "tls.crt", "tls.key")
 _DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class"
@@ -37,9 +37,7 @@ def preflight_cluster(api: Api, manifests: Manifests) -> PreflightResult:
 def _check_namespace(api: Api, manifests: Manifests) -> Iterator[str]:
     try:
         exists = api.find(f"/api/v1/namespaces/{manifests.namespace}") is not None
-    except ApiError as error:
-        if error.status != 403:
-            raise
+    except ApiForbidden:
         # Our permissions may be limited to the namespace. If the namespace is missing, later requests fail
         # anyway.
         return
@@ -63,9 +61,7 @@ def _check_storage_class(api: Api, plan: KubeBootstrap) -> Iterator[str]:
         return
     try:
         classes = api.get("/apis/storage.k8s.io/v1/storageclasses")["items"]
-    except ApiError as error:
-        if error.status != 403:
-            raise
+    except ApiForbidden:
         return
     names, requested = [c["metadata"]["name"] for c in classes], plan.storage_class
     if requested and requested not in names:
@@ -109,9 +105,7 @@ def _check_node_count(api: Api, plan: KubeBootstrap) -> tuple[list[str], list[st
         return [], []
     try:
         nodes = api.get("/api/v1/nodes")["items"]
-    except ApiError as error:
-        if error.status != 403:
-            raise
+    except ApiForbidden:
         return [], []
     schedulable = [node for node in nodes if not (node.get("spec") or {}).get("unschedulable")]
     if len(schedulable) >= plan.members:

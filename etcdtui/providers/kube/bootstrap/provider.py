@@ -29,7 +29,7 @@ from etcdtui.providers.kube.bootstrap import preflight, steps
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.bootstrap.steps import path_of
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import Api
+from etcdtui.providers.kube.connection.api import Api, Json
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.provider import CONNECT_TIMEOUT, KubeProvider
 from etcdtui.providers.kube.statefulset.provider_base import (
@@ -45,7 +45,6 @@ _FIRST_START = (_CLUSTER, "initial-cluster-token")
 """Settings that etcd reads only when it starts with an empty data directory. A joining member gets the
 cluster's values.
 """
-Json = dict[str, Any]
 
 
 def _other_settings(text: str) -> dict[str, Any] | None:

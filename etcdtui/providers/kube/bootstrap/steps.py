@@ -11,7 +11,6 @@ import secrets
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap import Tls
@@ -24,11 +23,10 @@ from etcdtui.providers.bootstrap import BootstrapStep, check_unchanged, is_boots
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, tls_secrets
-from etcdtui.providers.kube.connection.api import Api, ApiError
+from etcdtui.providers.kube.connection.api import Api, ApiError, Json
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, short_call
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER, container_of
 
-Json = dict[str, Any]
 PVC_RELEASE_TIMEOUT = 30.0
 """Timeout in seconds for the controller to release the PVCs before their StatefulSet is deleted."""
 

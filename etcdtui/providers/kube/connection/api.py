@@ -76,6 +76,10 @@ class ApiChangeUnknown(ApiError, OutcomeUnknown):
     """A write request was sent but its response was lost, so the change may have been applied."""
 
 
+class ApiForbidden(ApiError):
+    """The account lacks a permission for the request (HTTP 403)."""
+
+
 class ApiUntrusted(ApiError):
     """The server's certificate is not trusted, so nothing was sent."""
 
@@ -354,7 +358,7 @@ class Api:
             hint = "log in again: the token or certificate has expired or is unknown to the server"
             return ApiError(f"{self.where}: not authenticated", hint, status)
         if status == 403:
-            return ApiError(*_forbidden(reason), status)
+            return ApiForbidden(*_forbidden(reason), status)
         return ApiError(f"{self.where}: {reason or f'HTTP {status}'}", "", status, causes)
 
 

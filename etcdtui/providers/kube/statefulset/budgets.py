@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
 from typing import Any
 
 from etcdtui.errors import ProviderError
@@ -12,9 +11,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
-from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
-
-Json = Mapping[str, Any]
+from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER, Json
 
 
 class Budgets:

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any
 
 from etcdtui.model.text import sanitize
-from etcdtui.providers.kube.statefulset.resources import MANAGER
+from etcdtui.providers.kube.statefulset.resources import MANAGER, Json
 
-Json = Mapping[str, Any]
 _ARGO, _FLUX = "argocd.argoproj.io", "toolkit.fluxcd.io"
 
 

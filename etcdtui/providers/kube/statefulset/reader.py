@@ -6,7 +6,7 @@ import contextlib
 import threading
 import time
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -16,9 +16,9 @@ from etcdtui.etcd.access import ClientTls
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
-from etcdtui.providers.kube.connection.api import Api, ApiError
+from etcdtui.providers.kube.connection.api import Api, ApiError, ApiForbidden
 from etcdtui.providers.kube.connection.kubeconfig import open_access
-from etcdtui.providers.kube.statefulset.owners import Autoscaler, autoscaler_of
+from etcdtui.providers.kube.statefulset.owners import autoscaler_of
 from etcdtui.providers.kube.statefulset.resources import matches, port_in
 from etcdtui.providers.kube.statefulset.scripts import Files
 from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret
@@ -143,20 +143,6 @@ EXTRA_INTERVAL = 10.0
 """Seconds between polls of PVCs, PodDisruptionBudgets and ConfigMaps while no pod changes."""
 
 
-@dataclass(frozen=True, slots=True)
-class Extra:
-    """The objects related to a StatefulSet, other than its pods. See `StatefulSetState`."""
-
-    pvcs: Mapping[str, Any] | None = None
-    budgets: tuple[Any, ...] | None = None
-    """All PodDisruptionBudgets of the namespace."""
-    notes: tuple[str, ...] = ()
-    config: Mapping[str, str] = field(default_factory=dict)
-    autoscaler: Autoscaler | None = None
-    ending: str = ""
-    immutable: bool = False
-
-
 class StatefulSetReader:
     """Reads one StatefulSet and its related objects. Any call may block for several seconds.
 
@@ -189,7 +175,7 @@ class StatefulSetReader:
         self._failed: tuple[float, ProviderError] | None = None
         self._refreshed_at = float("-inf")
         self._extra_at = float("-inf")
-        self._extra = Extra()
+        self._extra: StatefulSetState | None = None
         self._scripts: Files | None = None
         """The contents of the ConfigMaps with scripts that the pods run."""
         self.known_data_dir = ""
@@ -210,9 +196,7 @@ class StatefulSetReader:
             return
         try:
             self.tls, self.lacking = _tls_of_secret(self.api, self.namespace, self._tls_secret), ""
-        except ApiError as error:
-            if error.status != 403:
-                raise
+        except ApiForbidden as error:
             self.lacking = error.message
 
     def _which(self, profile: KubeProfile) -> tuple[str, str]:
@@ -303,7 +287,7 @@ class StatefulSetReader:
             self.invalidate()
             raise
         now = time.monotonic()
-        if changed or now - self._extra_at >= EXTRA_INTERVAL:
+        if changed or self._extra is None or now - self._extra_at >= EXTRA_INTERVAL:
             self._extra_at = now
             self._extra = self._read_extra(etcd)
             if etcd.script_maps:
@@ -312,19 +296,9 @@ class StatefulSetReader:
         labels = [pod["metadata"].get("labels") or {} for pod in pods.values()] or [etcd.labels]
         budgets = extra.budgets and tuple(budget for budget in extra.budgets if _covers(budget, labels))
         ending = f"StatefulSet {sanitize(etcd.name)} is being deleted" if etcd.deleted else ""
-        return StatefulSetState(
-            replace(
-                _with_config(etcd, extra.config), known_data_dir=self.known_data_dir or etcd.known_data_dir
-            ),
-            pods,
-            extra.pvcs,
-            budgets,
-            extra.notes,
-            extra.config,
-            extra.autoscaler,
-            extra.ending or ending,
-            extra.immutable,
-        )
+        data_dir = self.known_data_dir or etcd.known_data_dir
+        etcd = replace(_with_config(etcd, extra.config), known_data_dir=data_dir)
+        return replace(extra, etcd=etcd, pods=pods, budgets=budgets, ending=extra.ending or ending)
 
     def pods(self) -> dict[str, dict[str, Any]]:
         """Return the pods by name, from the watch's cache. Raises ProviderError."""
@@ -344,8 +318,8 @@ class StatefulSetReader:
         self.invalidate()
         self._changed(name)
 
-    def _read_extra(self, etcd: EtcdSet) -> Extra:
-        """Read the StatefulSet's related objects, as far as the permissions allow."""
+    def _read_extra(self, etcd: EtcdSet) -> StatefulSetState:
+        """Read the related objects as permitted. The result has no pods, and all budgets of the namespace."""
         notes = ["may not get secrets"] if self.lacking else []
 
         def read(permission: str, path: str) -> Any:
@@ -375,7 +349,9 @@ class StatefulSetReader:
             name: (read("get configmaps", f"{self.core}/configmaps/{name}") or {}).get("data") or {}
             for name in etcd.script_maps
         }
-        return Extra(
+        return StatefulSetState(
+            etcd,
+            {},
             {c["metadata"]["name"]: c for c in pvcs["items"]} if pvcs is not None else None,
             tuple(budgets["items"]) if budgets is not None else None,
             tuple(dict.fromkeys(notes)),

@@ -6,11 +6,9 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import PurePosixPath
-from typing import Any
 
-from etcdtui.providers.kube.statefulset.resources import command_of, container_of, environment
+from etcdtui.providers.kube.statefulset.resources import Json, command_of, container_of, environment
 
-Json = Mapping[str, Any]
 Files = Mapping[str, Mapping[str, str]]
 """File contents by ConfigMap name and key."""
 _PATH = re.compile(r"(?<![\w.$}])/[\w./{}-]+")

@@ -9,7 +9,7 @@ from typing import Any
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.kube.connection.api import Api, ApiError
+from etcdtui.providers.kube.connection.api import Api, ApiForbidden
 from etcdtui.providers.kube.statefulset.resources import command_of, etcd_container, runs_etcd
 from etcdtui.providers.kube.statefulset.spec import read_set
 
@@ -124,10 +124,8 @@ def _statefulset_candidates(api: Api, namespace: str) -> list[Candidate]:
 def _static_pod_candidates(api: Api) -> list[Candidate]:
     try:
         items = api.get(f"/api/v1/namespaces/{SYSTEM}/pods", {"labelSelector": SELECTOR})["items"]
-    except ApiError as error:
-        if error.status == 403:
-            return []
-        raise
+    except ApiForbidden:
+        return []
     names = sorted(sanitize(pod["metadata"]["name"], 60) for pod in items if is_static(pod))
     return [Candidate(SYSTEM, "", f"static pods, {', '.join(names)}")] if names else []
 
@@ -143,7 +141,5 @@ def candidates_in_all_namespaces(api: Api) -> list[Candidate]:
     """Return the etcd clusters in all namespaces, or only static pods if listing all is forbidden."""
     try:
         return candidates(api, "")
-    except ApiError as error:
-        if error.status == 403:
-            return _static_pod_candidates(api)
-        raise
+    except ApiForbidden:
+        return _static_pod_candidates(api)

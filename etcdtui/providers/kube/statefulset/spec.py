@@ -8,7 +8,6 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
 
 from etcdtui.model.formats import read_annotations
 from etcdtui.providers.kube.statefulset.owners import Owner, last_scaled_by, owners_of
@@ -16,6 +15,7 @@ from etcdtui.providers.kube.statefulset.resources import (
     CLIENT,
     PEER,
     POD,
+    Json,
     Mount,
     container_of,
     has_tls,
@@ -34,7 +34,6 @@ from etcdtui.providers.kube.statefulset.scripts import (
     script_maps,
 )
 
-Json = Mapping[str, Any]
 STOPPED_FROM = "etcdtui/stopped-from"
 """Annotation that records the previous replica count while nodes are stopped."""
 DATA_DIR = "etcdtui/data-dir"

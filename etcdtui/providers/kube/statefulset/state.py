@@ -7,18 +7,17 @@ import time
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import Any, ClassVar
+from typing import ClassVar
 
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS, PodState
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import plural
 from etcdtui.providers.kube.statefulset.owners import Autoscaler
-from etcdtui.providers.kube.statefulset.resources import POD, startup_signature
+from etcdtui.providers.kube.statefulset.resources import POD, Json, startup_signature
 from etcdtui.providers.kube.statefulset.spec import EtcdSet
 from etcdtui.providers.kube.statefulset.volumes import loss_with_pod
 
-Json = Mapping[str, Any]
 MEMBERS = "etcdtui-members"
 """Key in a pod's configuration file that lists all members after `initial-cluster` has been reduced to the
 pod's own member. etcd ignores this key.

@@ -6,8 +6,6 @@ import base64
 import contextlib
 import posixpath
 import time
-from collections.abc import Mapping
-from typing import Any
 
 from etcdtui.errors import GuardRefused, NodeError, ProviderError
 from etcdtui.model.text import sanitize
@@ -16,11 +14,10 @@ from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
 from etcdtui.providers.certs.parse import describe, load, pem, public_key_of, public_pem
 from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.resources import container_of
+from etcdtui.providers.kube.statefulset.resources import Json, container_of
 from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret, without_backups
 from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
 
-Json = Mapping[str, Any]
 REFRESH_INTERVAL = 2.0
 
 

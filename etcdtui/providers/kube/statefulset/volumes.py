@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import PurePosixPath
-from typing import Any
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
+    Json,
     Mount,
     expand_variables,
     options,
@@ -19,7 +19,6 @@ from etcdtui.providers.kube.statefulset.resources import (
 )
 from etcdtui.providers.kube.statefulset.spec import EtcdSet
 
-Json = Mapping[str, Any]
 HOST_PATH = "hostPath"
 _POD_LIFETIME_VOLUMES = frozenset(
     {"emptyDir", "ephemeral", "csi", "configMap", "secret", "downwardAPI", "projected", "gitRepo", "image"}
