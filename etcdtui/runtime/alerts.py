@@ -20,7 +20,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from etcdtui import paths
@@ -32,6 +32,7 @@ from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
+from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
@@ -53,27 +54,10 @@ _TARGETS = ("command", "url")
 Payload = dict[str, str]
 
 
-class WatchedCluster(Protocol):
-    """The part of a session that alerts use."""
-
-    @property
-    def profile(self) -> str:
-        """Name of the profile."""
-
-    def can_judge(self, state: ClusterState) -> bool:
-        """Return whether missing data can be blamed on the cluster. False while hosts are connecting."""
-
-    def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
-        """Call back after every poll, in another thread; return a function that unsubscribes."""
-
-    def note(self, severity: Severity, text: str) -> None:
-        """Add an event to the timeline."""
-
-
 class Alerts:
     """Watches one cluster for critical findings."""
 
-    def __init__(self, session: WatchedCluster, settings: OnFinding) -> None:
+    def __init__(self, session: OpenCluster, settings: OnFinding) -> None:
         self._session = session
         self._last_errors: dict[str, str] = {}
         senders = {"command": partial(_run_command, settings.command), "url": partial(_post, settings.url)}

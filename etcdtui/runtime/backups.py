@@ -9,20 +9,20 @@ import threading
 import time
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING
 
 from etcdtui import paths
 from etcdtui.errors import EtcdtuiError, GuardRefused
-from etcdtui.model.cluster import BackupState, ClusterState
+from etcdtui.model.cluster import BackupState
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
+from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import Snapshots
-    from etcdtui.etcd.api import EtcdReader
     from etcdtui.ops.backups.claims import Claim
     from etcdtui.ops.backups.store import SnapshotStore
 
@@ -60,32 +60,6 @@ class _Stopped(EtcdtuiError):
     """The recorder was stopped during a save."""
 
 
-class SavedCluster(Protocol):
-    """The part of a session that `Backups` uses."""
-
-    @property
-    def profile(self) -> str:
-        """Name of the profile."""
-
-    def state(self) -> ClusterState:
-        """Return the latest polled state, of any age."""
-
-    def settled(self, *, fresh: bool = False) -> ClusterState:
-        """Wait until nothing is pending, and return the state."""
-
-    def check_data(self, state: ClusterState) -> ClusterState:
-        """Return a state with its `data_loss` up to date."""
-
-    def reader(self, url: str) -> EtcdReader:
-        """Return read access to an endpoint."""
-
-    def note(self, severity: Severity, text: str) -> None:
-        """Add an event to the timeline."""
-
-    def know_backups(self, state: BackupState) -> None:
-        """Include the backup state in the following polled states."""
-
-
 class Backups:
     """Saves or watches the scheduled snapshots of one cluster, in its own thread.
 
@@ -94,7 +68,7 @@ class Backups:
     """
 
     def __init__(
-        self, session: SavedCluster, settings: Snapshots, log: Callable[[str], None] | None = None
+        self, session: OpenCluster, settings: Snapshots, log: Callable[[str], None] | None = None
     ) -> None:
         self._session, self._settings, self._log = session, settings, log
         self._stop = threading.Event()

@@ -1,11 +1,12 @@
-"""The session interface that actions and the diagnosis depend on."""
+"""The session interface that actions, alerts, backups and the diagnosis depend on."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Protocol
 
 from etcdtui.config.profiles import OnFinding, Snapshots
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import BackupState, ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.base import HasLogs
@@ -42,3 +43,12 @@ class OpenCluster(Context, Protocol):
 
     def refresh_now(self) -> None:
         """Trigger a poll of the cluster without blocking."""
+
+    def can_judge(self, state: ClusterState) -> bool:
+        """Return whether missing data can be blamed on the cluster. False while hosts are connecting."""
+
+    def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
+        """Call back after every poll, in another thread; return a function that unsubscribes."""
+
+    def know_backups(self, state: BackupState) -> None:
+        """Include the backup state in the following polled states."""
