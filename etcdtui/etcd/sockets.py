@@ -9,8 +9,10 @@ import contextlib
 import fcntl
 import itertools
 import os
+import selectors
 import shutil
 import socket
+import ssl
 import tempfile
 import threading
 from collections.abc import Callable
@@ -160,3 +162,22 @@ class Listener:
             except OSError:
                 return
             threading.Thread(target=self._serve, args=(near,), name=name, daemon=True).start()
+
+
+def relay(local: socket.socket, remote: socket.socket) -> None:
+    """Copy data both ways until one side closes. Uses one thread because an SSLSocket is not thread-safe."""
+    with selectors.DefaultSelector() as selector:
+        selector.register(local, selectors.EVENT_READ, (local, remote))
+        selector.register(remote, selectors.EVENT_READ, (remote, local))
+        while True:
+            for key, _ in selector.select():
+                source, destination = key.data
+                source.settimeout(0)
+                try:
+                    data = source.recv(1 << 16)
+                except ssl.SSLWantReadError:  # the TLS record is incomplete or has no application data
+                    continue
+                if not data:
+                    return
+                destination.settimeout(None)
+                destination.sendall(data)

@@ -8,13 +8,12 @@ from __future__ import annotations
 import base64
 import contextlib
 import re
-import selectors
 import socket
 import ssl
 from urllib.parse import urlsplit
 
 from etcdtui.etcd.access import ClientTls, Target
-from etcdtui.etcd.sockets import Listener, address_of, delete_directory, make_directory, new_path
+from etcdtui.etcd.sockets import Listener, address_of, delete_directory, make_directory, new_path, relay
 
 CONNECT_TIMEOUT = 5.0
 
@@ -116,25 +115,6 @@ class Relay:
             try:
                 with connect(self._target, verify=True) as remote:
                     self.error = ""
-                    _forward(local, remote)
+                    relay(local, remote)
             except (OSError, ValueError) as error:
                 self.error = str(error)
-
-
-def _forward(local: socket.socket, remote: socket.socket) -> None:
-    """Copy data both ways until one side closes. Uses one thread because an SSLSocket is not thread-safe."""
-    with selectors.DefaultSelector() as selector:
-        selector.register(local, selectors.EVENT_READ, (local, remote))
-        selector.register(remote, selectors.EVENT_READ, (remote, local))
-        while True:
-            for key, _ in selector.select():
-                source, destination = key.data
-                source.settimeout(0)
-                try:
-                    data = source.recv(1 << 16)
-                except ssl.SSLWantReadError:  # the TLS record is incomplete or has no application data
-                    continue
-                if not data:
-                    return
-                destination.settimeout(None)
-                destination.sendall(data)

@@ -4,19 +4,18 @@ from __future__ import annotations
 
 import contextlib
 import re
-import select
 import socket
 import ssl
 import threading
 from typing import Any
 from urllib.parse import urlsplit
 
+from etcdtui.etcd.sockets import relay
 from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.client import client_context
 
 CONNECT_TIMEOUT = 3.0
 """Timeout in seconds for establishing a connection."""
-CHUNK = 65536
 
 
 def connection_pools(configuration: Any) -> Any:
@@ -81,27 +80,8 @@ def _bridge_tls(proxy: ssl.SSLSocket) -> socket.socket:
 
 
 def _copy(near: socket.socket, proxy: ssl.SSLSocket) -> None:
-    """Copy data in both directions until one side closes."""
-    poll = select.poll()
-    for sock in (near, proxy):
-        poll.register(sock, select.POLLIN)
     with near, proxy, contextlib.suppress(OSError):
-        while True:
-            waiting = proxy.pending() > 0
-            ready = {number for number, _ in poll.poll(0 if waiting else None)}
-            if near.fileno() in ready:
-                if not (data := near.recv(CHUNK)):
-                    return
-                proxy.settimeout(None)
-                proxy.sendall(data)
-            if waiting or proxy.fileno() in ready:
-                # The socket can be readable with only a TLS control record (a session ticket), so do not
-                # block.
-                proxy.settimeout(0)
-                with contextlib.suppress(ssl.SSLWantReadError):
-                    if not (data := proxy.recv(CHUNK)):
-                        return
-                    near.sendall(data)
+        relay(near, proxy)
 
 
 def connection_errors() -> tuple[type[Exception], ...]:
