@@ -214,18 +214,8 @@ class CtlReader:
             return KeyPage((), count, more=False, revision=revision)
         return KeyPage(keys, count, bool(answer.get("more")), revision)
 
-    def watch(
-        self,
-        start: bytes,
-        end: bytes,
-        timeout: float,
-        *,
-        revision: int = 0,
-        previous: bool = False,
-        fragment: bool = True,
-    ) -> Watch:
+    def watch(self, *_args: Any, **_options: Any) -> Watch:
         """Raise Refused, because etcdctl's output is only available after it exits."""
-        del start, end, timeout, revision, previous, fragment
         raise Refused("keys cannot be watched through etcdctl", "permit port forwarding")
 
     def lease_ttl(self, lease: int, timeout: float) -> int:

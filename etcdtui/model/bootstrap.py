@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ipaddress
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -10,6 +9,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Annotated
 
+from etcdtui.model.advertised import parse_ip
 from etcdtui.model.bootstrap_fields import About, Kind
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import Version, known_issues, parse_version
@@ -255,15 +255,6 @@ def bare_host(text: str) -> str:
     return host if host.count(":") > 1 else host.partition(":")[0]
 
 
-def is_address(text: str) -> bool:
-    """Return whether a host is an IP address. IPv6 addresses must not have brackets."""
-    try:
-        ipaddress.ip_address(text)
-    except ValueError:
-        return False
-    return True
-
-
 _NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?")
 _QUANTITY = re.compile(r"\d+(\.\d+)?(m|[kMGTPE]i?)?")
 _SHA256 = re.compile(r"[0-9a-f]{64}")
@@ -418,7 +409,7 @@ def _discovery(plan: HostsBootstrap) -> Iterator[Problem]:
         yield Problem("srv_domain", "expected the domain with the SRV records, such as example.net")
     if discovery.by is Discovery.SRV:
         for number, member in enumerate(plan.members):
-            if is_address(member.dialed.strip("[]")):
+            if parse_ip(member.dialed.strip("[]")):
                 text = f"{member.dialed}: an SRV record requires a DNS name, not an IP address"
                 yield Problem(f"members[{number}].address", text)
     if discovery.by is not Discovery.SERVICE:

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import ipaddress
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
+from etcdtui.model.advertised import parse_ip
 from etcdtui.model.bootstrap import HostsBootstrap
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.facts import MemberSettings
@@ -63,13 +63,6 @@ def _hosts(urls: Sequence[str]) -> list[str]:
     return list(dict.fromkeys(host.strip("[]").lower() for host in _HOST_IN_URL.findall(",".join(urls))))
 
 
-def _ip_address(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
-    try:
-        return ipaddress.ip_address(text)
-    except ValueError:
-        return None
-
-
 def _requested(request: Request) -> dict[str, str]:
     """Return the new addresses by node. Raises UsageError."""
     state, addresses = request.state, dict[str, str]()
@@ -80,7 +73,7 @@ def _requested(request: Request) -> dict[str, str]:
         if node is None:
             known = ", ".join(sanitize(node.name) for node in state.nodes)
             raise UsageError(f"node {sanitize(name, 60)!r} not found", f"write NODE=ADDRESS; nodes: {known}")
-        ip = _ip_address(address := address.strip("[]").lower())
+        ip = parse_ip(address := address.strip("[]").lower())
         if (
             ip.is_unspecified or ip.is_multicast
             if ip
@@ -98,12 +91,10 @@ def _requested(request: Request) -> dict[str, str]:
 def _move(provider: HasHosts, node: str, address: str, own: MemberSettings, listed: Sequence[str]) -> _Move:
     """Determine the hosts in a node's URLs that the address replaces. Raises NodeError."""
     present = provider.node_addresses(node)
-    resolved = (address,) if _ip_address(address) else provider.resolve_on(node, address)
+    resolved = (address,) if parse_ip(address) else provider.resolve_on(node, address)
     if not resolved:
         raise NodeError(f"{node}: the host cannot resolve {address}", "publish the name first")
-    ip = next(
-        (ip for ip in resolved if ip in present or (_ip_address(address) and ip.startswith("127."))), ""
-    )
+    ip = next((ip for ip in resolved if ip in present or (parse_ip(address) and ip.startswith("127."))), "")
     if not ip:
         raise NodeError(
             f"{node}: the host does not have the address {address}",
@@ -111,14 +102,14 @@ def _move(provider: HasHosts, node: str, address: str, own: MemberSettings, list
         )
     gone = [old for old in listen_addresses(own) if old not in present]
     old_hosts = _hosts([*listed, own.get(_PEER)])
-    if gone and _ip_address(address):
+    if gone and parse_ip(address):
         # If only the address behind a DNS name has changed, the name stays.
-        old_hosts = [old for old in old_hosts if _ip_address(old) or ip not in provider.resolve_on(node, old)]
+        old_hosts = [old for old in old_hosts if parse_ip(old) or ip not in provider.resolve_on(node, old)]
     behind_names = [
-        old for name in old_hosts if not _ip_address(name) for old in provider.resolve_on(node, name)
+        old for name in old_hosts if not parse_ip(name) for old in provider.resolve_on(node, name)
     ]
     old_ips = [*gone, *(old for old in (*old_hosts, *behind_names) if old in listen_addresses(own))]
-    is_lost = bool(gone) or any(_ip_address(old) and old not in present for old in old_hosts)
+    is_lost = bool(gone) or any(parse_ip(old) and old not in present for old in old_hosts)
     return _Move(address, dict.fromkeys((*old_hosts, *gone), address), dict.fromkeys(old_ips, ip), is_lost)
 
 

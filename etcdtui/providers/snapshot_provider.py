@@ -62,16 +62,7 @@ class SnapshotEndpoint:
         keys = [kv._replace(value=b"" if keys_only else kv.value, lease=0) for kv in page.keys]
         return KeyPage(keys, page.count, page.more, page.revision)
 
-    def watch(
-        self,
-        _start: bytes,
-        _end: bytes,
-        _timeout: float,
-        *,
-        revision: int = 0,  # noqa: ARG002
-        previous: bool = False,  # noqa: ARG002
-        fragment: bool = True,  # noqa: ARG002
-    ) -> Watch:
+    def watch(self, *_args: object, **_options: object) -> Watch:
         raise Refused("a snapshot file cannot be watched")
 
     def lease_ttl(self, _lease: int, _timeout: float) -> int:

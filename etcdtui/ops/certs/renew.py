@@ -215,7 +215,7 @@ def file_steps(request: Request, changes: Iterable[NodeChange], tag: str = "") -
 
 
 def verified_steps(
-    request: Request, inventory: Inventory, changes: Sequence[NodeChange], tag: str = ""
+    request: Request, inventory: Inventory, changes: Sequence[NodeChange]
 ) -> tuple[list[Step], list[str]]:
     """Return the steps with a handshake on each port, and warnings about ports that cannot be checked."""
     ports = {
@@ -255,7 +255,7 @@ def verified_steps(
         verified.append(
             NodeChange(later[0][0], title, verifier="certs.served", args={"ports": later}, timeout=wait)
         )
-    return file_steps(request, verified, tag), warnings
+    return file_steps(request, verified), warnings
 
 
 def changes_adding_names(request: Request, names: Mapping[str, Sequence[str]]) -> list[NodeChange]:

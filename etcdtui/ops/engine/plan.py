@@ -152,6 +152,11 @@ def _step(data: Mapping[str, Any]) -> Step:
     return Step(**fields)
 
 
+def with_guard(steps: Sequence[Step], check: Check) -> tuple[Step, ...]:
+    """Return the steps with one more guard on the first step."""
+    return (replace(steps[0], guards=(check, *steps[0].guards)), *steps[1:])
+
+
 def bind_member(steps: Sequence[Step], peer_urls: Sequence[str], member: int) -> tuple[Step, ...]:
     """Fill in the member ID in all steps that identify the member only by its peer URLs.
 

@@ -183,7 +183,6 @@ def join_steps(
     new_node: NewNode,
     *,
     learner: bool,
-    exclude: Sequence[int] = (),
     most: int | None = 1,
     hold: float = MIN_CONNECTED,
 ) -> list[Step]:
@@ -204,7 +203,7 @@ def join_steps(
     )
     steps = [
         *discard_steps(provider, new_node.name, [new_node.peer_url]),
-        *add_steps(new_node.name, [new_node.peer_url], learner=learner, exclude=exclude, most=most),
+        *add_steps(new_node.name, [new_node.peer_url], learner=learner, most=most),
         prepare_step(provider, new_node, decommission_step(provider, new_node.name, ref)),
         replace(nodes.bare_start(new_node.name, call, running, START_TIMEOUT), args=ref, undo=out),
     ]
@@ -212,7 +211,7 @@ def join_steps(
         steps += promote_steps(new_node.name, ref, undo=out)
     return [
         *steps,
-        joined_step(new_node.name, {**ref, "hold": hold, "is_new": True}, exclude),
+        joined_step(new_node.name, {**ref, "hold": hold, "is_new": True}),
         *require_data_steps(provider, new_node.name, ref),
     ]
 

@@ -23,7 +23,7 @@ from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_
 from etcdtui.ops.engine.data_checks import quorum_to_elect
 from etcdtui.ops.engine.executors import Context, executor, startable
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.engine.plan import Args, Check, Plan, Step, with_guard
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import steps as recovery_steps
@@ -75,10 +75,6 @@ def _stop_steps(provider: Provider, pairs: Sequence[Pair]) -> tuple[Step, ...]:
     )
 
 
-def _with_guard(steps: Sequence[Step], check: Check) -> tuple[Step, ...]:
-    return (replace(steps[0], guards=(check, *steps[0].guards)), *steps[1:])
-
-
 def plan_salvage(request: Request) -> Plan:
     """Plan to restore the readable data of the best node on all nodes, or first to stop the pods."""
     provider, name = request.provider, target(request, "salvage")[1].name
@@ -100,7 +96,7 @@ def plan_salvage(request: Request) -> Plan:
             "a second review follows, which shows what can be saved",
         )
         title = f"stop all nodes to read the data of {sanitize(name)}"
-        return make_plan(request, SALVAGE.id, title, _with_guard(steps, needed), consequences, ())
+        return make_plan(request, SALVAGE.id, title, with_guard(steps, needed), consequences, ())
     return _plan_restore(request, pairs, name)
 
 
@@ -145,9 +141,9 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     restore = [step for step in rebuild.steps if step.verb not in ("node.stop", "nodes.stop")]
     last_revision = (source.status.revision or 0) if tool_bump else rescued.revision
     steps = (
-        *_with_guard([check], needed),
+        *with_guard([check], needed),
         *recovery_steps.dry_run_step(provider),
-        *_with_guard([*stops, confirm], needed),
+        *with_guard([*stops, confirm], needed),
         *restore,
         compare_step(),
         count_step(rebuild.founds, rescued.keys, [last_revision + REVISION_BUMP, rescued.revision]),

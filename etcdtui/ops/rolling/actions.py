@@ -27,7 +27,7 @@ from etcdtui.model.upgrade import (
 from etcdtui.model.versions import Version, first_fixed, parse_version
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import ALL_RUN, DOWNGRADE_GATES, UPGRADE_GATES, check_settings
@@ -167,7 +167,7 @@ def _upgrade_while_stopped(
         if step.verb == "node.start":
             step = replace(step, call=provider.describe_start_with(step.args["node"], version))
         steps.append(step)
-    gated = _gated(tuple(steps), Check(UPGRADE_GATES, {"version": version, "stopped": True}))
+    gated = with_guard(tuple(steps), Check(UPGRADE_GATES, {"version": version, "stopped": True}))
     consequences = (
         *notes,
         "all nodes are stopped: they are switched to the new version, then started together",
@@ -256,10 +256,6 @@ def _outdated(request: Request, target: Version) -> rolling_steps.RollingPlan:
     return replace(rolling, pairs=left)
 
 
-def _gated(steps: tuple[Step, ...], gate: Check) -> tuple[Step, ...]:
-    return (replace(steps[0], guards=(gate, *steps[0].guards)), *steps[1:])
-
-
 def _drops_v2(request: Request, target: Version) -> bool:
     """Return whether this is an upgrade to 3.6, which does not start if there is v2 API data."""
     low = lowest(request.state)
@@ -319,7 +315,7 @@ def plan_upgrade(request: Request) -> Plan:
         *cancel_steps(request.state, target, rolling),
         *rolling_steps.steps(request.provider, rolling, text),
     )
-    steps = _gated(rolled, Check(UPGRADE_GATES, {"version": text}))
+    steps = with_guard(rolled, Check(UPGRADE_GATES, {"version": text}))
     consequences = (
         *cancel_sentences(request.state, target),
         *settings,
@@ -395,7 +391,10 @@ def plan_downgrade(request: Request) -> Plan:
         request,
         DOWNGRADE.id,
         f"downgrade {sanitize(request.state.name)} to etcd {text}",
-        (*_gated(steps, Check(DOWNGRADE_GATES, {"version": text})), _wait_for_version_step(text, rolling)),
+        (
+            *with_guard(steps, Check(DOWNGRADE_GATES, {"version": text})),
+            _wait_for_version_step(text, rolling),
+        ),
         (
             *settings,
             *cancel_sentences(request.state, target),

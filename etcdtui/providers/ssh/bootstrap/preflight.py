@@ -10,13 +10,13 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from etcdtui.errors import EtcdtuiError, OutcomeUnknown, ProviderError
+from etcdtui.model.advertised import parse_ip
 from etcdtui.model.bootstrap import (
     HostsBootstrap,
     MemberPlan,
     Runner,
     Source,
     Tls,
-    is_address,
     problems,
     sentence,
 )
@@ -468,4 +468,4 @@ def _required_tools(boot: HostsBootstrap) -> list[str]:
 
 def _member_hostnames(boot: HostsBootstrap) -> list[str]:
     names = [member.dialed for member in boot.members]
-    return [name for name in names if not name.startswith("[") and not is_address(name)]
+    return [name for name in names if not name.startswith("[") and not parse_ip(name)]

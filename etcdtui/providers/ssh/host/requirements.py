@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import ipaddress
 from collections.abc import Iterable
 from urllib.parse import urlsplit
 
 from etcdtui.errors import NodeError
+from etcdtui.model.advertised import parse_ip
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import minor_version
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
@@ -78,9 +78,7 @@ def port_faults(host: EtcdHost, urls: Iterable[str]) -> Iterable[str]:
 
 def _overlap(listening: str, wanted: str) -> bool:
     """Return whether a listening address in /proc/net/tcp format conflicts with a URL's host."""
-    try:
-        address = ipaddress.ip_address(wanted)
-    except ValueError:
+    if (address := parse_ip(wanted)) is None:
         return True
     groups = (address.packed[at : at + 4][::-1].hex().upper() for at in range(0, len(address.packed), 4))
     return not listening.strip("0") or address.is_unspecified or listening.endswith("".join(groups))
