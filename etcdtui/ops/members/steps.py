@@ -126,7 +126,6 @@ def add_steps(
     peer_urls: Sequence[str],
     *,
     learner: bool,
-    exclude: Sequence[int] = (),
     by_hand: bool = False,
     most: int | None = 1,
 ) -> list[Step]:
@@ -134,7 +133,6 @@ def add_steps(
 
     Args:
         name: the node name, or the member name if there is no node.
-        exclude: IDs of members that do not have to be healthy.
         by_hand: True if the operator starts etcd manually, so the plan has no node for the member.
         most: maximum number of learners that etcd allows; see `max_learners`.
     """
@@ -143,7 +141,7 @@ def add_steps(
     guards = (
         Check("etcd-allows", change),
         Check("quorum-after-change", change),
-        Check("others-well", {"apart": sorted(exclude)}),
+        Check("others-well", {"apart": []}),
     )
     add = Step(
         verb="member.add",
@@ -266,9 +264,9 @@ def promote_steps(name: str, ref: dict[str, Any], undo: Step | None = None) -> l
     return [wait_step(wait, Check("learner-in-sync", ref), SYNC_TIMEOUT), promote]
 
 
-def joined_step(name: str, ref: dict[str, Any], exclude: Sequence[int] = ()) -> Step:
+def joined_step(name: str, ref: dict[str, Any]) -> Step:
     """Return the step that waits until a member is a healthy voter and etcd allows the next change."""
-    check = Check("joined", {"hold": MEMBER_STABLE_PERIOD, **ref, "apart": sorted(exclude)})
+    check = Check("joined", {"hold": MEMBER_STABLE_PERIOD, **ref, "apart": []})
     return wait_step(f"wait until {sanitize(name)} is a healthy voter", check, JOIN_TIMEOUT)
 
 

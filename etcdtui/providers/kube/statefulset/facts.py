@@ -7,7 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.kubernetes.statefulset import Budget, Claim, StatefulSet
 from etcdtui.providers.kube.statefulset.budgets import count_other_pods, is_ours, min_pods_kept_by
-from etcdtui.providers.kube.statefulset.state import Json, StatefulSetState, pod_state, timestamp_of
+from etcdtui.providers.kube.statefulset.resources import Json
+from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state, timestamp_of
 
 
 def collect_facts(

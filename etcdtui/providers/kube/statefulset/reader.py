@@ -375,7 +375,7 @@ class StatefulSetReader:
             return {}
 
 
-def _covers(budget: dict[str, Any], labels: list[Mapping[str, str]]) -> bool:
+def _covers(budget: Mapping[str, Any], labels: list[Mapping[str, str]]) -> bool:
     """Return whether a PodDisruptionBudget selects a pod with any of these label sets."""
     selector = (budget.get("spec") or {}).get("selector")
     return any(matches(selector, pod_labels) for pod_labels in labels)
