@@ -33,7 +33,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import auth
-from etcdtui.providers.base import Connectable, DetectsSettings, Prompter, Provider
+from etcdtui.providers.base import Connectable, Prompter, Provider, Remote
 from etcdtui.providers.bootstrap import Bootstrappable, PreflightResult
 from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
 from etcdtui.runtime import console_signals
@@ -281,7 +281,7 @@ def adopt(args: argparse.Namespace) -> int:
 
 def mapping_of(profile: Profile, provider: Provider, state: ClusterState) -> dict[str, Any]:
     """Return the config keys of a profile, both given and detected. Passwords are omitted."""
-    detected = dict(provider.profile_keys()) if isinstance(provider, DetectsSettings) else {}
+    detected = dict(provider.profile_keys()) if isinstance(provider, Remote) else {}
     out: dict[str, Any] = {"kind": profile.kind}
     if isinstance(profile, SshProfile):
         out |= {"hosts": list(profile.hosts), "jump": list(profile.jump), "etcd_user": profile.etcd_user}

@@ -10,10 +10,9 @@ from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.membership import hardening_changes, initial_cluster_flag
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
 from etcdtui.ops.engine.data_checks import stored_data
 from etcdtui.ops.engine.plan import Check, Plan, Step
-from etcdtui.ops.members.steps import require_known_members
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.settings import diff_lines, read_settings
@@ -50,7 +49,7 @@ def _preview(request: Request, node: Node) -> tuple[Changes, tuple[FileEdit, ...
 
 def _bootstrap_settings(state: ClusterState) -> Changes:
     """Return the settings of a fresh installation. A backup could list members that are gone."""
-    require_known_members(state)
+    require_member_list(state)
     members = sorted((member.name, ",".join(member.peer_urls)) for member in state.members if member.name)
     return {"initial-cluster": initial_cluster_flag(dict(members)), "initial-cluster-state": "new"}
 

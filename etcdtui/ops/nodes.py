@@ -234,10 +234,9 @@ def budget_sentence(state: ClusterState, row: EndpointRow, then: str = "then") -
     after = after_losing(state, [row])
     if is_down(state, row):
         return f"{sanitize(row.name)} is already down: {quorum_status(state).sentence()}"
-    if not after.has_quorum:
-        text = f"{then} {after.healthy} of {after.voters} voters are healthy"
-        return f"warning: {text}, quorum is {after.quorum}: the cluster rejects writes"
     text = f"{then} {after.healthy} of {after.voters} voters are healthy"
+    if not after.has_quorum:
+        return f"warning: {text}, quorum is {after.quorum}: the cluster rejects writes"
     return f"{text}, failure tolerance {after.failure_tolerance}"
 
 
@@ -368,7 +367,6 @@ def plan_kill_node(request: Request) -> Plan:
     """Plan to kill a node, unless that would break the quorum."""
     row, node = target(request, "kill")
     provider = request.provider
-    killer = killable(provider)
     if node.run_state.has_ended:
         raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
     _require_restartable(provider, node)
@@ -376,7 +374,7 @@ def plan_kill_node(request: Request) -> Plan:
         verb="node.kill",
         args={"node": node.name},
         title=f"kill -9 {sanitize(node.name)}",
-        call=killer.describe_kill(node.name),
+        call=killable(provider).describe_kill(node.name),
         guards=(
             Check("node-running", {"node": node.name}),
             loss([(row, node)], "killing"),

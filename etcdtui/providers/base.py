@@ -82,6 +82,9 @@ class Remote(Protocol):
     def discover(self, members: Sequence[Member]) -> None:
         """Include the nodes of these members in the next call of `nodes`. Must not block."""
 
+    def profile_keys(self) -> Mapping[str, object]:
+        """Return the profile settings that would select the same nodes. Must not block."""
+
     def use_timeout(self, seconds: float) -> None:
         """Extend the provider's own timeouts in proportion to this request timeout."""
 
@@ -96,14 +99,6 @@ class Remote(Protocol):
 class HasNodes(Protocol):
     def nodes(self) -> tuple[Node, ...]:
         """Return the current nodes. Called from a worker thread; may block for a few seconds."""
-
-
-@runtime_checkable
-class DetectsSettings(Protocol):
-    """A provider that detects settings that are not in the profile."""
-
-    def profile_keys(self) -> Mapping[str, object]:
-        """Return the profile settings that would select the same nodes. Must not block."""
 
 
 @runtime_checkable

@@ -351,10 +351,9 @@ class Session:
         Raises ProviderError if the Prometheus query fails.
         """
         if self.prometheus:
-            from etcdtui.providers.base import DetectsSettings
             from etcdtui.runtime.prometheus import Prometheus
 
-            settings = self.provider.profile_keys() if isinstance(self.provider, DetectsSettings) else {}
+            settings = self.provider.profile_keys() if isinstance(self.provider, Remote) else {}
             namespace = str(settings.get("namespace", ""))
             return Prometheus(self.prometheus, namespace).charts(self.state(), row, until, seconds, count)
         return self.history.charts(row.key, until, seconds, count) if self.history is not None else {}

@@ -19,7 +19,7 @@ from etcdtui.errors import UsageError
 from etcdtui.model.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
-from etcdtui.providers.base import DetectsSettings
+from etcdtui.providers.base import Remote
 
 if TYPE_CHECKING:
     from textual.app import App
@@ -87,7 +87,7 @@ def start_own_command(app: Console, command: OwnCommand) -> asyncio.Task[None] |
         app.say(f"{command.name} is not available in read-only mode", "warning")
         return None
     namespace = ""
-    if any("{namespace}" in part for part in command.run) and isinstance(session.provider, DetectsSettings):
+    if any("{namespace}" in part for part in command.run) and isinstance(session.provider, Remote):
         namespace = str(session.provider.profile_keys().get("namespace", ""))
     try:
         argv = expand(command, placeholder_values(app.main.selected, session.profile, namespace))

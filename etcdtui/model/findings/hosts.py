@@ -30,7 +30,8 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     texts = (f"{sanitize(host.name)}: {text}" for host in hosts if host.has_etcd for text in host.mismatches)
     mismatches = [*_without_etcd(hosts, state), *(warning(CHECK, text) for text in texts)]
     yield from mismatches or [ok(CHECK, "members, units, processes and data agree")]
-    if names := [sanitize(host.name) for host in hosts if host.starts_empty]:
+    unused = {row.node.name for row in state.rows if row.node and not row.member and state.members_known}
+    if names := [sanitize(host.name) for host in hosts if host.starts_empty and host.name not in unused]:
         text = f"{', '.join(names)}: would start with an empty data directory; `harden` prevents that"
         # Planning a remedy reads root's files, and advice does not justify a password prompt.
         would_prompt = any(host.needs_password for host in hosts)

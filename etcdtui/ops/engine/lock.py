@@ -235,13 +235,8 @@ class LockUnknown(GuardRefused):
     overridable = True
 
 
-class _Taken(Exception):
+class _Taken(GuardRefused):
     """Another owner holds the lock."""
-
-    def __init__(self, message: str, hint: str) -> None:
-        super().__init__(message)
-        self.message = message
-        self.hint = hint
 
 
 def check_lock(lock: ChangeLock, context: Context) -> Verdict:
@@ -369,8 +364,6 @@ class HeldLock:
             return
         try:
             _retry_during_election(self._context, self._take)
-        except _Taken as taken:
-            raise GuardRefused(taken.message, taken.hint) from None
         except LockUnknown as error:
             if not overridden:
                 raise
