@@ -75,6 +75,9 @@ class ManagingProvider(PlanningProvider, stubs(ManagesNodes)):
     def restore_disks(self, node: str) -> tuple[Any, ...]:
         return ()
 
+    def node_settings(self, node: str) -> tuple[Any, ...]:
+        return ()
+
 
 class OrchestratedProvider(ManagingProvider, stubs(Orchestrated)):
     """A fake StatefulSet provider. Each test overrides the `Orchestrated` methods that its plan needs."""
