@@ -124,14 +124,11 @@ def wizard(args: argparse.Namespace) -> int:
     file = find_file(args.config)[0]
     check_writable(file)
     prompter = ConsolePrompter()
-    with console_signals.handle_signals():
-        backend = CliWizardBackend(file, config, prompter)
-        try:
-            draft = WizardApp(
-                first_draft(args), backend, theme=config.ui.theme, prompter=prompter
-            ).run_or_raise()
-        finally:
-            backend.close()
+    with (
+        console_signals.handle_signals(),
+        contextlib.closing(CliWizardBackend(file, config, prompter)) as backend,
+    ):
+        draft = WizardApp(first_draft(args), backend, theme=config.ui.theme, prompter=prompter).run_or_raise()
     if draft is None:
         if console_signals.received():
             return exit_codes.after_signal(console_signals.received())
@@ -206,13 +203,10 @@ class CliWizardBackend:
     def preview(self, draft: Draft) -> Sequence[tuple[str, str]]:
         """Return the profile, the steps with their calls, and all files or manifests."""
         profile = with_profile(self._path, draft.name, draft.mapping()).profile
-        provider = self._open(profile)
-        try:
+        with contextlib.closing(self._open(profile)) as provider:
             assert isinstance(provider, Bootstrappable)  # noqa: S101  # the profile has a plan
             steps = provider.bootstrap_steps()
             advice = provider.advice()
-        finally:
-            provider.close()
         calls = [(step.title, step.call) for step in steps]
         if draft.plan().auth:
             calls += [(step.title, step.call) for step in (auth.root_step(""), auth.enable_step(""))]

@@ -36,13 +36,10 @@ def browse(args: argparse.Namespace) -> int:
     def opened() -> int:
         with opened_file(args.file, args.identity) as file:
             provider = SnapshotProvider(file)
-            session = Session(provider, profile=provider.name, read_only=True)
-            try:
+            with contextlib.closing(Session(provider, profile=provider.name, read_only=True)) as session:
                 app = BrowserApp(session, UiSettings(read_only=True))
                 app.warnings = file.warnings
                 return run_console(app)
-            finally:
-                session.close()
 
     return in_terminal(
         "`etcdtui undelete PREFIX --from SNAPSHOT --to-files DIR` writes keys to files", opened

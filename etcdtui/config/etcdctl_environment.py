@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -122,3 +123,9 @@ def timeout(environ: Mapping[str, str], variable: str) -> float | None:
             f"{variable}: {sanitize(value, 60)!r} must be greater than zero", "set it to 5s, for example"
         )
     return seconds
+
+
+def tool_environment() -> dict[str, str]:
+    """Return the environment for etcdctl and etcdutl, which fail if a variable conflicts with a flag."""
+    kept = {key: value for key, value in os.environ.items() if not key.startswith(("ETCD_", "ETCDCTL_"))}
+    return {**kept, "ETCDCTL_API": "3"}

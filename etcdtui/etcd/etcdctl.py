@@ -21,29 +21,6 @@ from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watc
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.untrusted import read_json
 
-
-class _NoVerbatim:
-    """Rejects the `etcdtui.etcd.api.Verbatim` methods, which cannot be implemented with etcdctl's output."""
-
-    def _refuse(self, *_args: Any, **_fields: Any) -> NoReturn:
-        raise Refused(
-            "this needs a direct connection to etcd, but only etcdctl is available", "permit port forwarding"
-        )
-
-    ask = change = follow = keep_alive = _refuse
-
-
-class _NoUsers:
-    """Rejects the user management methods of `etcdtui.etcd.api.EtcdWriter`."""
-
-    def _refuse_users(self, *_args: Any, **_fields: Any) -> NoReturn:
-        raise Refused("users cannot be managed through etcdctl", "permit port forwarding")
-
-    auth_is_on = auth_enable = auth_disable = _refuse_users
-    user_names = user_add = user_password = user_roles = user_grant = _refuse_users
-    role_names = role_add = role_allow = _refuse_users
-
-
 CORRUPT = "CORRUPT"
 _ALARM_KINDS = {0: "NONE", 1: "NOSPACE", 2: CORRUPT}
 _RPC = re.compile(r"rpc error: code = (\w+) desc = (.*)", re.DOTALL)
@@ -78,8 +55,8 @@ Saver = Callable[[Sequence[str], float], Generator[bytes, None, EtcdctlResult]]
 """Runs ``etcdctl snapshot save`` with the given arguments. Yields the file's bytes and returns the result."""
 
 
-class CtlReader:
-    """The read-only methods of `etcdtui.etcd.api.EtcdReader`, implemented with etcdctl.
+class CtlEndpoint:
+    """The `etcdtui.etcd.api.EtcdWriter` API, implemented with etcdctl.
 
     Args:
         save: saves a snapshot, or None if that is not supported.
@@ -255,9 +232,20 @@ class CtlReader:
     def close(self) -> None:
         """Do nothing, because there is no persistent connection."""
 
+    def _refuse(self, *_args: Any, **_fields: Any) -> NoReturn:
+        """Reject the `Verbatim` methods, which cannot be implemented with etcdctl's output."""
+        raise Refused(
+            "this needs a direct connection to etcd, but only etcdctl is available", "permit port forwarding"
+        )
 
-class CtlEndpoint(CtlReader, _NoUsers, _NoVerbatim):
-    """The full `etcdtui.etcd.api.EtcdWriter` API, implemented with etcdctl."""
+    ask = change = follow = keep_alive = _refuse
+
+    def _refuse_users(self, *_args: Any, **_fields: Any) -> NoReturn:
+        raise Refused("users cannot be managed through etcdctl", "permit port forwarding")
+
+    auth_is_on = auth_enable = auth_disable = _refuse_users
+    user_names = user_add = user_password = user_roles = user_grant = _refuse_users
+    role_names = role_add = role_allow = _refuse_users
 
     def put(self, key: bytes, value: bytes, timeout: float, *, lease: int = 0) -> int:
         # Use a transaction, because `etcdctl put` reads the value from stdin before the password.

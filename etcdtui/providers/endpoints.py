@@ -53,9 +53,12 @@ def is_tls(url: str) -> bool:
 def target(url: str, tls: ClientTls | None = None, login: Login | None = None) -> Target:
     """Return the connection settings for `url`. The TLS files are used only if the URL uses TLS.
 
-    Raises UsageError if the URL is not a valid endpoint.
+    Raises ProviderError if the URL is invalid, since a member can advertise any string.
     """
-    full = normalize(url, tls=tls is not None)
+    try:
+        full = normalize(url, tls=tls is not None)
+    except UsageError as error:
+        raise ProviderError(error.message) from None
     scheme, rest = full.split("://", 1)
     return Target(
         url=full,
@@ -134,10 +137,7 @@ class EndpointsProvider(LoggedIn):
         """
         from etcdtui.etcd.rpc import dial
 
-        try:
-            return dial(target(url, self._tls, self._login))
-        except UsageError as error:
-            raise ProviderError(error.message) from None
+        return dial(target(url, self._tls, self._login))
 
     def close(self) -> None:
         """Do nothing: the callers of `dial` close their connections."""

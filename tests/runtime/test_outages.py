@@ -15,7 +15,7 @@ import pytest
 from etcdtui.errors import NoToken, NotPermitted, Unreachable
 from etcdtui.etcd.access import ClientTls, Credentials, Target
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.etcdctl import CtlReader, EtcdctlResult
+from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.rpc.metrics import status_without_leader
 from etcdtui.model.cluster import ClusterState, EndpointStatus, State
 from etcdtui.model.quorum import quorum_status
@@ -60,7 +60,7 @@ def test_member_without_quorum_is_alive_although_login_fails(tmp_path: Path, ver
             assert status.version.startswith(version) and status.db_size and status.raft_index
             # Values that the member cannot report stay unknown.
             assert (shot.cluster_id, shot.alarms) == (None, None)
-        alive, dead = (CtlReader(Target(url, url), as_root) for url in cluster.urls[:2])
+        alive, dead = (CtlEndpoint(Target(url, url), as_root) for url in cluster.urls[:2])
         with pytest.raises(NoToken):
             alive.status(2)
         with pytest.raises(Unreachable):

@@ -243,10 +243,7 @@ def explained(text: str = "{}", code: int = ERROR) -> Iterator[None]:
 @contextlib.contextmanager
 def opened(args: argparse.Namespace) -> Iterator[Cluster]:
     """Connect to the cluster that the arguments select, and close it afterwards."""
-    cluster = Cluster(args)
-    try:
+    with contextlib.closing(Cluster(args)) as cluster:
         if isinstance(cluster.provider, Connectable):
             cluster.provider.connect(CONNECT_TIMEOUT)
         yield cluster
-    finally:
-        cluster.close()

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from etcdtui.cli.etcdctl.lines import ERROR, LineError
+from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.ops.backups.snapshots import find
 
 
@@ -18,14 +19,12 @@ def delegate(args: argparse.Namespace) -> int:
     tool = find()
     if tool is None:
         raise LineError(f"{args.command}: no etcdutl found; it is part of every etcd release", ERROR)
-    # Remove etcdctl's environment variables, which would conflict with the flags.
-    environ = {k: v for k, v in os.environ.items() if not k.startswith(("ETCDCTL_", "ETCD_"))}
     form = os.environ.get("ETCDCTL_WRITE_OUT")
     if form and not any(word.startswith(("-w", "--write-out")) for word in args.rest):
         args.rest = [f"--write-out={form}", *args.rest]
     with _with_local_files(args.rest) as rest:
         line = [str(tool[0]), *args.command.split(), *rest]
-        return subprocess.run(line, env={**environ, "ETCDCTL_API": "3"}, check=False).returncode
+        return subprocess.run(line, env=tool_environment(), check=False).returncode
 
 
 @contextlib.contextmanager

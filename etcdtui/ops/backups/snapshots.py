@@ -25,6 +25,7 @@ from pathlib import Path
 from typing import IO, Any
 
 from etcdtui import paths
+from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.storage.database import DAMAGED, Database, read_file
 from etcdtui.etcd.storage.stream_hash import Contents
@@ -445,13 +446,10 @@ def _version(path: Path) -> tuple[tuple[int, int], str] | None:
 
 
 def _run(argv: list[str], timeout: float) -> subprocess.CompletedProcess[str] | None:
-    # etcdctl fails if a variable conflicts with a flag.
-    environment = {k: v for k, v in os.environ.items() if not k.startswith(("ETCDCTL_", "ETCD_"))}
-    environment["ETCDCTL_API"] = "3"
     try:
         return subprocess.run(
             argv, capture_output=True, text=True, errors="replace", timeout=timeout, check=False,
-            env=environment, stdin=subprocess.DEVNULL,
+            env=tool_environment(), stdin=subprocess.DEVNULL,
         )  # fmt: skip
     except (OSError, subprocess.TimeoutExpired):
         return None

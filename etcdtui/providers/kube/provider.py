@@ -12,7 +12,7 @@ from itertools import islice
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from etcdtui.errors import NodeError, NotOffered, ProviderError, UsageError
+from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
@@ -237,10 +237,7 @@ class KubePods(PodLogs):
                 self._reader.lacking, "request that permission, or give the certificate as files"
             )
         self._login.tls_only = self._uses_tls()
-        try:
-            endpoint = target(url, self._client_tls() if is_tls(url) else None, self._login)
-        except UsageError as error:
-            raise ProviderError(error.message) from None
+        endpoint = target(url, self._client_tls() if is_tls(url) else None, self._login)
         forward = self._forward_to(pod, port)
         inner = dial(replace(endpoint, address=f"unix:{forward.address}"))
         return tunneled(inner, forward, self._etcdctl_fallback(pod, url), self.api_server_error)

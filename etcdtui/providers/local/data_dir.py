@@ -12,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import NodeError, ProviderError, file_errors, os_errors
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.formats import (
@@ -283,16 +284,17 @@ def restore_tool(binary: Binary) -> list[str]:
     return [str(tool)]
 
 
-def _environment() -> dict[str, str]:
-    kept = {key: value for key, value in os.environ.items() if not key.startswith(("ETCD_", "ETCDCTL_"))}
-    return {**kept, "ETCDCTL_API": "3"}
-
-
 def restore_supports_flag(command: list[str], flag: str) -> bool:
     """Return whether the tool's ``snapshot restore`` command supports a flag."""
     argv = [*command, "snapshot", "restore", "--help"]
     result = subprocess.run(
-        argv, capture_output=True, text=True, errors="replace", check=False, timeout=10, env=_environment()
+        argv,
+        capture_output=True,
+        text=True,
+        errors="replace",
+        check=False,
+        timeout=10,
+        env=tool_environment(),
     )
     return flag in result.stdout
 
@@ -301,7 +303,7 @@ def _run(node: str, argv: list[str]) -> None:
     try:
         result = subprocess.run(
             argv, capture_output=True, text=True, errors="replace", check=False, timeout=RESTORE_TIMEOUT,
-            env=_environment(), stdin=subprocess.DEVNULL,
+            env=tool_environment(), stdin=subprocess.DEVNULL,
         )  # fmt: skip
     except subprocess.TimeoutExpired:
         raise NodeError(

@@ -13,7 +13,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from etcdtui.errors import NodeError, NodesLocked, ProviderError, UsageError, os_errors
+from etcdtui.errors import NodeError, NodesLocked, ProviderError, os_errors
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.health import Finding
@@ -261,10 +261,7 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
         if own is not None and _port_used_by_other_process(own):
             text = f"{url}: the process listening there does not use the data in {own.data_dir}"
             raise ProviderError(text, "open the directory from which this one was copied")
-        try:
-            return dial(target(url))
-        except UsageError as error:
-            raise ProviderError(error.message) from None
+        return dial(target(url))
 
     def nodes(self) -> tuple[Node, ...]:
         """Return the current state of the nodes. Only changed files are reread.

@@ -24,7 +24,6 @@ from etcdtui.errors import (
     Refused,
     TlsFailed,
     Unreachable,
-    UsageError,
 )
 from etcdtui.etcd.access import ClientTls, Login, Target
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
@@ -269,10 +268,7 @@ class TunneledEndpoint:
             return etcdctl_endpoint(served, host, self._provider.host_tls(host), login), None
         from etcdtui.etcd.rpc import dial
 
-        try:
-            endpoint = target(host.served_at(url), self._client_tls(host, url), self._provider.login())
-        except UsageError as error:
-            raise ProviderError(error.message) from None
+        endpoint = target(host.served_at(url), self._client_tls(host, url), self._provider.login())
         tunnel = Tunnel(self._provider.socket_path(), self._connect)
         return dial(replace(endpoint, url=url, address=address_of(tunnel.path))), tunnel
 

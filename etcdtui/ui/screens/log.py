@@ -9,7 +9,6 @@ from datetime import datetime, timedelta
 from functools import lru_cache
 from itertools import accumulate
 
-from rich.cells import chop_cells
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.containers import Vertical
@@ -26,6 +25,7 @@ from etcdtui.model.log_line import read_line, stamp_of
 from etcdtui.model.text import has_words, sanitize
 from etcdtui.ui.console import AboutMember
 from etcdtui.ui.logfeed import MAX_LOG_LINES, LogFeed
+from etcdtui.ui.screens.text import chopped
 from etcdtui.ui.spans import Line, Span, prose
 from etcdtui.ui.widgets import strip_of
 
@@ -232,10 +232,7 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
 @lru_cache(maxsize=2 * MAX_LOG_LINES)
 def _wrap_line(line: str, room: int) -> list[str]:
     """Split the text of a log line into pieces of at most `room` cells."""
-    text = sanitize(read_line(line).text)
-    if text.isascii():
-        return [text[at : at + room] for at in range(0, len(text), room)] or [""]
-    return chop_cells(text, room) or [""]
+    return chopped(sanitize(read_line(line).text), room) or [""]
 
 
 def _trim(lines: list[str]) -> int:

@@ -88,7 +88,7 @@ class TextView(ScrollView, can_focus=True):
             # Leave room for the scroll bar.
             rows, width = list[str](), max(10, (self.size.width or 80) - 1)
             for line in self.lines:
-                pieces = _chopped(line.expandtabs(4), width)
+                pieces = chopped(line.expandtabs(4), width)
                 self._first_rows += [len(rows)] * len(pieces)
                 rows += pieces
             self._rows = rows
@@ -116,7 +116,7 @@ class TextView(ScrollView, can_focus=True):
         return strip_of(self, line, self.size.width)
 
 
-def _chopped(text: str, width: int) -> list[str]:
+def chopped(text: str, width: int) -> list[str]:
     """Split a line into pieces of at most `width` cells."""
     if text.isascii():
         return [text[start : start + width] for start in range(0, len(text) or 1, width)]
