@@ -59,7 +59,7 @@ def check_restart(
     if not rows or not isinstance(provider, HasNodeConfig):
         return ()
     names = {row.name for row in rows}
-    facts = read_facts(provider, state, READ_TIMEOUT)
+    facts = read_facts(provider, state, state.scaled(READ_TIMEOUT))
     # A member that is down has no connections to lose, and restarting it may be the first step of a repair.
     has_connections = any(row.reading.answered for row in rows)
     peers = {row.name for row in state.rows if row.reading.answered} if has_connections else set()

@@ -40,7 +40,8 @@ class _Member:
 def read_facts(provider: Provider, state: ClusterState, timeout: float) -> ClusterFacts:
     """Read all facts in parallel, within `timeout` seconds. Never raises: see `ClusterFacts.unchecked`."""
     rows = {row.name: row for row in reversed(state.rows) if _is_member(state, row)}
-    members = _read_members(provider, [(row, None) for row in reversed(rows.values())], timeout)
+    configs = [(row, None) for row in reversed(rows.values())]
+    members = _read_members(provider, configs, timeout, state.scaled(HANDSHAKE_TIMEOUT))
     certificates = _certificates([member.tls for member in members])
     return ClusterFacts(
         certificates,
@@ -52,15 +53,16 @@ def read_facts(provider: Provider, state: ClusterState, timeout: float) -> Clust
 
 def read_tls(provider: Provider, configs: _Configs, timeout: float) -> list[MemberTls]:
     """Return the validator's input for members whose files have been read already."""
-    return [member.tls for member in _read_members(provider, configs, timeout)]
+    return [member.tls for member in _read_members(provider, configs, timeout, HANDSHAKE_TIMEOUT)]
 
 
-def _read_members(provider: Provider, configs: _Configs, timeout: float) -> list[_Member]:
+def _read_members(provider: Provider, configs: _Configs, timeout: float, handshake: float) -> list[_Member]:
     members = [_Member(row, _member_tls(row, config)) for row, config in configs]
     tasks: list[Callable[[], None]] = []
     for member in members:
         readers: dict[Role | None, Callable[[], None]] = {
-            role: partial(_read_port, provider, member, role, url) for role, url in _ports(member.row)
+            role: partial(_read_port, provider, member, role, url, handshake)
+            for role, url in _ports(member.row)
         }
         if not member.tls.config and member.row.node and isinstance(provider, HasNodeConfig):
             readers[None] = partial(_read_config, provider, member, member.row.node.name)
@@ -118,10 +120,10 @@ def _read_config(provider: HasNodeConfig, member: _Member, node: str) -> None:
     member.tls.config = provider.node_config(node)
 
 
-def _read_port(provider: Provider, member: _Member, role: Role, url: str) -> None:
+def _read_port(provider: Provider, member: _Member, role: Role, url: str, timeout: float) -> None:
     with contextlib.closing(provider.dial(url)) as reader:
         try:
-            certificate = reader.certificate(HANDSHAKE_TIMEOUT)
+            certificate = reader.certificate(timeout)
         except EtcdtuiError as error:
             if _LOAD_FAILURE not in error.message:
                 raise

@@ -122,7 +122,7 @@ def _settings_of(session: Session, row: EndpointRow) -> dict[str, dict[str, Any]
 
 def certificate_facts(provider: Provider, state: ClusterState) -> ClusterFacts:
     """Read all certificates, including those in Secrets. Blocks."""
-    return read_facts(_with_secrets(provider), state, READ_TIMEOUT)
+    return read_facts(_with_secrets(provider), state, state.scaled(READ_TIMEOUT))
 
 
 def rotation_note(provider: Provider) -> str:

@@ -557,7 +557,7 @@ class Session:
         self.settled()
         self._keep_latest(self._poller.fresh(self._poller.patience, compare_all=True))
         state = self.check_data(self.settled(), "thorough")
-        state = replace(state, facts=self._facts.read(state, DIAGNOSIS_TIMEOUT))
+        state = replace(state, facts=self._facts.read(state, state.scaled(DIAGNOSIS_TIMEOUT)))
         report = self.check_health(state, on_result=on_result)
         findings = complete(self, state, report, with_hashes=compare_data)
         return replace(report, findings=self.plan_remedies(findings, state))

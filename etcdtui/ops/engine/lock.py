@@ -195,6 +195,11 @@ def ask(context: Context, call: Callable[[EtcdWriter], T]) -> T:
     raise error
 
 
+def _timeout(context: Context) -> float:
+    """Return the timeout of a lock request. The limit leaves time to renew the lease on another member."""
+    return min(context.state().scaled(REQUEST_TIMEOUT), ChangeLock().ttl / 3)
+
+
 def may_succeed_later(error: EtcdError) -> bool:
     """Return whether a retry may succeed: the member did not respond, is overloaded or has no leader."""
     if isinstance(error, Refused):
@@ -204,14 +209,14 @@ def may_succeed_later(error: EtcdError) -> bool:
 
 def find(context: Context, key: str) -> tuple[KeyValue | None, LockOwner | None]:
     """Return the lock's key and owner from a linearizable read, or Nones if it is free. Raises EtcdError."""
-    kv = ask(context, lambda api: api.get(key.encode(), REQUEST_TIMEOUT))
+    kv = ask(context, lambda api: api.get(key.encode(), _timeout(context)))
     return kv, None if kv is None else LockOwner.decode(kv.value)
 
 
 def remaining(context: Context, kv: KeyValue) -> int | None:
     """Return the remaining TTL of a key's lease in seconds, or None if it is unknown."""
     try:
-        return ask(context, lambda api: api.lease_ttl(kv.lease, REQUEST_TIMEOUT)) if kv.lease else None
+        return ask(context, lambda api: api.lease_ttl(kv.lease, _timeout(context))) if kv.lease else None
     except EtcdError:
         return None
 
@@ -418,7 +423,7 @@ class HeldLock:
         self._nodes.release()
         self._ended.set()
         if self._renewal is not None:
-            self._renewal.join(REQUEST_TIMEOUT + 1)
+            self._renewal.join(_timeout(self._context) + 1)
         lease, self._lease = self._lease, 0
         if lease and not _unwritable(self._context.state()):
             self._revoke(lease)
@@ -445,7 +450,9 @@ class HeldLock:
                     holder.sentence(remaining(self._context, kv)), _taken_hint(kv, holder, self._lock.key)
                 )
             sent = boottime()
-            lease = lease or ask(self._context, lambda api: api.lease_grant(self._lock.ttl, REQUEST_TIMEOUT))
+            lease = lease or ask(
+                self._context, lambda api: api.lease_grant(self._lock.ttl, _timeout(self._context))
+            )
             if self._put(key, value, 0 if kv is None else kv.mod_revision, lease):
                 self._lease, self._renewed_at, self._asked = lease, sent, boottime()
                 self._start_renewal()
@@ -465,12 +472,14 @@ class HeldLock:
         return holder.is_stale or ((own_cluster or brought_back) and 0 < holder.since < self._holder.since)
 
     def _put(self, key: bytes, value: bytes, revision: int, lease: int) -> bool:
-        return ask(self._context, lambda api: api.put_if(key, value, revision, REQUEST_TIMEOUT, lease=lease))
+        return ask(
+            self._context, lambda api: api.put_if(key, value, revision, _timeout(self._context), lease=lease)
+        )
 
     def _revoke(self, lease: int) -> None:
         if lease:
             with contextlib.suppress(EtcdtuiError):
-                ask(self._context, lambda api: api.lease_revoke(lease, REQUEST_TIMEOUT))
+                ask(self._context, lambda api: api.lease_revoke(lease, _timeout(self._context)))
 
     def _give_up(self, error: EtcdError) -> None:
         if self._lease:
@@ -483,7 +492,7 @@ class HeldLock:
             self._renewal.start()
 
     def _keep_alive(self, lease: int) -> int:
-        return ask(self._context, lambda api: api.lease_keep_alive(lease, REQUEST_TIMEOUT))
+        return ask(self._context, lambda api: api.lease_keep_alive(lease, _timeout(self._context)))
 
     def _renew(self) -> None:
         """Renew the lease until the plan finishes. Failures are retried; `check` detects a lost lock."""

@@ -307,7 +307,7 @@ def _poll_member_lists(args: Args, context: Context) -> tuple[int, list[str]]:
         if not row.reading.answered or row.member_id not in listed or row.member_id == args.get("member"):
             continue
         try:
-            members = context.writer(row.member_id).member_list(LIST_TIMEOUT)
+            members = context.writer(row.member_id).member_list(state.scaled(LIST_TIMEOUT))
         except EtcdtuiError:
             continue
         answered += 1

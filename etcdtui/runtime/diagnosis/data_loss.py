@@ -59,6 +59,7 @@ class DataLossWatcher:
         self._provider, self._reader_of, self._publish = provider, reader_of, publish
         self._worker = Worker(self._refresh, failed)
         self._state = ClusterState(provider.name)
+        self._timeout = REQUEST_TIMEOUT
         self._outline: object = None
         self._due_at = self._valid_from = self._checked_at = 0.0
 
@@ -98,6 +99,7 @@ class DataLossWatcher:
         if has_clone or sum(status.is_leader for status in state.answers) > 1:
             # Both sides of a split brain accept writes. It has its own finding.
             return state.data_loss
+        self._timeout = state.scaled(REQUEST_TIMEOUT)
         evidence = self._collect(state, depth)
         loss = evidence.loss()
         # A slow check may have read more than a later one, so it can report a loss, but not end one.
@@ -125,7 +127,9 @@ class DataLossWatcher:
             or (is_young and (depth != "quiet" or self._has_stuck_member(state)))
         ):
             is_patient = depth == "planning" or absent or evidence.loss()
-            disks = self._read_disks(state, depth, SUSPICION_TIMEOUT if is_patient else DISK_TIMEOUT)
+            disks = self._read_disks(
+                state, depth, state.scaled(SUSPICION_TIMEOUT if is_patient else DISK_TIMEOUT)
+            )
             return self._confirm(replace(evidence, disks=disks), url)
         return evidence
 
@@ -138,9 +142,9 @@ class DataLossWatcher:
             api = self._reader_of(url)
             # After a linearizable read, even a denied one, a member has applied all committed entries.
             with contextlib.suppress(NotPermitted):
-                api.get(b"health", REQUEST_TIMEOUT)
-            members = api.member_list(REQUEST_TIMEOUT) if evidence.absent else ()
-            later = api.status(REQUEST_TIMEOUT)
+                api.get(b"health", self._timeout)
+            members = api.member_list(self._timeout) if evidence.absent else ()
+            later = api.status(self._timeout)
         except EtcdtuiError:
             later = None
         if later is None or (later.cluster_id, later.member_id) != (now.cluster_id, now.member_id):
@@ -153,13 +157,13 @@ class DataLossWatcher:
         row, slowest = min(state.answering, key=lambda pair: pair[1].raft_index)
         if state.nodes and any(status.raft_index > slowest.raft_index for status in state.answers):
             with contextlib.suppress(EtcdtuiError):
-                return self._reader_of(row.endpoint).status(REQUEST_TIMEOUT).raft_index == slowest.raft_index
+                return self._reader_of(row.endpoint).status(self._timeout).raft_index == slowest.raft_index
         return False
 
     def _first_write(self, url: str) -> int:
         with contextlib.suppress(EtcdtuiError):
             page = self._reader_of(url).read_range(
-                *prefix_range(b""), REQUEST_TIMEOUT, revision=2, limit=1, keys_only=True, serializable=True
+                *prefix_range(b""), self._timeout, revision=2, limit=1, keys_only=True, serializable=True
             )
             return sum(zlib.crc32(item.key) for item in page.keys)
         return 0

@@ -95,7 +95,7 @@ class FactsWatcher:
             or self._credential_stamp() != self._credential_files
             or self._serves_another_certificate(state)
         ):
-            self.read(state, READ_TIMEOUT)
+            self.read(state, state.scaled(READ_TIMEOUT))
 
     def _serves_another_certificate(self, state: ClusterState) -> bool:
         """Check one member, each in turn: a handshake costs about as much CPU as a poll of the cluster."""

@@ -85,7 +85,7 @@ def _read_quota(session: OpenCluster, state: ClusterState) -> int | None:
     quotas = [status.db_size_quota or measured_quota(state, row) for row, status in state.answering]
     if not any(quotas) and not state.metrics_errors and (leader := state.leader_row) is not None:
         metrics = MetricsReader(0)
-        metrics.read(leader.endpoint, session.reader(leader.endpoint), _METRICS_TIMEOUT)
+        metrics.read(leader.endpoint, session.reader(leader.endpoint), state.scaled(_METRICS_TIMEOUT))
         return measured_quota(replace(state, measures=metrics.measures()), leader)
     return min(filter(None, quotas), default=None)
 

@@ -101,10 +101,10 @@ def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
         except (EtcdtuiError, OSError) as error:
             errors[index] = str(error)
 
-    run_all((partial(run, index) for index in range(len(jobs))), "diagnose", DIAGNOSIS_TIMEOUT)
+    run_all((partial(run, index) for index in range(len(jobs))), "diagnose", state.scaled(DIAGNOSIS_TIMEOUT))
     findings = []
     for index, (source, row) in enumerate(jobs):
-        error = errors.get(index, f"no result within {DIAGNOSIS_TIMEOUT:g} s")
+        error = errors.get(index, f"no result within {state.scaled(DIAGNOSIS_TIMEOUT):g} s")
         skipped = not_checked(source.check, f"{row.name}: {error}" if row else error, row.key if row else "")
         findings += results.get(index, [skipped])
     return tuple(dict.fromkeys(findings))
@@ -139,10 +139,10 @@ def _hanging(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Ite
     metrics, timed_out = b"", False
     # A member that serves no metrics is down, which is already reported.
     with contextlib.suppress(EtcdtuiError):
-        metrics = session.reader(row.endpoint).metrics(_CONNECT_TIMEOUT).metrics
+        metrics = session.reader(row.endpoint).metrics(state.scaled(_CONNECT_TIMEOUT)).metrics
     if metrics:
         try:
-            session.reader(row.endpoint).status(_CONNECT_TIMEOUT)
+            session.reader(row.endpoint).status(state.scaled(_CONNECT_TIMEOUT))
         except EtcdtuiError as error:
             timed_out = isinstance(error, DeadlineExceeded)
     yield from stuck.hanging(row, log, metrics, timed_out)
@@ -157,7 +157,7 @@ def _stale_term(session: OpenCluster, state: ClusterState, row: EndpointRow) -> 
         wait, after = stuck.step_down_time(state, row), None
         if wait <= _MAX_STEP_DOWN_WAIT:
             time.sleep(wait)
-            after = session.reader(row.endpoint).status(_CONNECT_TIMEOUT)
+            after = session.reader(row.endpoint).status(state.scaled(_CONNECT_TIMEOUT))
         yield from stuck.stale_term(row, before, after, leadership[0], wait)
 
 
@@ -169,7 +169,9 @@ def _member_lists(session: OpenCluster, state: ClusterState) -> Iterable[Finding
     differences: tuple[Finding, ...] = ()
     for pause in (0.0, _MEMBER_CHANGE_TIMEOUT):
         time.sleep(pause)
-        lists = {row.name: session.reader(row.endpoint).member_list(_CONNECT_TIMEOUT) for row in rows}
+        lists = {
+            row.name: session.reader(row.endpoint).member_list(state.scaled(_CONNECT_TIMEOUT)) for row in rows
+        }
         lists = {name: members for name, members in lists.items() if not is_proxy_list(members)}
         if not (differences := tuple(consistency.compare_member_lists(state, lists))):
             break
