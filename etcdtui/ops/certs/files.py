@@ -185,7 +185,7 @@ class Rotation:
         with os_errors(NodeError, directory):
             directory.mkdir(parents=True, exist_ok=True, mode=0o700)
             if self.rounds < 3:
-                paths.replace_file(directory / "rotation.json", json.dumps(asdict(self)))
+                paths.replace_file(directory / "rotation.json", json.dumps({"format": 1, **asdict(self)}))
             bundle = [*self.cas.values(), *(self.cas if self.rounds < 3 else ())]
             paths.replace_file(bundle_file(provider), "".join(bundle))
             if self.rounds == 3:
