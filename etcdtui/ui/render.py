@@ -163,7 +163,7 @@ def _unknown_line(state: ClusterState, width: int) -> Line:
     tail: Line = (DOT, Span("c", "key", "app.health"))
     if now.confirmed:
         return ()
-    if state.pending and (not now.known or now.is_uncertain):
+    if state.pending and (not now.known or any(row.is_pending for row in state.voters)):
         return fitted((*markers, Span(f"Connecting: waiting for {', '.join(state.pending)}", "dim")), width)
     if now.voters == 0 or not now.known:
         if not any(r.reading.read_at for r in state.rows):

@@ -5,6 +5,7 @@ import math
 import threading
 import time
 from argparse import Namespace
+from unittest.mock import Mock
 
 import pytest
 
@@ -14,11 +15,15 @@ from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings import findings
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.local.provider import LocalProvider
+from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.poller import Poller
+from etcdtui.runtime.session import Session
 from etcdtui.ui.render import header_lines
 from tests.providers.local.support import wait_until
 from tests.support.consoles import cluster, console, ready, session_on
 from tests.support.delays import assert_delays_change_nothing
+from tests.support.sshd import profile_of, sshds
+from tests.support.timeouts import scaled_timeout
 
 STAGES = {
     "nodes": (LocalProvider, "nodes"),
@@ -121,7 +126,20 @@ def test_our_timeout_is_no_verdict_and_refuses_changes(directory, tmp_path, monk
         assert status.status(Namespace(output="table")) == 1
         assert "incomplete: etcdtui timed out waiting for the status of n3" in capsys.readouterr().err
         assert [
-            f.message for f in session.check_health().findings if f.is_problem and "n3" in f.message
+            f.message for f in session.check_health().findings if f.is_problem and f.check != "known issues"
         ] == []
         result = session.execute(session.prepare("stop-node", session.state().find("n3")))
         assert result.outcome is Outcome.REFUSED and "timed out waiting" in result.message
+
+
+@pytest.mark.parametrize(("timeout", "factor"), [(0.5, 1), (1.5, 1), (6, 4)])
+def test_timeouts_grow_with_the_profile(tmp_path, timeout, factor):
+    with sshds(tmp_path) as (server,):
+        provider = SshProvider(profile_of(server, tmp_path))
+        with contextlib.closing(Session(provider, profile="slow", timeout=timeout)) as session:
+            (host,) = provider.hosts().values()
+            provider.connect(scaled_timeout(20))
+            host.connection.session = Mock(wraps=host.connection.session)
+            assert host.shell.run(["true"], timeout=77).code == 0
+            host.connection.session.assert_any_call(77 * factor)
+            assert session.state().scaled(5) == 5 * factor

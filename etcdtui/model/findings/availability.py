@@ -75,6 +75,8 @@ def quorum(state: ClusterState) -> Iterator[Finding]:
         )
     elif not status.has_quorum:
         yield _quorum_lost(state, status.sentence())
+    elif any(row.is_pending for row in state.voters):
+        yield not_checked(check, "the cluster has quorum, but its failure tolerance is not known yet")
     elif not status.failure_tolerance and status.voters > 1:
         yield warning(check, status.sentence(), cause="If one more voter fails, etcd rejects all writes.")
     else:
