@@ -17,7 +17,9 @@ def test_format_1_is_read_and_a_newer_format_is_refused(tmp_path, monkeypatch):
     rotation.save(provider)
     assert Rotation.load(provider) == rotation
     file = store_directory(provider) / "rotation.json"
-    file.write_text(json.dumps(json.loads(file.read_text()) | {"format": 1}))
+    record = json.loads(file.read_text())
+    assert record.pop("format") == 1
+    file.write_text(json.dumps(record))
     assert Rotation.load(provider) == rotation
     file.write_text('{"format": 2, "rounds": []}')
     with pytest.raises(UsageError, match=r"rotation.json: written by a newer etcdtui \(format 2"):
