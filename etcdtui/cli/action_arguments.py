@@ -13,7 +13,7 @@ from typing import Any
 from etcdtui.cli.arguments import Parser, Subparsers, add_command, add_decision, add_several, add_target
 from etcdtui.cli.target import TARGET_ARGUMENTS
 from etcdtui.config.profiles import split_user
-from etcdtui.errors import UsageError
+from etcdtui.errors import UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.health import Finding
 from etcdtui.model.settings.pasted import split_assignments
@@ -173,10 +173,8 @@ def _without_profile(args: argparse.Namespace, words: list[str]) -> str:
 def _read_secret(field: Field, file: str | None, needed: bool) -> str | None:
     """Read a secret from its file or the terminal. Raises UsageError."""
     if file:
-        try:
+        with os_errors(UsageError, file):
             line = first_line(read_user_file(Path(file).expanduser()))
-        except OSError as error:
-            raise UsageError(f"{file}: {error.strerror}") from None
         if not line:
             raise UsageError(f"{file}: its first line is empty")
         return line

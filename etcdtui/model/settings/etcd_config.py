@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import hashlib
-import ipaddress
 import json
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from etcdtui.model.advertised import parse_ip
 from etcdtui.model.bootstrap import (
     CLIENT_PORT,
     CLIENT_TLS,
@@ -75,9 +75,7 @@ def _scheme(plan: Bootstrap) -> str:
 def _listen(plan: Bootstrap, member: MemberPlan, port: int, *, local: bool) -> str:
     """Return the listen URLs. etcd requires an IP address, so a host name is replaced by 0.0.0.0."""
     scheme, host = _scheme(plan), member.dialed.strip("[]")
-    try:
-        address = ipaddress.ip_address(host)
-    except ValueError:
+    if (address := parse_ip(host)) is None:
         return f"{scheme}://0.0.0.0:{port}"
     urls = [f"{scheme}://{member.dialed}:{port}"]
     if local and not address.is_loopback:

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import psutil
 
-from etcdtui.errors import NodeError
+from etcdtui.errors import NodeError, os_errors
 from etcdtui.model.settings.arguments import changed_flags, of_argv, parse_flags
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.setting import Changes, Setting
@@ -80,10 +80,8 @@ class LocalFiles:
     @contextlib.contextmanager
     def _file(self, node: str, path: str) -> Iterator[Path]:
         """Yield the real path of a file, converting OSError to NodeError."""
-        try:
+        with os_errors(NodeError, f"{node}: {path}"):
             yield (self.directory / path).resolve()
-        except OSError as error:
-            raise NodeError(f"{node}: {path}: {error.strerror}") from None
 
 
 class LocalSettings(LocalFiles):

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import contextlib
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from functools import partial
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from etcdtui.errors import NotOffered, ProviderError
 from etcdtui.model.settings.config_file import load_or_empty, of_file
@@ -16,11 +16,10 @@ from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.statefulset.joining import config_maps_of
 from etcdtui.providers.kube.statefulset.node_config import config_map_data
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.resources import POD, expand_variables, resolve_container
+from etcdtui.providers.kube.statefulset.resources import POD, Json, expand_variables, resolve_container
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.volumes import data_dir_of
 
-Json = Mapping[str, Any]
 _OPEN_FILES = ("sh", "-c", "ls -l /proc/[0-9]*/fd 2>/dev/null")
 _DATABASE, _LOG = "/member/snap/db", "/member/wal"
 _LOG_HEAD_BYTES = 1 << 16

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.membership import initial_cluster_flag
@@ -22,6 +21,7 @@ from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
+    Json,
     command_name_of,
     command_of,
     container_of,
@@ -35,7 +35,6 @@ from etcdtui.providers.kube.statefulset.resources import (
 from etcdtui.providers.kube.statefulset.scripts import Files, joins_by_script, member_scripts
 from etcdtui.providers.kube.statefulset.spec import EtcdSet
 
-Json = Mapping[str, Any]
 CLUSTER, STATE = "initial-cluster", "initial-cluster-state"
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import ipaddress
 import posixpath
 import re
 from collections.abc import Mapping, Sequence
@@ -12,6 +11,7 @@ from functools import partial
 from urllib.parse import urlsplit, urlunsplit
 
 from etcdtui.errors import NodeError
+from etcdtui.model.advertised import parse_ip
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, changed_flags, parse_flags
 from etcdtui.model.settings.config_file import changed_file, dump, load
 from etcdtui.model.settings.environment import environment_lines, parse_environment_file, parse_variables
@@ -353,15 +353,11 @@ def closest_address(like: str, addresses: Sequence[str]) -> str:
 
     Empty if none.
     """
-    try:
-        reference = ipaddress.ip_address(like)
-    except ValueError:
+    if (reference := parse_ip(like)) is None:
         return ""
     best = ("", 15 if reference.version == 4 else 47)
     for text in addresses:
-        try:
-            address = ipaddress.ip_address(text)
-        except ValueError:
+        if (address := parse_ip(text)) is None:
             continue
         if address.version == reference.version:
             common = reference.max_prefixlen - (int(reference) ^ int(address)).bit_length()
