@@ -18,8 +18,15 @@ TIMEOUT = 60.0
 SHELL = 'env -i "PATH=$PATH" sh'
 """Runs a script from standard input, so that no setting appears in the arguments of ssh or sudo."""
 _SERVING = "serving (insecure )?client (traffic|requests)"
+LOW_MEMORY = "the container is too close to its memory limit for a second etcd"
+# The trial must not fill the member's disk or get its container killed; page cache can be reclaimed.
 # With another name, no console mistakes the process for a member.
 _SCRIPT = f"""
+g=/sys/fs/cgroup
+limit=$(cat $g/memory.max $g/memory/memory.limit_in_bytes 2>/dev/null)
+used=$(cat $g/memory.stat $g/memory/memory.stat 2>/dev/null | sed -nE 's/^(anon|total_rss) //p')
+if [ "$limit" -lt $((used + 64000000)) ] 2>/dev/null; then echo '{LOW_MEMORY}'; exit; fi
+free=$(stat -f -c '%a * %S' /tmp) && [ $(($free)) -lt 200000000 ] && echo '/tmp is nearly full' && exit
 mkdir -m 700 "$work" || exit
 trap 'kill -9 $pid 2>/dev/null; wait; rm -rf "$work"' EXIT
 trap exit HUP INT TERM PIPE

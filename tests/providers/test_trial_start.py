@@ -1,5 +1,6 @@
 """Trial starts of the real etcd, with settings as flags, as variables and in a file."""
 
+import contextlib
 import re
 import socket
 import subprocess
@@ -12,7 +13,7 @@ from etcdtui.model.settings.config_file import changed_file
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.values import file_values
-from etcdtui.providers.trial_start import SHELL, run_trial
+from etcdtui.providers.trial_start import LOW_MEMORY, SHELL, run_trial
 from tests.support.tools import etcd
 
 pytestmark = pytest.mark.slow
@@ -97,3 +98,16 @@ def test_settings_from_a_script_are_rejected_only_because_of_a_change():
         with pytest.raises(NodeError, match="partly known"):
             run_trial(str(etcd()), misread, changes, run)
     assert "NOPE" in run_trial(str(etcd()), Launch(is_complete=False), {"cipher-suites": "NOPE"}, run)
+
+
+@pytest.mark.parametrize(("limit", "runs"), [("max", True), ("536870912", True), ("268435456", False)])
+def test_trial_leaves_memory_for_the_member(tmp_path, limit, runs):
+    """The control group's files are imitated, so this does not prove that a runtime mounts them."""
+    (tmp_path / "memory.max").write_text(f"{limit}\n")
+    (tmp_path / "memory.stat").write_text("anon 250000000\nfile 280000000\nanon_thp 0\n")
+
+    def run_limited(script):
+        return run(script.replace(b"/sys/fs/cgroup", bytes(tmp_path)))
+
+    with contextlib.nullcontext() if runs else pytest.raises(NodeError, match=f"^{LOW_MEMORY}$"):
+        assert run_trial(str(etcd()), launch("flags", {}), {"max-wals": "6"}, run_limited) == ""

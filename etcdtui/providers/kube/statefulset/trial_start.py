@@ -16,7 +16,7 @@ from etcdtui.model.settings.values import TYPES
 from etcdtui.providers.kube.connection.websocket import execute, run_until
 from etcdtui.providers.kube.statefulset.node_config import read_launch
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.trial_start import SHELL, TIMEOUT, run_trial
+from etcdtui.providers.trial_start import LOW_MEMORY, SHELL, TIMEOUT, run_trial
 
 
 def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str:
@@ -39,12 +39,11 @@ def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str
 
     try:
         return run_trial(etcd, launch, changes, run)
-    except NodeError:
+    except NodeError as error:
         # Without a shell, the container's variables stay set, and only a configuration file overrides them.
         has_variables = any(not s.is_flag for s in (*launch.given, *running.given))
-        if not launch.argv or not (
-            settings_of(launch.config_text) or (running.is_complete and not has_variables)
-        ):
+        can_isolate = settings_of(launch.config_text) or (running.is_complete and not has_variables)
+        if error.message == LOW_MEMORY or not (launch.argv and can_isolate):
             raise
     # A scratch directory could not be removed without a shell. With an impossible data directory, etcd exits
     # after it has validated its settings. It runs in a terminal, because exec has no other way to send EOF.
