@@ -182,8 +182,6 @@ class Reading:
     """The rounded round-trip time that is shown; see `etcdtui.model.text.rtt_step`."""
     answering_since: float | None = None
     """Monotonic time since which every poll has succeeded; None if the last poll failed."""
-    denied: bool = False
-    """Whether a missing permission blocks the route to the endpoint, so that a retry cannot help."""
     hint: str = ""
     """Advice for the operator if the poll failed."""
     pending: bool = False

@@ -9,7 +9,6 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from etcdtui.errors import (
-    AccessDenied,
     CertificateRefused,
     EtcdError,
     EtcdtuiError,
@@ -100,7 +99,6 @@ def lost(previous: Reading, error: EtcdtuiError, ended: float) -> Reading:
         rtt=None,
         read_at=ended,
         answering_since=None,
-        denied=isinstance(error, AccessDenied),
         hint=error.hint,
         pending=isinstance(error, NotYet),
         has_failed=previous.has_failed or not isinstance(error, NotYet),

@@ -17,7 +17,6 @@ from etcdtui.model.events import Event, ReplacementDetector, Severity, between, 
 from etcdtui.model.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Remote
-from etcdtui.providers.orchestrated import Orchestrated
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import ChangeLock, Profile, UiSettings
@@ -660,6 +659,7 @@ def _is_planned_outage(state: ClusterState) -> bool:
 
 def _read_only(provider: Provider) -> Provider:
     from etcdtui.providers.base import ReadOnlyProvider
+    from etcdtui.providers.orchestrated import Orchestrated
 
     # Reading a stopped pod's volume creates another pod, which is not read-only.
     in_place = () if isinstance(provider, Orchestrated) else ("inspect_data",)

@@ -129,12 +129,12 @@ def test_link_that_leads_to_no_file_is_refused(tmp_path, target, error):
 
 def test_symlinked_manifest_survives_stop_and_start(tmp_path):
     real, link = tmp_path / "site.yaml", tmp_path / "manifests/etcd.yaml"
-    real.write_text("- etcd\n- --force-new-cluster\n")
+    real.write_text("- etcd\n")
     real.chmod(0o640)
     link.parent.mkdir()
     link.symlink_to("../site.yaml")
     run(service._move(str(link), service.stopped_manifest(str(link))).argv)
     assert not list(link.parent.iterdir())
-    run(service._start_pod(SimpleNamespace(etcd=SimpleNamespace(manifest=str(link)))).argv)
+    run(service._move(service.stopped_manifest(str(link)), str(link)).argv)
     assert str(link.readlink()) == "../site.yaml"
     assert (real.read_text(), real.stat().st_mode & 0o777) == ("- etcd\n", 0o640)

@@ -14,6 +14,7 @@ from etcdtui.errors import DeadlineExceeded, NotYet, ProviderError
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings import findings
 from etcdtui.ops.engine.plan import Outcome
+from etcdtui.providers.base import Remote
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.poller import Poller
@@ -56,6 +57,7 @@ class Hindered(LocalProvider):
     def __init__(self, directory, hinder):
         super().__init__(directory)
         self.hinder = hinder
+        assert isinstance(self, Remote)
 
     def dial(self, url):
         self.hinder(self.seeds().index(url))
@@ -65,7 +67,7 @@ class Hindered(LocalProvider):
         pass
 
     use_timeout = on_change = discover
-    new_events = tuple
+    new_events, profile_keys = tuple, dict
 
 
 def failing(error, times=math.inf):

@@ -140,7 +140,7 @@ async def test_screen_shows_connecting_until_the_first_response() -> None:
     session = ScriptedSession(before_first())
     async with console(session) as (app, pilot):
         text = screen_text(app)
-        assert "Connecting" in text and "? unknown" in text
+        assert "Connecting" in text and "? pending" in text
         await feed(pilot, session, healthy())
         assert "3 of 3 voters healthy" in screen_text(app)
 

@@ -229,7 +229,7 @@ class NodeCapabilities:
         return tuple(Release(version, per_host[0][version]) for version in order)
 
     def _connected_hosts(self) -> list[EtcdHost]:
-        from etcdtui.providers.ssh.connection.connection import Status
+        from etcdtui.providers.ssh.connection.hop import Status
 
         hosts = self.hosts().values()
         return [host for host in hosts if host.connection.status is Status.UP and not host.available]

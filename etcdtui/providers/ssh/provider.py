@@ -27,12 +27,12 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
-from etcdtui.providers.ssh.connection.hop import Hop, parse_host
+from etcdtui.providers.ssh.connection.hop import Hop, Status, parse_host
 
 if TYPE_CHECKING:
     from etcdtui.config.profiles import TlsPaths
     from etcdtui.providers.certs.layout import TlsLayout
-    from etcdtui.providers.ssh.connection.connection import Connection, Status
+    from etcdtui.providers.ssh.connection.connection import Connection
     from etcdtui.providers.ssh.connection.route import Route
     from etcdtui.providers.ssh.connection.secrets import Secrets
     from etcdtui.providers.ssh.endpoint import TunneledEndpoint
@@ -188,7 +188,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
         Raises ProviderError, with the first host's error, if no host is reachable.
         """
-        from etcdtui.providers.ssh.connection.connection import Status
+        from etcdtui.providers.ssh.connection.hop import Status
 
         hosts = self.hosts()
         deadline = time.monotonic() + timeout
@@ -262,7 +262,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             self._events.append(Event(time.time(), "provider", severity, sanitize(text, 300)))
 
     def _connection_changed(self, connection: Connection, old: Status, new: Status) -> None:
-        from etcdtui.providers.ssh.connection.connection import Status
+        from etcdtui.providers.ssh.connection.hop import Status
 
         if new is Status.REFUSED:
             self.add_event(Severity.CRITICAL, connection.reason)
@@ -305,7 +305,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return tuple(drift([host_facts(host) for host in self.hosts().values()], state))
 
     def _node(self, host: EtcdHost, *, late: bool) -> Node:
-        from etcdtui.providers.ssh.connection.connection import Status
+        from etcdtui.providers.ssh.connection.hop import Status
 
         node = replace(host.latest, unreachable=host.connection.status is Status.LOST)
         address = (("address", host.address),) if host.address else ()
@@ -383,7 +383,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""
-        from etcdtui.providers.ssh.connection.connection import Status
+        from etcdtui.providers.ssh.connection.hop import Status
 
         hosts = self.hosts()
         named = [host for host in hosts.values() if _is_at(host, url)]

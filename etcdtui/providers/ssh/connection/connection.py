@@ -10,7 +10,6 @@ import socket
 import threading
 import time
 from collections.abc import Callable
-from enum import StrEnum
 from pathlib import Path
 from typing import Any
 
@@ -20,7 +19,7 @@ from paramiko.ssh_exception import IncompatiblePeer, SSHException
 
 from etcdtui.errors import NodeError, NotYet, ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.ssh.connection.hop import Hop
+from etcdtui.providers.ssh.connection.hop import Hop, Status
 from etcdtui.providers.ssh.connection.host_keys import known_kinds, verify
 from etcdtui.providers.ssh.connection.login import login
 from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -134,15 +133,6 @@ CHANNEL_TIMEOUT = 5.0
 # Otherwise paramiko writes errors to stderr, which is the console's terminal.
 logging.getLogger("paramiko").setLevel(logging.CRITICAL + 1)
 logging.getLogger("paramiko").propagate = False
-
-
-class Status(StrEnum):
-    IDLE = "idle"
-    CONNECTING = "connecting"
-    UP = "up"
-    LOST = "lost"
-    REFUSED = "refused"
-    CLOSED = "closed"
 
 
 class Connection:

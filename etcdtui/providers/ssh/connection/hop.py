@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from dataclasses import dataclass
+from enum import StrEnum
 
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
@@ -124,3 +125,14 @@ def parse_host(text: str) -> HostSpec:
     if match is None or (port is not None and not 0 < port < 65536):
         raise UsageError(f"{sanitize(text, 80)!r} is not a host", "write it as [user@]host[:port]")
     return HostSpec(match["host"].strip("[]"), match["user"] or "", port)
+
+
+class Status(StrEnum):
+    """The status of the connection to a hop."""
+
+    IDLE = "idle"
+    CONNECTING = "connecting"
+    UP = "up"
+    LOST = "lost"
+    REFUSED = "refused"
+    CLOSED = "closed"
