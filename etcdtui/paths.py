@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from importlib.util import find_spec
 from pathlib import Path
 from typing import IO
+from urllib.parse import quote
 
 _PACKAGE = Path(__file__).resolve().parent
 CHECKOUT = _PACKAGE.parent if (_PACKAGE.parent / "Makefile").is_file() else None
@@ -102,8 +103,6 @@ def install_command(packages: str) -> str:
 
 def of_profile(directory: str, profile: str, ending: str) -> Path:
     """Return the path of a per-profile state file."""
-    from urllib.parse import quote
-
     return state_dir() / directory / f"{quote(profile, safe=' ')[:100]}{ending}"
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import getpass
 import re
 import shlex
 import sys
@@ -182,8 +183,6 @@ def _read_secret(field: Field, file: str | None, needed: bool) -> str | None:
         return None
     if not sys.stdin.isatty():
         raise UsageError(f"{field.label}: no terminal for the prompt", f"use {_flag(field)}-file FILE")
-    import getpass
-
     typed = getpass.getpass(f"{field.label}: ")
     if typed != getpass.getpass(f"Confirm {_lower_first(field.label)}: "):
         raise UsageError(f"{field.label}: entries do not match")

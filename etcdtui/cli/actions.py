@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui import exit_codes
-from etcdtui.cli import command_signals
+from etcdtui.cli import bootstrap, command_signals
 from etcdtui.cli.action_arguments import options
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.planning import prepared
@@ -26,8 +26,9 @@ from etcdtui.cli.target import choose_several, read_config
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError, os_errors
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.action import Kind
 from etcdtui.ops.engine.guards import Verdict
-from etcdtui.ops.engine.plan import Outcome, Plan, Result
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, plan_object, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.review import leading_warnings, summary
 from etcdtui.ops.engine.runner import Progress
@@ -37,8 +38,6 @@ from etcdtui.runtime.session import Session
 
 def act(args: argparse.Namespace) -> int:
     """Run the action that the arguments select, and return the exit code."""
-    from etcdtui.cli import bootstrap
-
     if bootstrap.wants_wizard(args):
         return bootstrap.wizard(args)
     given, config = options(args), read_config(args)
@@ -101,9 +100,6 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
 
 def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
     """Save a plan to a new file with mode 0600, for `etcdtui run`."""
-    from etcdtui.ops.engine.action import Kind
-    from etcdtui.ops.engine.plan import plan_object
-
     path = Path(args.save).expanduser()
     action = next(candidate for candidate in session.actions() if candidate.id == plan.action)
     if any(field.kind is Kind.SECRET for field in action.fields):
@@ -294,8 +290,6 @@ def resume(args: argparse.Namespace) -> int:
 
 def run(args: argparse.Namespace) -> int:
     """Run a saved plan if it was created for this cluster."""
-    from etcdtui.ops.engine.plan import read_file
-
     saved = read_file(Path(args.file).expanduser())
     with opened(args, read_only=False) as session:
         session.settled()

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable, Sequence
 from typing import Any, NoReturn
 
+from etcdtui.cli.help import help_text, usage
 from etcdtui.cli.printing import print_error
 from etcdtui.config import profiles
 from etcdtui.errors import UsageError
@@ -70,14 +71,10 @@ class Parser(argparse.ArgumentParser):
 
     def format_usage(self) -> str:
         """Return the usage in one line."""
-        from etcdtui.cli.help import usage
-
         return f"usage: {self.usage or usage(self)}\n"
 
     def format_help(self) -> str:
         """Return the help, with examples."""
-        from etcdtui.cli.help import help_text
-
         return help_text(self)
 
     def _check_value(self, action: argparse.Action, value: Any) -> None:

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui import exit_codes
+from etcdtui.cli import cronjob
 from etcdtui.cli.printing import manifests, print_error
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import by_name, choose, read_config
@@ -36,6 +37,7 @@ from etcdtui.ops import auth
 from etcdtui.providers.base import Connectable, Prompter, Provider, Remote
 from etcdtui.providers.bootstrap import Bootstrappable, PreflightResult
 from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
+from etcdtui.providers.kube.connection.kubeconfig import namespace_of
 from etcdtui.runtime import console_signals
 
 NAMESPACE = "default"
@@ -68,7 +70,6 @@ def render(profile: Profile, *, bootstrapped: bool = False, only: str = "") -> s
 
 def _manifests(profile: KubeProfile, bootstrapped: bool, only: str) -> str:
     from etcdtui.providers.kube.bootstrap.manifests import Manifests
-    from etcdtui.providers.kube.connection.kubeconfig import namespace_of
 
     assert profile.bootstrap is not None  # noqa: S101  # checked by the caller
     namespace = profile.namespace or namespace_of(profile.context, profile.kubeconfig) or NAMESPACE
@@ -229,8 +230,6 @@ def render_command(args: argparse.Namespace) -> int:
     if args.name is not None:
         if args.profile != "cronjob":
             raise UsageError(f"unexpected argument: {sanitize(args.name)}", "etcdtui render cronjob PROFILE")
-        from etcdtui.cli import cronjob
-
         sys.stdout.write(cronjob.render(args))
         return 0
     profile = by_name(args.profile, read_config(args))

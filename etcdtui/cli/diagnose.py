@@ -5,10 +5,11 @@ from __future__ import annotations
 import argparse
 import time
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from etcdtui import exit_codes
 from etcdtui.cli.action_arguments import remedy_line, target_arguments
+from etcdtui.cli.fleet import Reply, run_on_each
 from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
@@ -18,10 +19,9 @@ from etcdtui.model.events import Severity
 from etcdtui.model.findings.rules import Rule, advice, cause_of, manual_of, ranked, rule_of, unchecked
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
-
-if TYPE_CHECKING:
-    from etcdtui.cli.fleet import Reply
-    from etcdtui.runtime.session import Session
+from etcdtui.runtime.diagnosis.sources import find_slow_clients
+from etcdtui.runtime.diagnosis.writers import find_most_written
+from etcdtui.runtime.session import Session
 
 METRICS_INTERVAL = 0.5
 """Seconds between two scrapes of the metrics. Disk latency is computed from their difference."""
@@ -42,8 +42,6 @@ def diagnose(args: argparse.Namespace) -> int:
     """Run `etcdtui diagnose`."""
     config = read_config(args)
     if profiles := choose_several(args, config):
-        from etcdtui.cli.fleet import run_on_each
-
         return run_on_each(profiles, args, partial(_reply, args))
     with opened(args, config) as session:
         result = _diagnose(args, session)
@@ -65,12 +63,8 @@ def _diagnose(args: argparse.Namespace, session: Session) -> _Diagnosis:
     report = session.diagnose(compare_data=args.data)
     findings, state = list(report.findings), session.state()
     if args.writes:
-        from etcdtui.runtime.diagnosis.writers import find_most_written
-
         findings.append(find_most_written(session, args.writes))
     if args.clients:
-        from etcdtui.runtime.diagnosis.sources import find_slow_clients
-
         findings += find_slow_clients(session)
     problems, skipped = ranked(findings), unchecked(findings)
     exit_code = exit_codes.WARNINGS if problems else 0
@@ -84,8 +78,6 @@ def _diagnose(args: argparse.Namespace, session: Session) -> _Diagnosis:
 
 
 def _reply(args: argparse.Namespace, session: Session) -> Reply:
-    from etcdtui.cli.fleet import Reply
-
     result = _diagnose(args, session)
     skipped = unchecked(result.findings)
     shown = [finding for finding in result.findings if finding.is_problem or finding.severity is Severity.OK]

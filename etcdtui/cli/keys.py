@@ -7,12 +7,21 @@ import contextlib
 from collections import deque
 from typing import Any
 
+from etcdtui.cli import arguments
+from etcdtui.cli.printing import MAX_KEY_PADDING, table
+from etcdtui.cli.results import print_json
+from etcdtui.cli.session import readable
+from etcdtui.cli.undelete import opened_file
+from etcdtui.config.profiles import UiSettings
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.model.views.key_tree import Usage
+from etcdtui.ops.keys import to_bytes, to_text
+from etcdtui.providers.snapshot_provider import SnapshotProvider
+from etcdtui.runtime.keys.browser import KeyReader
+from etcdtui.runtime.session import Session
 
 
 def add_commands(commands: Any) -> None:
-    from etcdtui.cli import arguments
-
     command = arguments.add_command(commands, "space", "list the prefixes whose keys use the most space")
     command.examples = ("space /registry/ prod",)
     command.add_argument("prefix", metavar="PREFIX", help="key prefix, such as /registry/; '' for all keys")
@@ -27,10 +36,6 @@ def add_commands(commands: Any) -> None:
 def browse(args: argparse.Namespace) -> int:
     """Open the key browser on a file."""
     from etcdtui.cli.launch import in_terminal
-    from etcdtui.cli.undelete import opened_file
-    from etcdtui.config.profiles import UiSettings
-    from etcdtui.providers.snapshot_provider import SnapshotProvider
-    from etcdtui.runtime.session import Session
     from etcdtui.ui.app import BrowserApp, run_console
 
     def opened() -> int:
@@ -48,13 +53,6 @@ def browse(args: argparse.Namespace) -> int:
 
 def space(args: argparse.Namespace) -> int:
     """Read all values under a prefix and print the prefixes that use the most space."""
-    from etcdtui.cli.printing import MAX_KEY_PADDING, table
-    from etcdtui.cli.results import print_json
-    from etcdtui.cli.session import readable
-    from etcdtui.model.views.key_tree import Usage
-    from etcdtui.ops.keys import to_bytes, to_text
-    from etcdtui.runtime.keys.browser import KeyReader
-
     with contextlib.ExitStack() as stack:
         results = deque(KeyReader(readable(args, stack)).space(to_bytes(args.prefix)), maxlen=1)
     total, largest = (results[0].read, results[0].by_bytes) if results else (Usage(0, 0), [])

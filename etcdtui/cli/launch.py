@@ -28,10 +28,11 @@ from etcdtui.model.text import plural
 from etcdtui.providers.factory import open_for_console, stop_local
 from etcdtui.runtime import console_signals
 from etcdtui.runtime.session import Session
+from etcdtui.ui.app import EtcdtuiApp, run_console
+from etcdtui.ui.prompter import ConsolePrompter
 
 if TYPE_CHECKING:
     from etcdtui.runtime.fleet import Fleet
-    from etcdtui.ui.prompter import ConsolePrompter
 
 
 def launch(args: argparse.Namespace) -> int:
@@ -112,8 +113,6 @@ def _open(
     args: argparse.Namespace, config: Config, profile: Profile, settings: UiSettings, begin: str
 ) -> tuple[int, Profile | None]:
     """Open a console; return its exit code and the profile to open next, if any."""
-    from etcdtui.ui.prompter import ConsolePrompter
-
     prompter = ConsolePrompter()
     ask = ask_password(new=begin == "bootstrap")
     cluster = open_for_console(profile, ask=ask, prompter=prompter, chooser=prompter)
@@ -156,8 +155,6 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
     """Open a console with a list of clusters; return its exit code."""
     from etcdtui.providers.discovery import search
     from etcdtui.runtime.fleet import NoCluster
-    from etcdtui.ui.app import EtcdtuiApp, run_console
-    from etcdtui.ui.prompter import ConsolePrompter
 
     prompter = ConsolePrompter()
     with _Cleanup() as cleanup:

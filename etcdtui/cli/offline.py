@@ -16,6 +16,7 @@ from etcdtui.config.load import find_file, load
 from etcdtui.config.yaml_tree import did_you_mean
 from etcdtui.errors import ConfigError, UsageError
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ui.themes import available_themes
 
 
 def config_check(args: argparse.Namespace) -> int:
@@ -42,8 +43,6 @@ def config_check(args: argparse.Namespace) -> int:
 
 def _check_theme(file: Path, theme: str) -> None:
     """Raise ConfigError if the theme does not exist."""
-    from etcdtui.ui.themes import available_themes
-
     available, _ = available_themes()
     if theme and theme not in available:
         suggestion = did_you_mean(theme, available)
@@ -64,8 +63,6 @@ def config_example(_args: argparse.Namespace) -> int:
 
 def themes(_args: argparse.Namespace) -> int:
     """Run `etcdtui themes`; return 1 if a theme file is invalid."""
-    from etcdtui.ui.themes import available_themes
-
     available, broken = available_themes()
     for name in sorted(available):
         print(f"{name:<20} {available[name].file}")

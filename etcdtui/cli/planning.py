@@ -11,14 +11,13 @@ from etcdtui.errors import MembersUnknown, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Plan
+from etcdtui.runtime.keys.revisions import revision_at
 from etcdtui.runtime.session import Session
 
 
 def prepared(session: Session, args: argparse.Namespace, given: dict[str, Any]) -> Plan:
     """Return the plan of the command's action, once the cluster has been polled."""
     if (span := given.get("last")) is not None:
-        from etcdtui.runtime.keys.revisions import revision_at
-
         # This command has only just started polling, so use the history recorded by consoles and `record`.
         keep = "use --keep or --revision; `etcdtui record` keeps the history"
         revision, _ = revision_at(session.profile, time.time() - span, keep)

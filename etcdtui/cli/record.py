@@ -11,12 +11,14 @@ import time
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
+from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.errors import UsageError
 from etcdtui.model.events import Event
 from etcdtui.model.text import si_bytes
 from etcdtui.runtime import alerts
+from etcdtui.runtime.defrag_schedule import schedule_defrag
 from etcdtui.runtime.history import History
 from etcdtui.runtime.session import Session
 from etcdtui.shared_threads import use_single_malloc_arena
@@ -29,8 +31,6 @@ def record(args: argparse.Namespace) -> int:
     use_single_malloc_arena()
     config, read_only = read_config(args), args.defrag_every is None
     if profiles := choose_several(args, config):
-        from etcdtui.cli.fleet import Reply, Stop, run_on_each
-
         stop = Stop()
 
         def keep(session: Session) -> Reply:
@@ -79,8 +79,6 @@ def _start_recording(session: Session, args: argparse.Namespace) -> History:
     session.subscribe_events(log_delivery)
     session.start_background_tasks(log)
     if args.defrag_every is not None:
-        from etcdtui.runtime.defrag_schedule import schedule_defrag
-
         schedule_defrag(session, args.defrag_every, log)
     return session.history
 

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Sequence
 from signal import SIGALRM, SIGHUP, SIGINT, SIGTERM
 from typing import TYPE_CHECKING, Any
 
 from etcdtui import exit_codes
+from etcdtui.model.cluster import ClusterState
 
 if TYPE_CHECKING:
-    from etcdtui.model.cluster import ClusterState
     from etcdtui.ops.engine.plan import Plan
 
 OUTCOMES = {
@@ -36,8 +37,6 @@ class Output:
 def print_json(value: Any) -> None:
     """Print a value as ASCII-only JSON."""
     Output.printed = True
-    import json
-
     print(json.dumps(value, indent=2))
 
 

@@ -5,15 +5,18 @@ from __future__ import annotations
 import argparse
 import re
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+import yaml
 
 from etcdtui.cli.target import choose, read_config
 from etcdtui.config.profiles import EndpointsProfile, LocalProfile, Profile
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.model.bootstrap import Tls
-
-if TYPE_CHECKING:
-    from etcdtui.providers.kube.connection.permissions import Permission
+from etcdtui.providers.kube.connection import permissions
+from etcdtui.providers.kube.connection.permissions import Permission
+from etcdtui.providers.kube.statefulset.selection import SYSTEM
+from etcdtui.providers.ssh.connection.route import Route
 
 SUDOERS = """\
 # /etc/sudoers.d/etcdtui. These accounts are as good as root: starting, stopping and setting up etcd runs
@@ -46,8 +49,6 @@ def text_for(profile: Profile, *, read_only: bool) -> str:
         parts.append(NO_ROOT if read_only or not profile.sudo else sudoers(profile))
         user = profile.etcd_user
     elif isinstance(profile, KubeProfile):
-        import yaml
-
         text = yaml.safe_dump(role(profile, read_only=read_only), sort_keys=False, default_flow_style=None)
         parts.append(("" if read_only or profile.static_pods else OPERATING) + text)
     if isinstance(profile, EndpointsProfile | KubeProfile):
@@ -64,8 +65,6 @@ def text_for(profile: Profile, *, read_only: bool) -> str:
 
 def sudoers(profile: SshProfile) -> str:
     """Return a sudoers file for the accounts that a profile logs in with. Raises ConfigError."""
-    from etcdtui.providers.ssh.connection.route import Route
-
     route, accounts = Route(profile), dict[str, list[str]]()
     for text in profile.hosts:
         last = route.hops(text)[-1]
@@ -80,9 +79,6 @@ def sudoers(profile: SshProfile) -> str:
 
 def role(profile: KubeProfile, *, read_only: bool) -> dict[str, Any]:
     """Return a Role with the permissions that a profile needs in its namespace."""
-    from etcdtui.providers.kube.connection import permissions
-    from etcdtui.providers.kube.statefulset.selection import SYSTEM
-
     namespace = profile.namespace
     if profile.static_pods:
         # The API server cannot start or stop static pods. Without a certificate, etcdctl runs inside them.

@@ -17,7 +17,7 @@ from etcdtui.cli.printing import confirm, table
 from etcdtui.cli.results import Output, print_json, print_outcome
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import by_name, choose_several, read_config
-from etcdtui.config.profiles import Snapshots
+from etcdtui.config.profiles import Config, Snapshots
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
@@ -33,7 +33,6 @@ from etcdtui.runtime.session import Session
 
 if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
-    from etcdtui.config.profiles import Config
 
 
 def save(args: argparse.Namespace) -> int:

@@ -27,11 +27,11 @@ from etcdtui.model.views.tables import (
 )
 from etcdtui.providers.base import PermissionChecked
 from etcdtui.providers.factory import open_provider
+from etcdtui.runtime.session import Session
 
 if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
     from etcdtui.model.health import HealthReport
-    from etcdtui.runtime.session import Session
 
 
 def _verdict(messages: list[str], state: ClusterState) -> int:

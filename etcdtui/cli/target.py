@@ -4,16 +4,19 @@ from __future__ import annotations
 
 import argparse
 import dataclasses
+import getpass
 import os
 import re
 import sys
 import threading
 from collections.abc import Callable, Mapping
+from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from etcdtui.cli.printing import print_error
 from etcdtui.config import profiles
+from etcdtui.config.etcdctl_environment import EtcdctlEnvironment, etcdctl_environment
 from etcdtui.config.load import find_file, load
 from etcdtui.config.profiles import (
     DEMO,
@@ -29,9 +32,9 @@ from etcdtui.config.profiles import (
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import NoPrompter, Prompter
+from etcdtui.ui.keymap import KEYS
 
 if TYPE_CHECKING:
-    from etcdtui.config.etcdctl_environment import EtcdctlEnvironment
     from etcdtui.config.remote import KubeProfile, SshProfile
 
 TARGET_ARGUMENTS = (
@@ -62,7 +65,6 @@ def read_config(args: argparse.Namespace, *, check_keymap: bool = False, require
 def default_keys() -> dict[str, str]:
     """Return the default keys of everything in ``ui.keymap``, by ID."""
     from etcdtui.ops.registry import ACTIONS
-    from etcdtui.ui.keymap import KEYS
 
     return {key.id: key.keys for key in KEYS} | {f"action.{action.id}": action.key for action in ACTIONS}
 
@@ -209,15 +211,11 @@ def choose_several(
         group = tuple(profile for profile in profiles if word in profile.groups)
         if not group and not set(word) & set("*?["):
             return None
-        from fnmatch import fnmatchcase
-
         if matches := group or tuple(profile for profile in profiles if fnmatchcase(profile.name, word)):
             return matches
         raise UsageError(f"no profile matches {word!r}", _where(config))
     if not by_default or config.default or any(others):
         return None
-    from etcdtui.config.etcdctl_environment import etcdctl_environment
-
     return None if etcdctl_environment(os.environ).endpoints else profiles
 
 
@@ -248,8 +246,6 @@ def _where(config: Config) -> str:
 
 def _plain(args: argparse.Namespace, config: Config, environ: Mapping[str, str]) -> Profile:
     """Return a profile for endpoints from the arguments and etcdctl's variables."""
-    from etcdtui.config.etcdctl_environment import etcdctl_environment
-
     env = etcdctl_environment(environ)
     endpoints = args.endpoints or env.endpoints
     if not endpoints:
@@ -312,8 +308,6 @@ def ask_password(*, new: bool = False) -> Callable[[str], str] | None:
         return None
 
     def ask(prompt: str) -> str:
-        import getpass
-
         password = getpass.getpass(prompt)
         if new and getpass.getpass("Confirm password: ") != password:
             raise UsageError("passwords do not match")
@@ -342,8 +336,6 @@ class TerminalPrompter:
         self._lock = threading.Lock()
 
     def ask_secret(self, prompt: str) -> str | None:
-        import getpass
-
         with self._lock:
             try:
                 return getpass.getpass(sanitize(prompt))

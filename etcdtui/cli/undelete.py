@@ -8,26 +8,41 @@ import re
 import sys
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from functools import cache, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
+from etcdtui.cli import arguments
+from etcdtui.cli.printing import MAX_KEY_PADDING, table
+from etcdtui.cli.results import print_json, print_outcome
+from etcdtui.cli.session import readable
+from etcdtui.cli.target import choose, read_config
 from etcdtui.errors import EtcdError, EtcdtuiError, UsageError
+from etcdtui.etcd.storage.snapshot_file import SnapshotFile
+from etcdtui.etcd.values import KeyValue
+from etcdtui.model.kubernetes.keys import ROOTS, group_of
 from etcdtui.model.text import plural, sanitize, si_bytes
-
-if TYPE_CHECKING:
-    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
-    from etcdtui.etcd.values import KeyValue
-    from etcdtui.ops.deleted_keys import DeletedKeysFile
-    from etcdtui.ops.undelete.compare import Moment, Source
-    from etcdtui.ops.undelete.deletions import Deletion
-    from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
-    from etcdtui.runtime.session import Session
+from etcdtui.ops.backups.address import is_address
+from etcdtui.ops.backups.files import readable as readable_file
+from etcdtui.ops.backups.files import verified_keys
+from etcdtui.ops.backups.snapshots import directory_for, list_snapshots
+from etcdtui.ops.deleted_keys import DeletedKeysFile, is_deleted_keys_file
+from etcdtui.ops.keys import to_bytes, to_text
+from etcdtui.ops.undelete.compare import Moment, Source, TracksRecreation, differences
+from etcdtui.ops.undelete.deletions import Deletion, before_terminating, deletion_json, format_time
+from etcdtui.ops.undelete.files import write_files
+from etcdtui.ops.undelete.plan import discard, prepare
+from etcdtui.ops.undelete.review import Review
+from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
+from etcdtui.ops.undelete.selection import Selection
+from etcdtui.runtime.keys import revisions
+from etcdtui.runtime.keys.browser import was_compacted
+from etcdtui.runtime.keys.revisions import MOMENT, ClusterMoment, find_revision, open_source
+from etcdtui.runtime.session import Session
 
 
 def add_commands(commands: Any) -> None:
-    from etcdtui.cli import arguments
-
     command = arguments.add_command(commands, "undelete", "bring back keys that were deleted")
     command.examples = (
         "undelete /registry/ prod --only shop --dry-run",
@@ -66,9 +81,6 @@ def add_commands(commands: Any) -> None:
 
 
 def _arguments(command: Any) -> None:
-    from etcdtui.cli import arguments
-    from etcdtui.runtime.keys.revisions import MOMENT
-
     command.add_argument(
         "prefix", metavar="PREFIX", help="beginning of the keys, such as /registry/configmaps/"
     )
@@ -113,8 +125,6 @@ def undelete(args: argparse.Namespace) -> int:
 
 def _to_cluster(args: argparse.Namespace) -> int:
     from etcdtui.cli.actions import decide
-    from etcdtui.ops.undelete.plan import discard, prepare
-    from etcdtui.runtime.keys.revisions import ClusterMoment
 
     options = _filter(args)
     with contextlib.ExitStack() as stack:
@@ -134,9 +144,6 @@ def _to_cluster(args: argparse.Namespace) -> int:
 
 
 def _filter(args: argparse.Namespace) -> UndeleteFilter:
-    from etcdtui.ops.keys import to_bytes
-    from etcdtui.ops.undelete.scope import UndeleteFilter
-
     for name in args.in_namespace:
         if not re.fullmatch(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?", name):
             raise UsageError(f"--in-namespace: {sanitize(name, 80)!r} is not the name of a namespace")
@@ -159,20 +166,11 @@ def _filter(args: argparse.Namespace) -> UndeleteFilter:
 
 
 def _for_profile(options: UndeleteFilter, session: Session | None) -> UndeleteFilter:
-    from dataclasses import replace
-
     return options if session is None else replace(options, lock_key=session.changes.lock_key.encode())
 
 
 def _to_files(args: argparse.Namespace) -> int:
     """Write the selected keys to files. With ``--from``, no cluster is needed."""
-    from etcdtui.cli.results import print_outcome
-    from etcdtui.ops.undelete.files import write_files
-    from etcdtui.ops.undelete.review import Review
-    from etcdtui.ops.undelete.scope import Scope
-    from etcdtui.ops.undelete.selection import Selection
-    from etcdtui.runtime.keys.revisions import ClusterMoment
-
     if args.yes or args.dry_run or args.changed:
         raise UsageError("--to-files changes no cluster", "leave out --yes, --dry-run and --changed")
     options, directory, selection = _filter(args), Path(args.to_files).expanduser(), Selection()
@@ -195,9 +193,6 @@ def _to_files(args: argparse.Namespace) -> int:
 
 def _exported(scope: Scope, left_out: dict[bytes, tuple[str, Deletion]]) -> Iterator[KeyValue]:
     """Yield the keys for ``--to-files``, and add the others to `left_out`."""
-    from etcdtui.ops.undelete.compare import TracksRecreation
-    from etcdtui.ops.undelete.deletions import before_terminating
-
     then, now = scope.source.then, scope.catalog.now
     for kv in then.keys(scope.options.prefix):
         if not scope.includes(kv) or scope.is_short_lived(kv):
@@ -215,8 +210,6 @@ def _exported(scope: Scope, left_out: dict[bytes, tuple[str, Deletion]]) -> Iter
 
 def _cluster(args: argparse.Namespace, stack: contextlib.ExitStack, *, read_only: bool = True) -> Session:
     """Return a session for the selected cluster, open until the stack is closed. Raises NothingAnswers."""
-    from etcdtui.cli.session import readable
-
     session = readable(args, stack, read_only=read_only)
     stack.enter_context(_explaining_compaction(session))
     return session
@@ -234,12 +227,6 @@ class _Row(NamedTuple):
 
 def diff(args: argparse.Namespace) -> int:
     """Print the keys that differ between two points in time."""
-    from etcdtui.cli.results import print_json
-    from etcdtui.ops.keys import to_text
-    from etcdtui.ops.undelete.deletions import deletion_json
-    from etcdtui.ops.undelete.scope import Scope
-    from etcdtui.runtime.keys.revisions import ClusterMoment, open_source
-
     if args.source is None and _is_file(args.prefix):
         args.source, args.prefix = args.prefix, ""
     options, left_out = _filter(args), Counter[str]()
@@ -277,9 +264,6 @@ def diff(args: argparse.Namespace) -> int:
 
 def _rows(scope: Scope, now: Moment, left_out: Counter[str], *, with_status: bool) -> Iterator[_Row]:
     """Yield the differences in a scope, and count the others in `left_out`."""
-    from etcdtui.ops.undelete.compare import differences
-    from etcdtui.ops.undelete.deletions import Deletion
-
     then = scope.source.then
     for difference in differences(then, now, scope.options.prefix):
         kv = difference.then or difference.now
@@ -307,11 +291,6 @@ def _changes(rows: Sequence[_Row]) -> list[str]:
 
 
 def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) -> None:
-    from etcdtui.cli.printing import MAX_KEY_PADDING, table
-    from etcdtui.cli.results import print_json
-    from etcdtui.model.kubernetes.keys import ROOTS, group_of
-    from etcdtui.ops.keys import to_text
-
     groups: dict[str, Counter[str]] = {}
     roots, changes = (*scope.catalog.roots, *ROOTS), _changes(rows)
     for row in rows:
@@ -326,10 +305,6 @@ def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) 
 
 def _print_rows(rows: Sequence[_Row], scope: Scope) -> None:
     """Print the differences; deleted keys are sorted by deletion, the oldest first."""
-    from etcdtui.cli.printing import MAX_KEY_PADDING, table
-    from etcdtui.ops.keys import to_text
-    from etcdtui.ops.undelete.deletions import format_time
-
     headings = ("change", "key", "size before", "size", "revision", "deleted at", "deleted with")
     cells = [
         (
@@ -354,11 +329,9 @@ def opened_file(path: str, identity: str | None = None, prefix: bytes = b"") -> 
         identity: file with the secret key of an encrypted snapshot.
         prefix: the keys that will mainly be read.
     """
-    from etcdtui.ops.backups.files import readable, verified_keys
-
     with contextlib.ExitStack() as stack:
         file, keys = (
-            stack.enter_context(readable(path, Path(identity).expanduser() if identity else None)),
+            stack.enter_context(readable_file(path, Path(identity).expanduser() if identity else None)),
             None,
         )
         if file.is_file():
@@ -377,9 +350,6 @@ def opened_file(path: str, identity: str | None = None, prefix: bytes = b"") -> 
 def _open_file(
     stack: contextlib.ExitStack, path: str | None, args: argparse.Namespace
 ) -> SnapshotFile | DeletedKeysFile | None:
-    from etcdtui.ops.deleted_keys import DeletedKeysFile, is_deleted_keys_file
-    from etcdtui.ops.keys import to_bytes
-
     if path is None:
         return None
     if is_deleted_keys_file(Path(path).expanduser()):
@@ -389,8 +359,6 @@ def _open_file(
 
 def _is_file(word: str | None) -> bool:
     """Return whether an argument names a file or a data directory, and not a prefix or a point in time."""
-    from etcdtui.ops.backups.address import is_address
-
     if not word:
         return False
     with contextlib.suppress(OSError, RuntimeError):
@@ -410,11 +378,6 @@ def _source(
     Args:
         cluster: returns the open cluster; None if the command works on files only.
     """
-    from etcdtui.ops.deleted_keys import DeletedKeysFile
-    from etcdtui.ops.keys import to_bytes
-    from etcdtui.ops.undelete.compare import Source
-    from etcdtui.runtime.keys import revisions
-
     prefix = to_bytes(args.prefix)
     if file is None:
         assert cluster is not None  # noqa: S101  # there is no other source
@@ -440,18 +403,12 @@ def _source(
 
 def _revision(args: argparse.Namespace, word: str) -> tuple[int, str]:
     """Return the revision for a number or a time, and that time as text."""
-    from etcdtui.cli.target import choose, read_config
-    from etcdtui.runtime.keys.revisions import find_revision
-
     return find_revision("" if word.isdecimal() else choose(args, read_config(args)).name, word)
 
 
 @contextlib.contextmanager
 def _explaining_compaction(session: Session) -> Iterator[None]:
     """Replace the error about a compacted revision with an error that suggests using a snapshot."""
-    from etcdtui.ops.backups.snapshots import directory_for, list_snapshots
-    from etcdtui.runtime.keys.browser import was_compacted
-
     try:
         yield
     except EtcdError as error:

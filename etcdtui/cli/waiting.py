@@ -6,10 +6,10 @@ import argparse
 import threading
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
+from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.printing import print_error
 from etcdtui.cli.results import print_outcome
 from etcdtui.cli.session import opened
@@ -18,10 +18,7 @@ from etcdtui.cli.verdict import problems
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
-
-if TYPE_CHECKING:
-    from etcdtui.cli.fleet import Reply
-    from etcdtui.runtime.session import Session
+from etcdtui.runtime.session import Session
 
 _POLL_INTERVAL = 0.3
 """Seconds between two checks."""
@@ -49,8 +46,6 @@ def wait(args: argparse.Namespace) -> int:
     """Run `etcdtui wait`."""
     config = read_config(args)
     if profiles := choose_several(args, config):
-        from etcdtui.cli.fleet import Stop, run_on_each
-
         stop = Stop()
         work = partial(_reply, args.condition, stop)
         # A wait can take any time, so all clusters must run in parallel.
@@ -102,8 +97,6 @@ def _until(
 
 
 def _reply(condition: str, stop: threading.Event, session: Session) -> Reply:
-    from etcdtui.cli.fleet import Reply
-
     missing: list[str] = []
     state = _until(condition, session, missing, stop, f"{sanitize(session.profile)}: ")
     if missing:

@@ -6,10 +6,11 @@ import dataclasses
 import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, TypedDict
+from typing import TypedDict
 
 import yaml
 
+from etcdtui.config.bootstrap import hosts_bootstrap, kube_bootstrap
 from etcdtui.config.profiles import (
     DEMO,
     MAX_NODES,
@@ -32,10 +33,9 @@ from etcdtui.config.profiles import (
 from etcdtui.config.remote import HostTls, KubeProfile, SshHost, SshProfile
 from etcdtui.config.yaml_tree import Tree, did_you_mean
 from etcdtui.errors import ConfigError
+from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap
 from etcdtui.model.text import sanitize
-
-if TYPE_CHECKING:
-    from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap
+from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS, is_column
 
 Actions = Callable[[], Mapping[str, str]]
 """A function that returns each action's default keys by ID."""
@@ -104,8 +104,6 @@ def ui_settings(tree: Tree, actions: Actions | None) -> UiSettings:
 def _columns(tree: Tree, keys: tuple[str, ...], name: str) -> tuple[str, ...]:
     """Validate and return column keys of the endpoint table. Raises ConfigError for an unknown key."""
     if keys:
-        from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS, is_column
-
         for key in keys:
             if not is_column(key.removeprefix("-") if name == "sort" else key):
                 tree.fail(
@@ -422,15 +420,10 @@ def _kube(tree: Tree, common: _Common) -> Profile:
 
 
 def _hosts_bootstrap(tree: Tree, hosts: tuple[str, ...], client: bool) -> HostsBootstrap:
-    # Imported late, because few profiles have this section.
-    from etcdtui.config.bootstrap import hosts_bootstrap
-
     return hosts_bootstrap(tree, hosts, client=client)
 
 
 def _kube_bootstrap(tree: Tree, client: bool) -> KubeBootstrap:
-    from etcdtui.config.bootstrap import kube_bootstrap
-
     return kube_bootstrap(tree, client=client)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import tempfile
 from dataclasses import dataclass, field
 from typing import IO, TYPE_CHECKING
 
@@ -41,8 +42,6 @@ def anonymous_file() -> IO[bytes]:
     """Return a file without a name, in memory if the system supports it. Closing it deletes it."""
     if hasattr(os, "memfd_create"):
         return os.fdopen(os.memfd_create("client"), "w+b")
-    import tempfile
-
     return tempfile.TemporaryFile()
 
 

@@ -10,10 +10,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from typing import TYPE_CHECKING, Any, Protocol, runtime_checkable
 
+from etcdtui.etcd.access import Credentials, Target
+from etcdtui.model.cluster import Alarm, EndpointStatus, Member
+
 if TYPE_CHECKING:
-    from etcdtui.etcd.access import Credentials, Target
     from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch
-    from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 
 
 @runtime_checkable

@@ -11,13 +11,12 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast, runtime_checkable
 
-from etcdtui.etcd.access import Credentials
+from etcdtui.errors import NodesLocked
+from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter, ReadOnlyEtcd
 from etcdtui.model.cluster import ClusterState, Member, Node
 
 if TYPE_CHECKING:
-    from etcdtui.errors import NodesLocked
-    from etcdtui.etcd.access import ClientTls, Login
     from etcdtui.model.events import Event
     from etcdtui.model.health import Finding
 

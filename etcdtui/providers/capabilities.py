@@ -11,13 +11,12 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
-from etcdtui.model.settings.setting import Changes
+from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.base import HasNodes, Provider, StartStop
 from etcdtui.providers.node_files import FileEdit, HasNodeFiles
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
-    from etcdtui.model.settings.setting import Setting
     from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.sole_member import SoleMember
 

@@ -15,6 +15,9 @@ from etcdtui.config.profiles import EndpointsProfile, Profile
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import plural, sanitize
+from etcdtui.providers.kube.connection.api import Api
+from etcdtui.providers.kube.connection.kubeconfig import contexts, open_access
+from etcdtui.providers.kube.statefulset.selection import candidates_in_all_namespaces
 
 LOCAL = ("127.0.0.1", 2379)
 """The default client address of an etcd on this machine."""
@@ -42,8 +45,6 @@ def search(
         profiles, text = place()
         on_result([profile for profile in profiles if not _is_known(profile, known)], text)
 
-    from etcdtui.providers.kube.connection.kubeconfig import contexts
-
     names = contexts(environ)
     places: list[Callable[[], Found]] = [on_this_machine]
     for name, plugin in names.items():
@@ -70,10 +71,6 @@ def on_this_machine() -> Found:
 
 def in_context(context: str, environ: Mapping[str, str] = os.environ) -> Found:
     """Return the etcd clusters in a Kubernetes cluster, as far as permissions allow."""
-    from etcdtui.providers.kube.connection.api import Api
-    from etcdtui.providers.kube.connection.kubeconfig import open_access
-    from etcdtui.providers.kube.statefulset.selection import candidates_in_all_namespaces
-
     name = f"context {sanitize(context, 60)}"
     with tempfile.TemporaryDirectory(prefix="etcdtui-") as keys:
         try:

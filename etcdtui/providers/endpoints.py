@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls, Credentials, Login, Target
+from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import LoggedIn
-
-if TYPE_CHECKING:
-    from etcdtui.etcd.api import EtcdWriter
 
 _HINT = "write it as host:2379, https://host:2379, http://[::1]:2379 or unix:///run/etcd.sock"
 

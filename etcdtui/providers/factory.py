@@ -3,25 +3,24 @@
 from __future__ import annotations
 
 import os
+import subprocess
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple, cast
 
 from etcdtui import paths
 from etcdtui.config.profiles import ClientProfile, EndpointsProfile, LocalProfile, Profile, TlsPaths
 from etcdtui.errors import NotOffered, UsageError, os_errors
+from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.model.text import sanitize
-from etcdtui.providers.base import Connectable, CredentialSources, LoggedIn
+from etcdtui.providers.base import Chooser, Connectable, CredentialSources, LoggedIn, Prompter, Provider
 from etcdtui.user_files import first_line, read_user_file
 
 if TYPE_CHECKING:
-    from pathlib import Path
-
     from etcdtui.config.remote import KubeProfile, SshProfile
-    from etcdtui.etcd.access import ClientTls, Credentials
     from etcdtui.model.bootstrap import Bootstrap
-    from etcdtui.providers.base import Chooser, Prompter, Provider
     from etcdtui.providers.kube.provider import KubePods
     from etcdtui.providers.local.provider import LocalProvider
 
@@ -288,8 +287,6 @@ def _credentials(
         raise UsageError(
             f"profile {profile.name}: no password is set for user {user!r}", "set ETCDCTL_PASSWORD"
         )
-    from etcdtui.etcd.access import Credentials
-
     return Credentials(profile.user, password)
 
 
@@ -301,8 +298,6 @@ def _read_password(profile: str, file: Path) -> str:
 
 
 def _run_password_command(profile: str, command: Sequence[str], *, quiet: bool) -> str:
-    import subprocess
-
     source = f"profile {profile}: password_command {sanitize(command[0])}"
     try:
         # A password store prompts and reports errors on stderr, which is the terminal.

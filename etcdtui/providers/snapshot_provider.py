@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from etcdtui.errors import Refused
 from etcdtui.etcd.access import Target
+from etcdtui.etcd.api import EtcdWriter
+from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
-
-if TYPE_CHECKING:
-    from etcdtui.etcd.api import EtcdWriter
-    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 
 _MEMBER = 1
 _URL = "file:"

@@ -19,11 +19,14 @@ from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
+from http.client import HTTPException
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
+from urllib.request import HTTPRedirectHandler, Request, build_opener
 
 from etcdtui import paths
+from etcdtui.config.profiles import OnFinding
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
@@ -34,9 +37,6 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import spawn
-
-if TYPE_CHECKING:
-    from etcdtui.config.profiles import OnFinding
 
 EVENT_PREFIX = "on_finding."
 """Starts the text of every event about deliveries."""
@@ -340,8 +340,6 @@ def _run_command(command: Sequence[str], payload: Payload) -> str:
 
 def _post(url: str, payload: Payload) -> str:
     """Post the payload and return the error, if any. The error omits the URL's path, which may be a token."""
-    from http.client import HTTPException
-    from urllib.request import HTTPRedirectHandler, Request, build_opener
 
     class NoRedirect(HTTPRedirectHandler):
         """Refuses redirects: urllib would follow them with a GET and drop the payload."""

@@ -9,22 +9,21 @@ import threading
 import time
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from etcdtui import paths
+from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.cluster import BackupState
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
+from etcdtui.ops.backups import save_snapshot
+from etcdtui.ops.backups.claims import Claim
+from etcdtui.ops.backups.snapshots import directory_for
+from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import spawn
-
-if TYPE_CHECKING:
-    from etcdtui.config.profiles import Snapshots
-    from etcdtui.ops.backups.claims import Claim
-    from etcdtui.ops.backups.store import SnapshotStore
 
 _LIST_INTERVAL = 600.0
 """Seconds between two listings of the store, which show what other machines have saved."""
@@ -127,9 +126,6 @@ class Backups:
 
     def _list(self, cluster_id: str) -> SnapshotStore:
         """Update the time of the last snapshot from a listing; return the store. Raises EtcdtuiError."""
-        from etcdtui.ops.backups.snapshots import directory_for
-        from etcdtui.ops.backups.store import SnapshotStore
-
         self._listed_at = time.monotonic()
         if self._store is None:
             self._store = SnapshotStore.at(self._settings.to or directory_for(self._session.profile))
@@ -146,8 +142,6 @@ class Backups:
 
     def _save_if_claimed(self, store: SnapshotStore, cluster_id: str) -> None:
         """Save a snapshot, unless another recorder is saving one. Raises EtcdtuiError."""
-        from etcdtui.ops.backups.claims import Claim
-
         name = f"{cluster_id}.saving"
         if self._claim is None or self._claim.name != name:
             self._claim = Claim(store.storage, name)
@@ -169,8 +163,6 @@ class Backups:
                 self._list(cluster_id)
 
     def _save(self, store: SnapshotStore) -> None:
-        from etcdtui.ops.backups import save_snapshot
-
         state = self._session.settled(fresh=True)
         if not (quorum := quorum_status(state)).has_quorum:
             raise GuardRefused(f"{quorum.sentence()}; recent writes may be missing")

@@ -9,18 +9,19 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, cast
 
 from etcdtui.config.profiles import LocalProfile, Profile, UiSettings
+from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import EtcdtuiError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.views.fleet import Condition, Summary, summarize
 from etcdtui.paths import save_crash
-from etcdtui.providers.base import Connectable, NoPrompter, Prompter, Provider
+from etcdtui.providers.base import Connectable, HasNodes, NoPrompter, Prompter, Provider
 from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_console, open_provider
 from etcdtui.runtime.session import Session
+from etcdtui.runtime.startup import prepare
 from etcdtui.shared_threads import SHARED
 
 if TYPE_CHECKING:
-    from etcdtui.config.remote import KubeProfile
     from etcdtui.providers.kube.statefulset.selection import Candidate
 
 
@@ -193,9 +194,6 @@ class Fleet:
                 raise UsageError(f"{cluster.profile.name}: no password was given")
             return answer
 
-        # Imported lazily, because the cluster list alone does not need it.
-        from etcdtui.runtime.startup import prepare
-
         opened = open_for_console(cluster.profile, ask=ask, prompter=cluster.prompter)
         if opened.prepare is not None:
             self._finish(opened.finish)
@@ -299,8 +297,6 @@ class Fleet:
 
 def _runs(provider: Provider) -> bool:
     """Return whether any node of a local cluster is running."""
-    from etcdtui.providers.base import HasNodes
-
     with contextlib.suppress(ProviderError):
         return isinstance(provider, HasNodes) and any(node.pid is not None for node in provider.nodes())
     return False

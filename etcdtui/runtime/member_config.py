@@ -5,7 +5,7 @@ from __future__ import annotations
 import copy
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState, EndpointRow
@@ -17,9 +17,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.facts import read_facts
 from etcdtui.providers.node_config import HasNodeConfig, NodeConfig, TlsFile
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
+from etcdtui.runtime.session import Session
 
 READ_TIMEOUT = 20.0
 ONLY_QUOTA = "etcd's API reports only the quota; use an ssh or kube profile for the other settings"

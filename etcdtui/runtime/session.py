@@ -10,17 +10,17 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, cast
 
-from etcdtui.config.profiles import OnFinding, Snapshots
+from etcdtui import paths
+from etcdtui.config.profiles import ChangeLock, OnFinding, Profile, Snapshots, UiSettings
 from etcdtui.errors import EtcdtuiError, Unreachable, UsageError
+from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, BackupState, ClusterState, DataLoss, EndpointRow
 from etcdtui.model.events import Event, ReplacementDetector, Severity, between, initial_event
 from etcdtui.model.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
-from etcdtui.providers.base import Remote
+from etcdtui.providers.base import HasLogs, Provider, ReadOnlyProvider, Reconnectable, Remote
 
 if TYPE_CHECKING:
-    from etcdtui.config.profiles import ChangeLock, Profile, UiSettings
-    from etcdtui.etcd.api import EtcdReader, EtcdWriter
     from etcdtui.etcd.values import KeyValue
     from etcdtui.model.facts import ClusterFacts
     from etcdtui.model.health import EndpointHealth, Finding, HealthReport
@@ -32,7 +32,6 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.resume import InterruptedPlan
     from etcdtui.ops.engine.runner import Progress
     from etcdtui.ops.engine.store import PlanStore
-    from etcdtui.providers.base import HasLogs, Provider
     from etcdtui.runtime.actions import ActionService
     from etcdtui.runtime.alerts import Alerts
     from etcdtui.runtime.backups import Backups
@@ -185,14 +184,11 @@ class Session:
 
     @property
     def logs(self) -> HasLogs | None:
-        from etcdtui.providers.base import HasLogs
-
         return self.provider if isinstance(self.provider, HasLogs) else None
 
     @property
     def audit(self) -> AuditLog:
         if self._audit is None:
-            from etcdtui import paths
             from etcdtui.ops.engine.audit import AuditLog
 
             self._audit = AuditLog(paths.audit_file())
@@ -240,7 +236,6 @@ class Session:
     def watch_plans(self) -> PlannedWork:
         """Mark the outages that plans cause from now on. `fresh`, which guards use, is not affected."""
         if self._planned is None:
-            from etcdtui import paths
             from etcdtui.runtime.planned_work import PlannedWork
 
             self._planned = PlannedWork(self._store.directory if self._store else paths.plans_dir())
@@ -361,8 +356,6 @@ class Session:
         self._poller.refresh_now()
 
     def connect_now(self) -> None:
-        from etcdtui.providers.base import Reconnectable
-
         if isinstance(self.provider, Reconnectable):
             self.provider.connect_now()
 
@@ -658,7 +651,6 @@ def _is_planned_outage(state: ClusterState) -> bool:
 
 
 def _read_only(provider: Provider) -> Provider:
-    from etcdtui.providers.base import ReadOnlyProvider
     from etcdtui.providers.orchestrated import Orchestrated
 
     # Reading a stopped pod's volume creates another pod, which is not read-only.

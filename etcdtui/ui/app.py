@@ -17,6 +17,7 @@ from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import UsageError
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
+from etcdtui.runtime.session import Session
 from etcdtui.shared_threads import use_single_malloc_arena
 from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
@@ -24,6 +25,7 @@ from etcdtui.ui.column_store import remembered
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, effective_keys, format_key, keymap_problems
+from etcdtui.ui.prompter import ConsolePrompter
 from etcdtui.ui.screens.main import MainScreen, footer_line
 from etcdtui.ui.spans import Line, Span, width_of
 from etcdtui.ui.threads import EventHappened, StateReady, report_crashes, run
@@ -32,8 +34,6 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.resume import InterruptedPlan
     from etcdtui.runtime.fleet import Fleet
-    from etcdtui.runtime.session import Session
-    from etcdtui.ui.prompter import ConsolePrompter
     from etcdtui.ui.screens.charts import ChartStrip
 
 INTERRUPTED_INTERVAL = 5.0

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -12,30 +13,31 @@ from textual.app import App
 from textual.events import Event as InputEvent
 from textual.events import Key
 
-from etcdtui.model.cluster import RunState
+from etcdtui.config.profiles import UiSettings
+from etcdtui.model.cluster import EndpointRow, RunState
 from etcdtui.model.text import sanitize
+from etcdtui.model.views.column_choice import ColumnChoice
+from etcdtui.model.views.tables import status_columns
 from etcdtui.paths import replace_file, state_dir
+from etcdtui.runtime.session import Session
+from etcdtui.ui.column_store import remember
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import format_key
+from etcdtui.ui.screens.help import HelpScreen, help_lines
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.screens.quit import LeavePanel, keepers
 from etcdtui.ui.textual_patches.terminal import Terminal
 from etcdtui.ui.threads import post, run
 
 if TYPE_CHECKING:
-    import asyncio
-
-    from etcdtui.config.profiles import UiSettings
-    from etcdtui.model.cluster import EndpointRow
     from etcdtui.model.health import Finding, HealthReport, Remedy
-    from etcdtui.model.views.column_choice import ColumnChoice
     from etcdtui.model.views.fleet import Summary
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.runtime.fleet import Fleet
-    from etcdtui.runtime.session import Session
     from etcdtui.ui.screens.commands import Command
 
 
@@ -95,8 +97,6 @@ class AppActions(Console):
 
     def leave(self) -> None:
         """Quit, asking first if quitting would stop any clusters."""
-        from etcdtui.ui.screens.quit import LeavePanel, keepers
-
         providers = keepers(self.opened)
 
         def decided(answer: str | None) -> None:
@@ -224,8 +224,6 @@ class AppActions(Console):
             self.push_screen(LogScreen(row.node.name, LogFeed(source, row.node.name), row.key))
 
     def action_help(self) -> None:
-        from etcdtui.ui.screens.help import HelpScreen, help_lines
-
         own, read_only = self.settings.commands, self.session.read_only
         self.push_screen(HelpScreen(help_lines(self.keys, self.actions, self.bound, read_only, own)))
 
@@ -402,8 +400,6 @@ class AppActions(Console):
 
     def action_columns(self) -> None:
         """Open the column chooser for the endpoint table."""
-        from etcdtui.model.views.column_choice import ColumnChoice
-        from etcdtui.model.views.tables import status_columns
         from etcdtui.ui.screens.columns import ColumnsScreen
 
         main = self.main
@@ -414,13 +410,9 @@ class AppActions(Console):
 
     def action_sort_by(self, key: str) -> None:
         """Cycle the endpoint table's sort order for a column: descending, ascending, unsorted."""
-        from etcdtui.model.views.column_choice import ColumnChoice
-
         self._choose_columns((self.main.choice or ColumnChoice()).sorted_by(key))
 
     def _choose_columns(self, choice: ColumnChoice) -> None:
-        from etcdtui.ui.column_store import remember
-
         self.main.choose(choice)
         run(
             self,

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+import json
+from pathlib import Path
 
+from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import EtcdtuiError, os_errors
+from etcdtui.model.formats import newer
+from etcdtui.model.views.column_choice import ColumnChoice, is_column
 from etcdtui.paths import replace_file, state_dir
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from etcdtui.config.profiles import UiSettings
-    from etcdtui.model.views.column_choice import ColumnChoice
 
 
 def _file() -> Path:
@@ -28,9 +26,6 @@ def remembered(settings: UiSettings) -> ColumnChoice | None:
         keys, sort = settings.columns, settings.sort
     if not keys and not sort:
         return None
-    # Imported late, because this function runs before the first frame.
-    from etcdtui.model.views.column_choice import ColumnChoice, is_column
-
     listed = keys if isinstance(keys, list | tuple) else ()
     known = tuple(key for key in listed if isinstance(key, str) and is_column(key))
     return ColumnChoice(known, sort if isinstance(sort, str) else "")
@@ -42,10 +37,6 @@ def _read() -> tuple[object, object, object]:
         text = _file().read_bytes()[:10_000]
     except OSError:
         return [], "", None
-    import json
-
-    from etcdtui.model.formats import newer
-
     try:
         stored = dict(json.loads(text))
         return ([], "", None) if newer(stored) else (stored["columns"], stored["sort"], stored["configured"])
@@ -55,8 +46,6 @@ def _read() -> tuple[object, object, object]:
 
 def remember(choice: ColumnChoice, settings: UiSettings) -> None:
     """Save a choice for the next launch. Raises EtcdtuiError if it cannot be written."""
-    import json
-
     configured = settings.columns, settings.sort
     values = {"columns": choice.keys, "sort": choice.sort, "configured": configured}
     with os_errors(EtcdtuiError, f"could not save the column choice: {_file()}"):

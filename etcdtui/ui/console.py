@@ -10,13 +10,13 @@ from textual.events import Key
 from textual.screen import Screen
 
 from etcdtui.model.text import sanitize
+from etcdtui.runtime.session import Session
 from etcdtui.ui.input import InputApp
 from etcdtui.ui.screens.main import MainScreen
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.plan import Plan, Result
-    from etcdtui.runtime.session import Session
 
 RESULT_TOAST_DURATION = 12.0
 """Seconds to show the result of an action."""

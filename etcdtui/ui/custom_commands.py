@@ -15,7 +15,9 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
+from etcdtui.config.profiles import OwnCommand
 from etcdtui.errors import UsageError
+from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
@@ -24,8 +26,6 @@ from etcdtui.providers.base import Remote
 if TYPE_CHECKING:
     from textual.app import App
 
-    from etcdtui.config.profiles import OwnCommand
-    from etcdtui.model.cluster import EndpointRow
     from etcdtui.ui.console import Console
 
 _SAFE = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:@-]*")

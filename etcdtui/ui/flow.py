@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.runtime.session import Session
+from etcdtui.ui.console import Console
 from etcdtui.ui.threads import post, run
 
 if TYPE_CHECKING:
@@ -18,8 +20,6 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.guards import Verdict
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.ops.engine.resume import InterruptedPlan
-    from etcdtui.runtime.session import Session
-    from etcdtui.ui.console import Console
     from etcdtui.ui.screens.action import Approval, ProgressPanel, Review
 
 T = TypeVar("T")

@@ -6,7 +6,6 @@ import asyncio
 import time
 from collections import deque
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING
 
 from textual.app import App, ReturnType
 from textual.css.query import NoMatches
@@ -22,9 +21,7 @@ from etcdtui.ui import themes
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.textual_patches.keyboard import ALT, Background
 from etcdtui.ui.textual_patches.terminal import Terminal, robust_driver
-
-if TYPE_CHECKING:
-    from etcdtui.ui.threads import FromThread
+from etcdtui.ui.threads import FromThread
 
 GUARDED_PANEL_DELAY = 0.3
 """Seconds without input before a guarded panel accepts input. A panel cannot be read faster than this."""

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
 
-from textual.app import ComposeResult
+from textual.app import App, ComposeResult
 from textual.binding import Binding
 from textual.widgets import Input
 
@@ -15,11 +15,6 @@ from etcdtui.ui.listing import Entry
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span
 from etcdtui.ui.threads import post
-
-if TYPE_CHECKING:
-    from textual.app import App
-
-    from etcdtui.ui.screens.panel import Panel
 
 
 class SecretPanel(Panel[str]):

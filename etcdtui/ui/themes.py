@@ -8,8 +8,11 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+import yaml
+
 from etcdtui import paths
 from etcdtui.errors import ConfigError
+from etcdtui.user_files import decode_text, read_user_file
 
 if TYPE_CHECKING:
     from textual.theme import Theme
@@ -111,10 +114,6 @@ def _line_of(text: str, key: str) -> int | None:
 
 def load(file: Path) -> ThemeSpec:
     """Read a theme file. Raises ConfigError."""
-    import yaml
-
-    from etcdtui.user_files import decode_text, read_user_file
-
     try:
         # Themes copied from web pages often contain no-break spaces.
         text = decode_text(read_user_file(file)).replace("\N{NO-BREAK SPACE}", " ")

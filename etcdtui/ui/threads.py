@@ -5,17 +5,15 @@ from __future__ import annotations
 import contextlib
 import threading
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
 
+from textual.app import App
 from textual.message import Message
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Event
 from etcdtui.paths import save_crash
-
-if TYPE_CHECKING:
-    from textual.app import App
 
 
 class StateReady(Message, bubble=False):

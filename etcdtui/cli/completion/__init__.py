@@ -7,6 +7,7 @@ module imports no command modules, because that would be too slow for completion
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import sys
@@ -34,8 +35,6 @@ def complete(words: Sequence[str]) -> int:
 
 def _table() -> Table:
     """Return the cached completion table, rebuilding it if it is missing or outdated."""
-    import json
-
     sources = (
         "parser.py",
         "arguments.py",
@@ -126,8 +125,6 @@ def _profiles() -> Iterator[str]:
 
 def _members() -> Iterator[str]:
     """Yield the names of all members that etcdtui has recorded."""
-    import json
-
     for file in sorted((paths.state_dir() / "members").glob("*.json")):
         yield from (member["name"] for member in json.loads(_read(file) or "{}").values())
 

@@ -10,6 +10,7 @@ from typing import Any
 from etcdtui.cli.arguments import Parser, add_target
 from etcdtui.cli.etcdctl.go_text import go_integer
 from etcdtui.cli.etcdctl.lines import GLOBAL, IGNORED, IGNORED_SIZES, IGNORED_SWITCHES, LINES, Flag
+from etcdtui.config.etcdctl_environment import go_duration
 
 
 def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
@@ -19,7 +20,6 @@ def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
         build: returns the parser for a given command. `ctl` uses it to parse the other commands.
     """
     from etcdtui.cli.etcdctl import reading
-    from etcdtui.config.etcdctl_environment import go_duration
 
     line = LINES[name]
     command: Parser = commands.add_parser(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import json
 import os
 import shlex
 import sys
@@ -74,8 +75,6 @@ def preview(cluster: Cluster, args: argparse.Namespace, requests: Sequence[Mappi
     with explained():
         groups = _count(cluster, ranges)
     if args.write_out == "json":
-        import json
-
         print(json.dumps({"would_delete": sum(groups.values()), "groups": groups}))
     else:
         print(_summary("Would delete", groups))

@@ -5,14 +5,12 @@ from __future__ import annotations
 import argparse
 import os
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from etcdtui.cli.arguments import Parser
 from etcdtui.cli.etcdctl.lines import ERROR, LINES, LineError, abbreviated, command_at, expect, pick
 from etcdtui.cli.results import Output
 from etcdtui.config.etcdctl_environment import FALSE, TRUE, boolean, timeout
-
-if TYPE_CHECKING:
-    from etcdtui.cli.arguments import Parser
 
 Build = Callable[[str], "Parser"]
 _REFUSED: Mapping[str, str] = {

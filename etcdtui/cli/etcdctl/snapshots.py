@@ -11,6 +11,8 @@ from pathlib import Path
 
 from etcdtui.cli.etcdctl.lines import ERROR, LineError
 from etcdtui.config.etcdctl_environment import tool_environment
+from etcdtui.ops.backups.address import CLOUDS
+from etcdtui.ops.backups.files import readable
 from etcdtui.ops.backups.snapshots import find
 
 
@@ -30,9 +32,6 @@ def delegate(args: argparse.Namespace) -> int:
 @contextlib.contextmanager
 def _with_local_files(words: Sequence[str]) -> Iterator[list[str]]:
     """Yield the arguments with object storage URLs and encrypted files replaced by readable local files."""
-    from etcdtui.ops.backups.address import CLOUDS
-    from etcdtui.ops.backups.files import readable
-
     rest, identity = list(words), None
     if "--identity" in rest[:-1]:
         at = rest.index("--identity")

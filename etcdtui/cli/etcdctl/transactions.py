@@ -13,6 +13,7 @@ from etcdtui.cli.etcdctl.cluster import deleted_count, opened
 from etcdtui.cli.etcdctl.go_text import truth
 from etcdtui.cli.etcdctl.lines import INVALID_INPUT, LineError, expect
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, show, write
+from etcdtui.cli.parser import build_parser
 
 _WORDS = re.compile(r""""(?:[^"\\]|\\.)*"|'[^']*'|[^'"\s]\S*[^'"\s]?""")
 _COMPARISON = re.compile(r'(\w+)\(("(?:[^"\\]|\\.)*")\)\s*(\S+)\s*("(?:[^"\\]|\\.)*")')
@@ -135,8 +136,6 @@ def _requests(args: argparse.Namespace, title: str) -> list[tuple[str, dict[str,
 
 def _request(line: str) -> dict[str, Any]:
     """Parse a line such as ``put key "a value"`` into a RequestOp. Raises LineError."""
-    from etcdtui.cli.parser import build_parser
-
     words = words_of(line)
     if len(words) < 2:
         raise LineError(f"invalid txn compare request: {line}", INVALID_INPUT)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import getpass
 import sys
 from collections.abc import Callable
 from typing import Any
@@ -115,8 +116,6 @@ def _new_password(args: argparse.Namespace, name: str) -> str:
         return (sys.stdin.readline().split() or [""])[0]
     if not sys.stdin.isatty():
         raise LineError("failed to ask password: no terminal; use --interactive=false")
-    import getpass
-
     password = getpass.getpass(f"Password of {name}: ")
     if not password:
         raise LineError("empty password")

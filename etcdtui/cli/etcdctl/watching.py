@@ -18,6 +18,7 @@ from etcdtui.cli.etcdctl.go_text import quoted
 from etcdtui.cli.etcdctl.lines import INTERRUPTED, INVALID_INPUT, LineError
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, plain, show
 from etcdtui.cli.etcdctl.transactions import words_of
+from etcdtui.cli.parser import build_parser
 from etcdtui.errors import Unreachable
 from etcdtui.etcd.api import Verbatim
 from etcdtui.etcd.values import prefix_end
@@ -73,8 +74,6 @@ def request(args: argparse.Namespace, key: str) -> tuple[dict[str, Any], Sequenc
 
 def _interactive(args: argparse.Namespace) -> int:
     """Start a watch for every line of standard input."""
-    from etcdtui.cli.parser import build_parser
-
     with opened(args) as cluster:
         for line in sys.stdin:
             words = words_of(line)

@@ -8,7 +8,9 @@ module builds the message classes from them. `ADDED` lists the fields and messag
 
 from __future__ import annotations
 
+import ast
 import functools
+import re
 import sys
 from collections.abc import Sequence
 from importlib import import_module
@@ -73,9 +75,6 @@ class GeneratedCode:
 
     def exec_module(self, module: ModuleType) -> None:
         """Fill a module with its messages and enums."""
-        import ast
-        import re
-
         from google.protobuf.internal import builder
 
         source = Path(str(module.__spec__ and module.__spec__.origin)).read_text(encoding="utf-8")

@@ -9,19 +9,17 @@ from __future__ import annotations
 import contextlib
 import io
 import re
+import socket
 import time
 import zlib
 from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.values import MetricsResponse
 from etcdtui.model.cluster import EndpointStatus
-
-if TYPE_CHECKING:
-    import socket
 
 _SAMPLE = re.compile(
     rb'^(etcd_(?:server|mvcc|debugging_mvcc)_\w+)(?:\{\w+="([^"]*)"\})? (\S+)$', re.MULTILINE

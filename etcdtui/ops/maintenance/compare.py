@@ -9,6 +9,7 @@ from pathlib import Path
 
 from etcdtui.errors import EtcdError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import plural, sanitize
@@ -153,8 +154,6 @@ def _count(args: Args, context: Context) -> str:
 
 
 def _count_keys_in_file(path: Path) -> int:
-    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
-
     with closing(SnapshotFile(path)) as file:
         return file.page(*prefix_range(b""), 0).count
 

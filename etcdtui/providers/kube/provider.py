@@ -12,6 +12,7 @@ from itertools import islice
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
+from etcdtui.config.profiles import TlsPaths
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.etcd.api import EtcdWriter
@@ -37,17 +38,16 @@ from etcdtui.providers.kube.siblings import (
     discard_results,
     join_texts,
 )
+from etcdtui.providers.kube.statefulset.budgets import Budgets
 from etcdtui.providers.kube.statefulset.facts import collect_facts
+from etcdtui.providers.kube.statefulset.node_lock import Lease
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 
 if TYPE_CHECKING:
-    from etcdtui.config.profiles import TlsPaths
     from etcdtui.providers.certs.layout import TlsLayout
-    from etcdtui.providers.kube.statefulset.budgets import Budgets
     from etcdtui.providers.kube.statefulset.data_dir import DataDir
     from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
-    from etcdtui.providers.kube.statefulset.node_lock import Lease
     from etcdtui.providers.kube.statefulset.reconfigure import Reconfiguration
     from etcdtui.providers.kube.statefulset.scaling import Scaling
     from etcdtui.providers.node_config import NodeConfig
@@ -495,8 +495,6 @@ class KubeProvider(KubePods):
 
     @cached_property
     def budgets(self) -> Budgets:
-        from etcdtui.providers.kube.statefulset.budgets import Budgets
-
         return Budgets(self)
 
     @cached_property
@@ -515,8 +513,6 @@ class KubeProvider(KubePods):
     @cached_property
     def lease(self) -> Lease:
         """Locks the pods while a plan runs."""
-        from etcdtui.providers.kube.statefulset.node_lock import Lease
-
         return Lease(self)
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:

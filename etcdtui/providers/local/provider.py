@@ -11,7 +11,6 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError, NodesLocked, ProviderError, os_errors
 from etcdtui.etcd.api import EtcdWriter
@@ -19,6 +18,7 @@ from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.health import Finding
 from etcdtui.model.versions import minor_version, version_key
 from etcdtui.polling import wait_until
+from etcdtui.providers import v2store
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.endpoints import target
@@ -36,14 +36,13 @@ from etcdtui.providers.local.cluster import (
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
 from etcdtui.providers.local.data_dir import LocalRestores
 from etcdtui.providers.local.node import LocalNode, send, wait_for_exit
+from etcdtui.providers.local.node_config import read_config
 from etcdtui.providers.local.node_lock import NodeLock, who_locked
 from etcdtui.providers.local.ports import accepts, port_of
 from etcdtui.providers.local.provisioning import LocalProvisioning
 from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.local.recovery import LocalRecovery
-
-if TYPE_CHECKING:
-    from etcdtui.providers.node_config import NodeConfig
+from etcdtui.providers.node_config import NodeConfig
 
 
 class LocalLogs:
@@ -117,21 +116,15 @@ class LocalReleases:
         self._cluster.binary_for(next(iter(self._cluster.nodes)))
 
     def node_config(self, node: str) -> NodeConfig:
-        from etcdtui.providers.local.node_config import read_config
-
         has_options = bool(self._cluster.spec.options)
         return read_config(
             self._cluster.command(node), self.directory / CLUSTER_FILE, check_flags=has_options
         )
 
     def describe_v2_check(self, node: str) -> str:
-        from etcdtui.providers import v2store
-
         return v2store.describe(str(self._cluster.node(node).data_dir))
 
     def check_v2_store(self, node: str) -> str:
-        from etcdtui.providers import v2store
-
         data = self._cluster.node(node).data_dir
         # Only etcdutl 3.5 has this command, so use it regardless of the node's version.
         binaries_3_5 = [

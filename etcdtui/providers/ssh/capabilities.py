@@ -10,16 +10,16 @@ from typing import TYPE_CHECKING
 from etcdtui import paths
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.events import Severity
-from etcdtui.model.settings.setting import Changes
+from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.model.versions import version_key
 from etcdtui.providers.capabilities import Release
+from etcdtui.providers.node_files import FileEdit
+from etcdtui.providers.ssh.connection.hop import Status
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
-    from etcdtui.model.settings.setting import Setting
     from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.node_config import NodeConfig
-    from etcdtui.providers.node_files import FileEdit
     from etcdtui.providers.sole_member import SoleMember
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.releases import Releases
@@ -229,8 +229,6 @@ class NodeCapabilities:
         return tuple(Release(version, per_host[0][version]) for version in order)
 
     def _connected_hosts(self) -> list[EtcdHost]:
-        from etcdtui.providers.ssh.connection.hop import Status
-
         hosts = self.hosts().values()
         return [host for host in hosts if host.connection.status is Status.UP and not host.available]
 

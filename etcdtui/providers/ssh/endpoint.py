@@ -31,6 +31,8 @@ from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.sockets import address_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.endpoints import is_tls, target
+from etcdtui.providers.ssh.connection.connection import ChannelException, describe_channel_error
+from etcdtui.providers.ssh.connection.shell import SAFELY
 from etcdtui.providers.ssh.connection.tunnel import Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
 
@@ -292,8 +294,6 @@ class TunneledEndpoint:
             inner.close()
 
     def _connect(self) -> Any:
-        from etcdtui.providers.ssh.connection.connection import ChannelException, describe_channel_error
-
         host = self._host
         pid, began = host.latest.pid, time.monotonic()
         if self._refusal is not None and self._refusal[1] == pid and began < self._refusal[2]:
@@ -329,8 +329,6 @@ def etcdctl_endpoint(
     Args:
         flags: additional etcdctl flags.
     """
-    from etcdtui.providers.ssh.connection.shell import SAFELY
-
     # Do not load TLS files for a plaintext connection. The host's files may belong to another etcd.
     files = (None if url.startswith("http:") else tls_files(host, configured)) or HostTls()
     command = host.shell.run_privileged if files.key else host.shell.run

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, cast
 from urllib.parse import urlsplit
 
+from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import HostTls, SshHost, SshProfile
 from etcdtui.errors import EtcdtuiError, NodesLocked, NotYet, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
@@ -28,13 +29,12 @@ from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
 from etcdtui.providers.ssh.connection.hop import Hop, Status, parse_host
+from etcdtui.providers.ssh.connection.secrets import Secrets
 
 if TYPE_CHECKING:
-    from etcdtui.config.profiles import TlsPaths
     from etcdtui.providers.certs.layout import TlsLayout
     from etcdtui.providers.ssh.connection.connection import Connection
     from etcdtui.providers.ssh.connection.route import Route
-    from etcdtui.providers.ssh.connection.secrets import Secrets
     from etcdtui.providers.ssh.endpoint import TunneledEndpoint
     from etcdtui.providers.ssh.host.detect import ServiceSettings
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
@@ -162,8 +162,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     @cached_property
     def _secrets(self) -> Secrets:
-        from etcdtui.providers.ssh.connection.secrets import Secrets
-
         return Secrets(self._prompter)
 
     def _connection(self, hops: tuple[Hop, ...]) -> Connection:
@@ -188,8 +186,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
         Raises ProviderError, with the first host's error, if no host is reachable.
         """
-        from etcdtui.providers.ssh.connection.hop import Status
-
         hosts = self.hosts()
         deadline = time.monotonic() + timeout
         for host in hosts.values():
@@ -262,8 +258,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
             self._events.append(Event(time.time(), "provider", severity, sanitize(text, 300)))
 
     def _connection_changed(self, connection: Connection, old: Status, new: Status) -> None:
-        from etcdtui.providers.ssh.connection.hop import Status
-
         if new is Status.REFUSED:
             self.add_event(Severity.CRITICAL, connection.reason)
         elif new is Status.LOST and (connection.via is None or connection.via.status is Status.UP):
@@ -305,8 +299,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return tuple(drift([host_facts(host) for host in self.hosts().values()], state))
 
     def _node(self, host: EtcdHost, *, late: bool) -> Node:
-        from etcdtui.providers.ssh.connection.hop import Status
-
         node = replace(host.latest, unreachable=host.connection.status is Status.LOST)
         address = (("address", host.address),) if host.address else ()
         node = replace(node, client_urls=self._urls(host), details=(*address, *node.details))
@@ -383,8 +375,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""
-        from etcdtui.providers.ssh.connection.hop import Status
-
         hosts = self.hosts()
         named = [host for host in hosts.values() if _is_at(host, url)]
         serving = [host for host in hosts.values() if url in (*host.own_urls(), *host.etcd.client_urls)]

@@ -11,8 +11,12 @@ from functools import partial
 from typing import TYPE_CHECKING, Literal
 
 from etcdtui.errors import EtcdtuiError, NotPermitted
+from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, DataLoss, Route, RunState
+from etcdtui.providers.base import Provider
+from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.unattended import UNATTENDED
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows
@@ -20,8 +24,6 @@ from etcdtui.runtime.worker import Worker
 from etcdtui.shared_threads import run_all
 
 if TYPE_CHECKING:
-    from etcdtui.etcd.api import EtcdReader
-    from etcdtui.providers.base import Provider
     from etcdtui.providers.data_dir import StoredData
 
 CHECK_INTERVAL = 300.0
@@ -172,8 +174,6 @@ class DataLossWatcher:
         if not state.nodes:
             return {}
         from etcdtui.ops.engine.data_checks import stored_data
-        from etcdtui.providers.orchestrated import Orchestrated
-        from etcdtui.providers.unattended import UNATTENDED
 
         disks, names, has_pods = {}, [], isinstance(self._provider, Orchestrated)
         for name, row in voting_rows(state).items():

@@ -11,23 +11,20 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from contextlib import closing, suppress
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
 
 from etcdtui import exit_codes
 from etcdtui.errors import DeadlineExceeded, EtcdError, ProviderError, Unreachable, UsageError
+from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import KeyEvent, KeyValue, Watch, prefix_range
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.text import sanitize
+from etcdtui.ops.deleted_keys import DeletedKeysFile
 from etcdtui.ops.undelete.compare import Moment, Source
 from etcdtui.ops.undelete.deletions import format_time
 from etcdtui.runtime.history import History, history_file
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
-
-if TYPE_CHECKING:
-    from etcdtui.etcd.storage.snapshot_file import SnapshotFile
-    from etcdtui.ops.deleted_keys import DeletedKeysFile
-    from etcdtui.runtime.session import Session
+from etcdtui.runtime.session import Session
 
 _HISTORY_TIMEOUT = 120.0
 """Seconds that a watch of all keys may be idle."""

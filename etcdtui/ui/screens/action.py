@@ -14,6 +14,7 @@ from textual.widgets import Button, Input, Label, Static
 
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.cancelling import FIRST, End
+from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.review import passed_checks, summary
 from etcdtui.ui.listing import Entry
@@ -22,7 +23,6 @@ from etcdtui.ui.spans import Line, Span
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Prompt
-    from etcdtui.ops.engine.guards import Verdict
     from etcdtui.ops.engine.resume import InterruptedPlan
 
 _SWITCH = ("no", "yes")

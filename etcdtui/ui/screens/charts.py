@@ -14,15 +14,14 @@ from textual.binding import Binding
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import duration, sanitize
 from etcdtui.model.views.charts import CHARTS, Chart, Values, latest, sparkline, steady
-from etcdtui.ui.console import AboutMember
+from etcdtui.runtime.session import Session
+from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span, cut, spread, width_of
 from etcdtui.ui.threads import run
 
 if TYPE_CHECKING:
     from etcdtui.runtime.history import History
-    from etcdtui.runtime.session import Session
-    from etcdtui.ui.console import Console
 
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
 """Latency thresholds in seconds, by chart key. Above them, etcd's documentation calls a disk too slow."""

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from textual.binding import Binding
 
+from etcdtui.config.profiles import OwnCommand
 from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS
 from etcdtui.model.text import sanitize
 from etcdtui.ui.keymap import GROUPS, KEYS, format_key
@@ -14,7 +15,6 @@ from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
 
 if TYPE_CHECKING:
-    from etcdtui.config.profiles import OwnCommand
     from etcdtui.ops.engine.action import Action
 
 

@@ -18,12 +18,13 @@ from etcdtui.model.views.stored_values import StoredValue, compare, describe
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys import kubernetes_warning, plan_delete, plan_put, to_bytes, to_text
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
+from etcdtui.runtime.session import Session
+from etcdtui.ui.screens.key_reports import WatchScreen
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.spans import Line, Span
 from etcdtui.ui.threads import run
 
 if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
     from etcdtui.ui.console import Console
 
 HIDDEN = "This Secret is hidden. x: show it"
@@ -257,8 +258,6 @@ class ValueScreen(Sheet[bool]):
             self._say("copied the text as shown")
 
     def action_watch(self) -> None:
-        from etcdtui.ui.screens.key_reports import WatchScreen
-
         self.app.push_screen(WatchScreen(self._reader, self._key, one=True))
 
     def action_edit(self) -> None:

@@ -22,15 +22,18 @@ from etcdtui.model.views.tables import Sheet as Table
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys import kubernetes_warning, plan_delete, to_bytes, to_text
 from etcdtui.runtime.keys.browser import ROWS, Found, KeyReader, was_compacted
+from etcdtui.runtime.session import Session
 from etcdtui.ui.feed import Feed
 from etcdtui.ui.render import Slot
+from etcdtui.ui.screens.key_reports import SpaceScreen, WatchScreen, WritersScreen
+from etcdtui.ui.screens.key_value import HIDDEN, EditScreen, ValueScreen, decode_key
 from etcdtui.ui.screens.text import ListSheet, TextView
+from etcdtui.ui.screens.undelete import UndeleteScreen
 from etcdtui.ui.spans import Span
 from etcdtui.ui.threads import run
 from etcdtui.ui.widgets import Grid
 
 if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
     from etcdtui.ui.console import Console
 
 ORDERS = ("name", "keys", "size")
@@ -331,7 +334,6 @@ class KeysScreen(ListSheet[None]):
         view.show(())
         if entry.is_prefix:
             return
-        from etcdtui.ui.screens.key_value import HIDDEN, decode_key
 
         def read() -> tuple[list[str], bool]:
             kv = reader.get(entry.key)
@@ -358,8 +360,6 @@ class KeysScreen(ListSheet[None]):
         if entry.is_prefix:
             self._open(entry.key)
             return
-        from etcdtui.ui.screens.key_value import ValueScreen
-
         screen = ValueScreen(self._session, self._reader, entry.key, self._kubernetes)
         self.app.push_screen(screen, self._changed)
 
@@ -421,8 +421,6 @@ class KeysScreen(ListSheet[None]):
         if self._asking == "search":
             self._find(text)
             return
-        from etcdtui.ui.screens.key_value import EditScreen
-
         screen = EditScreen(self._session, to_bytes(text), None, self._kubernetes)
         self.app.push_screen(screen, self._changed)
 
@@ -461,26 +459,18 @@ class KeysScreen(ListSheet[None]):
 
     def action_space(self) -> None:
         """Show the space used below the selected prefix, or below the current prefix."""
-        from etcdtui.ui.screens.key_reports import SpaceScreen
-
         can_purge = not self._session.read_only
         self.app.push_screen(SpaceScreen(self._reader.renew(), self._selected_prefix, can_purge=can_purge))
 
     def action_undelete(self) -> None:
         """Open the undelete screen for the selected prefix, or for the current prefix."""
-        from etcdtui.ui.screens.undelete import UndeleteScreen
-
         self.app.push_screen(UndeleteScreen(self._session, self._selected_prefix), self._changed)
 
     def action_writers(self) -> None:
         """Count writes by prefix."""
-        from etcdtui.ui.screens.key_reports import WritersScreen
-
         self.app.push_screen(WritersScreen(self._reader, self._prefix))
 
     def action_watch(self) -> None:
-        from etcdtui.ui.screens.key_reports import WatchScreen
-
         entry = self._entry
         one = entry is not None and not entry.is_prefix
         self.app.push_screen(WatchScreen(self._reader, entry.key if entry else self._prefix, one=one))

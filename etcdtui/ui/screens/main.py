@@ -18,8 +18,10 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Event
 from etcdtui.model.text import sanitize
 from etcdtui.model.topology import moved
+from etcdtui.model.views.column_choice import ColumnChoice, chosen, sort_rows
 from etcdtui.model.views.tables import Column, ColumnLayout, Sheet
 from etcdtui.ui import render
+from etcdtui.ui.filter import FilterField
 from etcdtui.ui.headline import Headline, headline, tour
 from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.render import Slot, all_column_slots, fit
@@ -28,10 +30,7 @@ from etcdtui.ui.textual_patches.terminal import PartialCompositor
 from etcdtui.ui.widgets import Grid, Lines, Timeline
 
 if TYPE_CHECKING:
-    from etcdtui.model.views.column_choice import ColumnChoice
     from etcdtui.ops.engine.action import Action
-    from etcdtui.ui.filter import FilterField
-    from etcdtui.ui.headline import Headline
 
 PANES = ("endpoints", "members", "timeline")
 CHART_LINES = 4
@@ -177,8 +176,6 @@ class MainScreen(Screen[None]):
         columns, sheet = render.status_sheet(state)
         visible = columns
         if self.choice is not None:
-            from etcdtui.model.views.column_choice import chosen, sort_rows
-
             sheet = sort_rows(state, sheet, columns, self.choice.sort)
             visible = chosen(columns, replace(self.choice, keys=()) if self._wide else self.choice)
         self._fill("endpoints", visible, sheet, follow)
@@ -415,8 +412,6 @@ class MainScreen(Screen[None]):
         """Open the filter of the focused pane."""
         if self._field is not None:
             return
-        from etcdtui.ui.filter import FilterField
-
         pane = self.pane
 
         def changed(words: str) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Container, Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from textual.binding import Binding
 
@@ -19,13 +18,11 @@ from etcdtui.runtime.member_config import (
     rotation_note,
     settings_report,
 )
+from etcdtui.runtime.session import Session
 from etcdtui.ui.listing import Entry
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span, cut
 from etcdtui.ui.threads import run
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
 
 
 class ConfigPanel(Panel[Remedy]):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeVar, cast
+from typing import Any, ClassVar, Protocol, TypeVar, cast
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -12,11 +12,9 @@ from textual.content import Content
 from textual.screen import ModalScreen
 from textual.widgets import Static
 
+from etcdtui.ui.filter import FilterField
 from etcdtui.ui.listing import Entry, Listing
 from etcdtui.ui.spans import Line, Span, prose
-
-if TYPE_CHECKING:
-    from etcdtui.ui.filter import FilterField
 
 T = TypeVar("T")
 
@@ -159,8 +157,6 @@ class Panel(ModalScreen[T]):
 
     async def action_filter(self) -> None:
         if self._filter is None:
-            from etcdtui.ui.filter import FilterField
-
             self._filter = FilterField(self._listing.filter, lambda: self.set_focus(None))
             await self.query_one("#panel").mount(self._filter, before="#panel-hint")
         # Focus immediately, not via the message queue, so that the next keystrokes reach the field.

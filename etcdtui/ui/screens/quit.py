@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING, Protocol, runtime_checkable
+from typing import Protocol, runtime_checkable
 
 from textual.binding import Binding
 
 from etcdtui.model.text import sanitize
+from etcdtui.runtime.session import Session
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
-
-if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
 
 
 @runtime_checkable

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, ClassVar, TypeVar
+from typing import ClassVar, TypeVar
 
 from rich.cells import chop_cells
 from textual.app import ComposeResult
@@ -17,11 +17,10 @@ from textual.strip import Strip
 from textual.widgets import Input, Static
 
 from etcdtui.model.text import has_words, sanitize
+from etcdtui.ui.filter import FilterField
+from etcdtui.ui.screens.help import HelpScreen
 from etcdtui.ui.spans import Line, Span, prose, width_of
 from etcdtui.ui.widgets import Grid, strip_of
-
-if TYPE_CHECKING:
-    from etcdtui.ui.filter import FilterField
 
 T = TypeVar("T")
 V = TypeVar("V")
@@ -182,8 +181,6 @@ class Sheet(ModalScreen[T]):
             self.hint(*self._keys)
 
     def action_help(self) -> None:
-        from etcdtui.ui.screens.help import HelpScreen
-
         parts = (key.split(": ", 1) for key in self._keys)
         self.app.push_screen(HelpScreen([(Span(f"  {key:<8}", "key"), Span(text)) for key, text in parts]))
 
@@ -192,8 +189,6 @@ class Sheet(ModalScreen[T]):
         if not self.query(TextView):
             return
         if self._filter is None:
-            from etcdtui.ui.filter import FilterField
-
             view = self.query_one(TextView)
             self._filter = FilterField(view.filter, lambda: self.set_focus(view))
             await self.query_one("#sheet").mount(self._filter, before="#sheet-hint")

@@ -22,6 +22,7 @@ from etcdtui.ops.undelete.plan import discard, prepare
 from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
 from etcdtui.runtime.keys.browser import was_compacted
 from etcdtui.runtime.keys.revisions import LAST, ClusterMoment, open_source, suggestions
+from etcdtui.runtime.session import Session
 from etcdtui.ui.feed import Feed
 from etcdtui.ui.filter import FilterField
 from etcdtui.ui.render import Slot
@@ -30,7 +31,6 @@ from etcdtui.ui.spans import Span
 from etcdtui.ui.widgets import Grid
 
 if TYPE_CHECKING:
-    from etcdtui.runtime.session import Session
     from etcdtui.ui.console import Console
 
 MAX_ROWS = 10_000

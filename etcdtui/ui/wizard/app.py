@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any, ClassVar, Protocol
+from typing import Any, ClassVar, Protocol
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -16,17 +16,15 @@ from etcdtui.config.draft import HOSTS, HOW, KUBE, PLAN, WHERE, Draft
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.bootstrap import Problem
 from etcdtui.model.text import plural, sanitize
+from etcdtui.providers.bootstrap import PreflightResult
 from etcdtui.ui import themes
 from etcdtui.ui.input import InputApp
+from etcdtui.ui.prompter import ConsolePrompter
 from etcdtui.ui.screens.action import Choice
 from etcdtui.ui.spans import Line, Span, prose
 from etcdtui.ui.threads import run
 from etcdtui.ui.wizard import pages
 from etcdtui.ui.wizard.pages import MAX_MEMBER_ROWS, Cell, FieldPage, MemberTable, place_of
-
-if TYPE_CHECKING:
-    from etcdtui.providers.bootstrap import PreflightResult
-    from etcdtui.ui.prompter import ConsolePrompter
 
 PREFLIGHT_DELAY = 0.8
 """Seconds without a keystroke before the preflight checks start."""

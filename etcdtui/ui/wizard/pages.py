@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING
 
 from textual.app import ComposeResult
 from textual.containers import Horizontal, VerticalScroll
@@ -14,11 +13,9 @@ from etcdtui.config.draft import COLUMNS, FIELDS, Draft
 from etcdtui.model.bootstrap import Problem, bare_host
 from etcdtui.model.bootstrap_fields import About
 from etcdtui.model.text import sanitize
+from etcdtui.providers.bootstrap import PreflightResult
 from etcdtui.ui.screens.action import Choice
 from etcdtui.ui.spans import Line, Span
-
-if TYPE_CHECKING:
-    from etcdtui.providers.bootstrap import PreflightResult
 
 MAX_MEMBER_ROWS = 9
 """Maximum number of members; etcd recommends at most seven."""

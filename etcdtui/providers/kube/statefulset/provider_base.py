@@ -7,11 +7,13 @@ import re
 import threading
 import time
 from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
 
+from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError, ProviderError
-from etcdtui.etcd.access import Login
+from etcdtui.etcd.access import ClientTls, Credentials, Login
+from etcdtui.model.cluster import Node
 from etcdtui.polling import attempts
 from etcdtui.providers.base import LoggedIn
 from etcdtui.providers.kube.connection.api import ApiError
@@ -23,12 +25,6 @@ from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
 from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL
 from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, run_of
-
-if TYPE_CHECKING:
-    from etcdtui.config.remote import KubeProfile
-    from etcdtui.etcd.access import ClientTls, Credentials
-    from etcdtui.model.cluster import Node
-
 
 POD_TERMINATION_GRACE = 90.0
 """Extra seconds allowed beyond a pod's grace period. A busy kubelet can take more than a minute."""

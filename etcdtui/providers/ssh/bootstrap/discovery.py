@@ -18,6 +18,7 @@ from etcdtui.model.bootstrap import Discovery, HostsBootstrap, Tls
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.bootstrap import BootstrapStep
+from etcdtui.providers.ssh.connection.connection import ChannelException
 from etcdtui.providers.ssh.connection.shell import checked
 
 if TYPE_CHECKING:
@@ -183,8 +184,6 @@ def _query_records(host: Host, name: str) -> tuple[SrvRecord, ...]:
 
 
 def _with_channel(host: Host, name: str, port: int, use: Callable[[Stream], T]) -> T:
-    from etcdtui.providers.ssh.connection.connection import ChannelException
-
     try:
         channel = host.connection.channel(name, port, TIMEOUT)
     except ChannelException as error:

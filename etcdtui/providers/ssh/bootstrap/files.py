@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path, PurePosixPath
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import NodeError
@@ -24,15 +24,12 @@ from etcdtui.providers.certs.parse import describe, load, trust_anchor
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import InstallRecord, Run
+from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.new_host_files import UNIT
 from etcdtui.providers.ssh.host.releases import link_of, target_of
 from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-    from etcdtui.providers.ssh.host.host import Host
-
 
 BOOTSTRAP_PROBE_TIMEOUT = 20.0
 """Timeout in seconds for a probe during a bootstrap, when the previous step may still load the host."""

@@ -7,7 +7,7 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from etcdtui.errors import EtcdtuiError, OutcomeUnknown, ProviderError
 from etcdtui.model.advertised import parse_ip
@@ -31,11 +31,8 @@ from etcdtui.providers.ssh.bootstrap import files
 from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host import releases
+from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.host import Host
-
 
 MAX_CLOCK_SKEW = 1.0
 """Maximum allowed clock difference between hosts, in seconds."""

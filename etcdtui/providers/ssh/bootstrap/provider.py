@@ -8,7 +8,6 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui import paths
@@ -48,15 +47,12 @@ from etcdtui.providers.ssh.bootstrap.files import MemberInstall
 from etcdtui.providers.ssh.bootstrap.preflight import preflight_hosts
 from etcdtui.providers.ssh.connection.hop import parse_host
 from etcdtui.providers.ssh.host import releases
-from etcdtui.providers.ssh.host.detect import is_configured
+from etcdtui.providers.ssh.host.detect import ServiceSettings, is_configured
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.provisioning import is_remembered
 from etcdtui.providers.ssh.host.requirements import port_faults
 from etcdtui.providers.ssh.host.settings import member_name
 from etcdtui.providers.ssh.provider import SshProvider
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.detect import ServiceSettings
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 
 class SshBootstrapProvider(SshProvider):

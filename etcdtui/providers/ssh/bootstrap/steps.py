@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.bootstrap import HostsBootstrap, MemberPlan, Runner, Source
@@ -15,11 +14,9 @@ from etcdtui.providers.bootstrap import BootstrapStep
 from etcdtui.providers.ssh.bootstrap import files
 from etcdtui.providers.ssh.bootstrap.files import BOOTSTRAP_PROBE_TIMEOUT, MemberInstall
 from etcdtui.providers.ssh.host import provisioning, releases
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
 from etcdtui.providers.ssh.host.settings import read
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 Describe = Callable[[HostsBootstrap, MemberPlan], str]
 Each = Callable[[Describe], str]

@@ -17,15 +17,22 @@ import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
+from cryptography.hazmat.primitives.serialization import (
+    Encoding,
+    PublicFormat,
+    SSHCertificate,
+    SSHCertificateType,
+    load_ssh_public_identity,
+)
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.hop import Hop
+from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.ssh_config import SSH_CONFIG_TIMEOUT, replace_tokens
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.connection.secrets import Secrets
 
 _writing = threading.Lock()
 
@@ -168,15 +175,6 @@ def _certificate(hop: Hop, blob: Any) -> tuple[str, str]:
 
     Both are empty if the blob is damaged or is not a certificate.
     """
-    from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
-    from cryptography.hazmat.primitives.serialization import (
-        Encoding,
-        PublicFormat,
-        SSHCertificate,
-        SSHCertificateType,
-        load_ssh_public_identity,
-    )
-
     text = f"{blob.key_type} {base64.b64encode(blob.key_blob).decode()}"
     try:
         certificate = load_ssh_public_identity(text.encode())

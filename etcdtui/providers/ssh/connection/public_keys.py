@@ -15,6 +15,12 @@ from typing import Any
 
 import paramiko
 from cryptography.exceptions import UnsupportedAlgorithm
+from cryptography.hazmat.primitives.serialization import (
+    Encoding,
+    PublicFormat,
+    SSHCertificate,
+    load_ssh_public_identity,
+)
 from paramiko.agent import AgentKey, AgentSSH
 from paramiko.auth_handler import AuthHandler
 from paramiko.common import cMSG_USERAUTH_REQUEST
@@ -153,13 +159,6 @@ def _embedded_public_key(private: bytes) -> bytes:
 
 def _certified_key(certificate: bytes) -> bytes:
     """Return the public key inside a certificate; empty if the data is not a certificate."""
-    from cryptography.hazmat.primitives.serialization import (
-        Encoding,
-        PublicFormat,
-        SSHCertificate,
-        load_ssh_public_identity,
-    )
-
     text = f"{Message(certificate).get_text()} {base64.b64encode(certificate).decode()}"
     try:
         loaded = load_ssh_public_identity(text.encode())

@@ -11,13 +11,13 @@ from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import LineReader
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
+from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts
 
 if TYPE_CHECKING:
     import paramiko
 
     from etcdtui.providers.ssh.connection.connection import Connection
-    from etcdtui.providers.ssh.connection.secrets import Secrets
 
 
 TIMEOUT = 10.0

@@ -13,14 +13,13 @@ from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
+from etcdtui.providers.ssh.connection.hop import Hop
+from etcdtui.providers.ssh.connection.result import CommandResult
+from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.unattended import UNATTENDED
 
 if TYPE_CHECKING:
     import paramiko
-
-    from etcdtui.providers.ssh.connection.hop import Hop
-    from etcdtui.providers.ssh.connection.result import CommandResult
-    from etcdtui.providers.ssh.connection.secrets import Secrets
 
 
 class Root(StrEnum):

@@ -19,16 +19,16 @@ from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.host.detect import ServiceSettings
+from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.log import Log
 from etcdtui.providers.ssh.host.probe import ProbeResult
+from etcdtui.providers.ssh.host.service import Service
 from etcdtui.providers.ssh.host.status import describe, mismatches
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.data_dir import DataDir
-    from etcdtui.providers.ssh.host.files import Files
-    from etcdtui.providers.ssh.host.log import Log
     from etcdtui.providers.ssh.host.releases import Releases
-    from etcdtui.providers.ssh.host.service import Service
 
 UNRESPONSIVE_GRACE = 5.0
 """Seconds that a running etcd may be unresponsive before this is reported. It may still be starting."""
@@ -60,20 +60,14 @@ class EtcdHost(Host):
 
     @cached_property
     def service(self) -> Service:
-        from etcdtui.providers.ssh.host.service import Service
-
         return Service(self, self.log)
 
     @cached_property
     def log(self) -> Log:
-        from etcdtui.providers.ssh.host.log import Log
-
         return Log(self)
 
     @cached_property
     def files(self) -> Files:
-        from etcdtui.providers.ssh.host.files import Files
-
         return Files(self)
 
     @cached_property
