@@ -83,5 +83,6 @@ def run_trial(etcd: str, launch: Launch, changes: Changes, run: Callable[[bytes]
         # Since 3.6, etcd retries this forever instead of serving.
         return f"max-request-bytes is too small: {reason}"
     if not re.search(_SERVING, log):
+        reason = reason or log.strip().rpartition("\n")[2]
         raise NodeError("etcd did not become ready in time" if log.startswith("running") else reason)
     return ""
