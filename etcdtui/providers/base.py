@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextvars import ContextVar
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast, runtime_checkable
 
@@ -241,6 +242,10 @@ class HasLogs(Protocol):
         Args:
             lines: number of existing lines to yield first, with no gap before the new ones.
         """
+
+
+UNATTENDED: ContextVar[bool] = ContextVar("unattended", default=False)
+"""Makes a background check fail instead of prompting for a sudo password. Set it in a thread of its own."""
 
 
 class Prompter(Protocol):

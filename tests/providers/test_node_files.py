@@ -15,9 +15,9 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.providers.local.reconfigure import LocalFiles
-from etcdtui.providers.ssh.host import replace_files as scripts
+from etcdtui.providers.ssh.capabilities import NodeCapabilities
 from etcdtui.providers.ssh.host import service
-from etcdtui.providers.ssh.host.files import InstallRecord
+from etcdtui.providers.ssh.host.files import Files, InstallRecord
 
 KEY = b"-----BEGIN PRIVATE KEY-----\n\x00\xff"
 
@@ -31,11 +31,11 @@ def run(argv, stdin=b"", cut=None, timeout=None):
 
 def on_host(directory, cut=None):
     host = SimpleNamespace(name="n1", etcd=SimpleNamespace(cwd=str(directory)))
-    files = SimpleNamespace(host=host, run=partial(run, cut=cut))
-    names = ("read_file", "check_files", "replace_files", "restore_files")
-    return SimpleNamespace(
-        **{name: lambda _node, *args, name=name: getattr(scripts, name)(files, *args) for name in names}
-    )
+    host.files = Files(host)
+    host.files.run = partial(run, cut=cut)
+    provider = NodeCapabilities()
+    provider._host = lambda _node: host
+    return provider
 
 
 @pytest.fixture(params=["local", "host"])

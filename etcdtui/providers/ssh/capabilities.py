@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Concatenate, ParamSpec, TypeVar
 
 from etcdtui import paths
 from etcdtui.errors import NodeError, ProviderError
@@ -18,17 +18,62 @@ from etcdtui.providers.ssh.connection.hop import Status
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
-    from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.sole_member import SoleMember
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.releases import Releases
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+
+def _delegate(
+    select: Callable[[EtcdHost], Callable[P, T]], *, configures: bool = False
+) -> Callable[Concatenate[NodeCapabilities, str, P], T]:
+    """Return a method that passes its arguments, except for the node's name, to a part of that host."""
+
+    def call(self: NodeCapabilities, node: str, /, *args: P.args, **kwargs: P.kwargs) -> T:
+        return select(self._configurable_host(node) if configures else self._host(node))(*args, **kwargs)
+
+    return call
 
 
 class NodeCapabilities:
     """Capability methods that delegate to one `EtcdHost`. Each node is named after its host."""
 
     name: str
+
+    start_node = _delegate(lambda host: host.service.start)
+    stop_node = _delegate(lambda host: host.service.stop)
+    kill_node = _delegate(lambda host: host.service.kill)
+    log_tail = _delegate(lambda host: host.log.tail)
+    log_from = _delegate(lambda host: host.log.since)
+    log_follow = _delegate(lambda host: host.log.follow)
+
+    inspect_data = _delegate(lambda host: host.data_dir.inspect)
+    require_data = _delegate(lambda host: host.data_dir.require)
+    data_files = _delegate(lambda host: host.data_dir.data_files)
+    write_data_file = _delegate(lambda host: host.data_dir.write_file, configures=True)
+    restore_disks = _delegate(lambda host: host.data_dir.restore_disks, configures=True)
+    archive = _delegate(lambda host: host.data_dir.archive, configures=True)
+    archive_old_data = _delegate(lambda host: host.data_dir.archive_old_data, configures=True)
+    describe_unarchive = _delegate(lambda host: host.data_dir.describe_unarchive, configures=True)
+    unarchive = _delegate(lambda host: host.data_dir.unarchive, configures=True)
+
+    read_file = _delegate(lambda host: host.files.read)
+    check_files = _delegate(lambda host: host.files.check)
+    replace_files = _delegate(lambda host: host.files.replace)
+    restore_files = _delegate(lambda host: host.files.restore)
+    preview_settings = _delegate(lambda host: host.reconfiguration.preview)
+    apply_settings = _delegate(lambda host: host.reconfiguration.apply)
+    revert_settings = _delegate(lambda host: host.reconfiguration.revert)
+    running_settings = _delegate(lambda host: host.reconfiguration.running)
+    resolve_on = _delegate(lambda host: host.reconfiguration.resolve)
+
+    describe_switch = _delegate(lambda host: host.releases.describe_switch)
+    switch_release = _delegate(lambda host: host.releases.switch)
+    describe_v2_check = _delegate(lambda host: host.releases.describe_v2_check)
+    check_v2_store = _delegate(lambda host: host.releases.check_v2_store)
 
     def hosts(self) -> dict[str, EtcdHost]:
         raise NotImplementedError
@@ -53,7 +98,7 @@ class NodeCapabilities:
         host.require(Action.CONFIGURE)
         return host
 
-    # -- StartStop, Killable, HasLogs ------------------------------------------------------------------
+    # -- StartStop, Killable ---------------------------------------------------------------------------
 
     def describe_start(self, node: str) -> str:
         return self._describe(node, "start")
@@ -73,56 +118,16 @@ class NodeCapabilities:
         host = self._host(node)
         return host.service.describe_command(verb, host.latest.pid)
 
-    def start_node(self, node: str) -> str:
-        return self._host(node).service.start()
-
-    def stop_node(self, node: str, timeout: float) -> str:
-        return self._host(node).service.stop(timeout)
-
-    def kill_node(self, node: str) -> str:
-        return self._host(node).service.kill()
-
-    def log_tail(self, node: str, lines: int) -> tuple[str, ...]:
-        return self._host(node).log.tail(lines)
-
-    def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
-        return self._host(node).log.since(moment, lines)
-
-    def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
-        return self._host(node).log.follow(stop, lines)
-
     # -- data ------------------------------------------------------------------------------------------
-
-    def inspect_data(self, node: str) -> StoredData:
-        return self._host(node).data_dir.inspect()
-
-    def data_files(self, node: str) -> DataFiles:
-        return self._host(node).data_dir.data_files()
 
     def scratch_etcd(self, node: str) -> ScratchEtcd:
         from etcdtui.providers.ssh.host.scratch_etcd import on_host
 
         return on_host(self._host(node))
 
-    def write_data_file(self, node: str, name: str, content: bytes) -> None:
-        self._configurable_host(node).data_dir.write_file(name, content)
-
-    def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        return self._configurable_host(node).data_dir.restore_disks()
-
     def describe_archive(self, node: str, archive_id: str) -> str:
         move = self._configurable_host(node).data_dir.describe_archive(f"shelf-{archive_id}")
         return f"{move}; set initial-cluster to {node} alone and initial-cluster-state to existing"
-
-    def archive(self, node: str, archive_id: str) -> str:
-        return self._configurable_host(node).data_dir.archive(archive_id)
-
-    def describe_unarchive(self, node: str, archive_id: str) -> str:
-        return self._configurable_host(node).data_dir.describe_unarchive(archive_id)
-
-    def unarchive(self, node: str, archive_id: str) -> str:
-        """Move archived data back, and restore the node's previous initial-cluster settings."""
-        return self._configurable_host(node).data_dir.unarchive(archive_id)
 
     def describe_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
@@ -156,49 +161,7 @@ class NodeCapabilities:
 
         return recovery.copy_archived(self._configurable_host(node), archive_id, keep=keep, bump=bump)
 
-    # -- HasNodeFiles ----------------------------------------------------------------------------------
-
-    def read_file(self, node: str, path: str) -> bytes | None:
-        from etcdtui.providers.ssh.host.replace_files import read_file
-
-        return read_file(self._host(node).files, path)
-
-    def check_files(self, node: str, paths: Sequence[str]) -> None:
-        from etcdtui.providers.ssh.host.replace_files import check_files
-
-        check_files(self._host(node).files, paths)
-
-    def replace_files(self, node: str, files: Mapping[str, bytes], backup_id: str) -> str:
-        from etcdtui.providers.ssh.host.replace_files import replace_files
-
-        return replace_files(self._host(node).files, files, backup_id)
-
-    def restore_files(self, node: str, paths: Sequence[str], backup_id: str) -> str:
-        from etcdtui.providers.ssh.host.replace_files import restore_files
-
-        return restore_files(self._host(node).files, paths, backup_id)
-
     # -- settings and addresses ------------------------------------------------------------------------
-
-    def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
-        from etcdtui.providers.ssh.host import reconfigure
-
-        return reconfigure.preview(self._host(node).files, changes)
-
-    def apply_settings(self, node: str, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
-        from etcdtui.providers.ssh.host import reconfigure
-
-        return reconfigure.apply(self._host(node).files, changes, paths, backup_id)
-
-    def revert_settings(self, node: str, paths: Sequence[str], backup_id: str) -> str:
-        from etcdtui.providers.ssh.host import reconfigure
-
-        return reconfigure.revert(self._host(node).files, paths, backup_id)
-
-    def running_settings(self, node: str) -> Mapping[str, str] | None:
-        from etcdtui.providers.ssh.host import reconfigure
-
-        return reconfigure.running(self._host(node))
 
     def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
         from etcdtui.providers.ssh.host import reconfigure
@@ -210,11 +173,6 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host.node_config import host_addresses
 
         return host_addresses(self._host(node))
-
-    def resolve_on(self, node: str, name: str) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host import reconfigure
-
-        return reconfigure.resolve(self._host(node), name)
 
     # -- versions --------------------------------------------------------------------------------------
 
@@ -278,17 +236,3 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host.trial_start import try_settings
 
         return try_settings(self._host(node), changes)
-
-    def describe_switch(self, node: str, version: str) -> str:
-        return self._host(node).releases.describe_switch(version)
-
-    def switch_release(self, node: str, version: str) -> str:
-        """Point the symlink to another etcd version, without restarting etcd."""
-        return self._host(node).releases.switch(version)
-
-    def describe_v2_check(self, node: str) -> str:
-        """Describe the etcdutl command, without its wrapper script."""
-        return self._host(node).releases.describe_v2_check()
-
-    def check_v2_store(self, node: str) -> str:
-        return self._host(node).releases.check_v2_store()

@@ -534,9 +534,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def describe_require_data(self, node: str) -> str:
         return f"set initial-cluster of {node} to list only itself, unless that needs a restart"
 
-    def require_data(self, node: str) -> str:
-        return self._host(node).data_dir.require()
-
     def describe_decommission(self, node: str) -> str:
         from etcdtui.providers.ssh.host.provisioning import describe_decommission
 
@@ -551,9 +548,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def describe_archive_old_data(self, node: str) -> str:
         return self._configurable_host(node).data_dir.describe_archive("aside-<time>")
-
-    def archive_old_data(self, node: str) -> str:
-        return self._configurable_host(node).data_dir.archive_old_data()
 
 
 def _addresses(member: Member) -> list[str]:

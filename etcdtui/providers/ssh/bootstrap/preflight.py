@@ -11,15 +11,7 @@ from typing import Any
 
 from etcdtui.errors import EtcdtuiError, OutcomeUnknown, ProviderError
 from etcdtui.model.advertised import parse_ip
-from etcdtui.model.bootstrap import (
-    HostsBootstrap,
-    MemberPlan,
-    Runner,
-    Source,
-    Tls,
-    problems,
-    sentence,
-)
+from etcdtui.model.bootstrap import HostsBootstrap, MemberPlan, Runner, Source, Tls, problems, sentence
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings

@@ -13,10 +13,10 @@ from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
+from etcdtui.providers.base import UNATTENDED
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from etcdtui.providers.unattended import UNATTENDED
 
 if TYPE_CHECKING:
     import paramiko

@@ -28,6 +28,7 @@ from etcdtui.providers.ssh.host.status import describe, mismatches
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.data_dir import DataDir
+    from etcdtui.providers.ssh.host.reconfigure import Reconfiguration
     from etcdtui.providers.ssh.host.releases import Releases
 
 UNRESPONSIVE_GRACE = 5.0
@@ -75,6 +76,12 @@ class EtcdHost(Host):
         from etcdtui.providers.ssh.host.data_dir import DataDir
 
         return DataDir(self.files)
+
+    @cached_property
+    def reconfiguration(self) -> Reconfiguration:
+        from etcdtui.providers.ssh.host.reconfigure import Reconfiguration
+
+        return Reconfiguration(self.files)
 
     @cached_property
     def releases(self) -> Releases:

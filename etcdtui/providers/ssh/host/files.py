@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
+import base64
 import hashlib
-from collections.abc import Callable, Sequence
+import posixpath
+from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError, os_errors
-from etcdtui.model.text import si_bytes
+from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.node_files import MIN_FREE_BYTES, mode_of_new_file
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.host.writer import WRITER
+from etcdtui.providers.ssh.host.writer import CHECK, READ, REPLACE, RESTORE, WRITER
 
 _RENAME = 'for f; do [ ! -e "$f" ] || mv -nT -- "$f" "$f.$0" || exit 1; done'
 MOVE_TIMEOUT = 60.0
@@ -68,6 +71,40 @@ class Files:
         """
         record = InstallRecord(self.host, "", self.run)
         return record.write(path, text, mode, owner, backup=f"before-{stamp()}", timeout=MOVE_TIMEOUT)
+
+    def read(self, path: str) -> bytes | None:
+        """Return the content of a file, or None if it does not exist."""
+        present, _, content = self._script(READ, [], [path]).partition("\n")
+        return base64.b64decode(content) if present else None
+
+    def check(self, paths: Sequence[str]) -> None:
+        """Raise NodeError if a file cannot be replaced."""
+        self._script(CHECK, [str(MIN_FREE_BYTES >> 10)], paths)
+
+    def replace(self, contents: Mapping[str, bytes], backup_id: str) -> str:
+        """Replace files together, and keep the old ones as ``PATH.before-ID``."""
+        if not contents:
+            return "no file had to change"
+        lines = (
+            b"%o %d :%s end\n" % (mode_of_new_file(data), len(data), base64.b64encode(data))
+            for data in contents.values()
+        )
+        self._script(REPLACE, [backup_id], list(contents), b"".join(lines))
+        return f"wrote {', '.join(contents)} (backup: *.before-{backup_id})"
+
+    def restore(self, paths: Sequence[str], backup_id: str) -> str:
+        """Move the backups back. The replaced files remain as ``PATH.undone-ID``."""
+        restored = self._script(RESTORE, [backup_id], paths).splitlines()
+        return f"restored {', '.join(restored)}" if restored else "no file had to be restored"
+
+    def _script(self, script: str, args: Sequence[str], paths: Sequence[str], stdin: bytes = b"") -> str:
+        host = self.host
+        cwd = host.etcd.cwd or host.unit_property("WorkingDirectory").removeprefix("!") or "/"
+        absolute = [posixpath.join(cwd, path) for path in paths]
+        for path in absolute:
+            if not path.startswith("/") or "\n" in path:
+                raise NodeError(f"{host.name}: cannot resolve the path {sanitize(path, 200)}")
+        return self.run(["sh", "-c", f"set -e{WRITER}{script}", "sh", *args, *absolute], stdin=stdin).text
 
     def rename(self, paths: Sequence[str], ending: str) -> None:
         """Append a suffix to the names of the files that exist, so that they are no longer used."""

@@ -18,13 +18,7 @@ from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.manifest import etcd_container
 from etcdtui.providers.ssh.host.probe import stopped_manifest
-from etcdtui.providers.ssh.host.settings import (
-    ADMIN_UNIT_DIR,
-    ADVERTISED,
-    Source,
-    assignment,
-    exec_start,
-)
+from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR, ADVERTISED, Source, assignment, exec_start
 from etcdtui.providers.ssh.host.unit import environment_files, start_of
 
 _FILE = re.compile(r"/etc/(default|sysconfig|conf\.d|etcd[\w.-]*)(/[\w-][\w.-]*)*")

@@ -20,7 +20,6 @@ from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
 from etcdtui.providers.ssh.host.manifest import command_in
 from etcdtui.providers.ssh.host.probe import stopped_manifest
-from etcdtui.providers.ssh.host.replace_files import check_files, replace_files, restore_files
 from etcdtui.providers.ssh.host.supervision import Action
 
 COMMAND_LINE = "command line"
@@ -38,12 +37,66 @@ _BELONGS = {
 _MANAGED = re.compile(r"^\s*[#;].*?\b(ansible|puppet|chef|salt(?:stack)?)\b", re.IGNORECASE | re.MULTILINE)
 
 
-def preview(files: Files, changes: Changes) -> tuple[FileEdit, ...]:
-    """Return the edits for a change. Raises NodeError or GuardRefused if they cannot be made."""
-    edits = _edits(files.host, settings.read(files.host), changes)
-    if paths := [edit.path for edit in edits if edit.path != COMMAND_LINE]:
-        check_files(files, [_real_path(files.host, path) for path in paths] + paths)
-    return edits
+class Reconfiguration:
+    def __init__(self, files: Files) -> None:
+        self._files, self._host = files, files.host
+
+    def preview(self, changes: Changes) -> tuple[FileEdit, ...]:
+        """Return the edits for a change. Raises NodeError or GuardRefused if they cannot be made."""
+        edits = _edits(self._host, settings.read(self._host), changes)
+        if paths := [edit.path for edit in edits if edit.path != COMMAND_LINE]:
+            self._files.check([_real_path(self._host, path) for path in paths] + paths)
+        return edits
+
+    def apply(self, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
+        """See `ManagesNodes.apply_settings`."""
+        source = settings.read(self._host)
+        edits = _edits(self._host, source, changes)
+        require_reviewed(self._host.name, edits, paths)
+        if any(edit.needs_stop for edit in edits):
+            self._host.require_stopped("reconfigured")
+        if edits and edits[0].path == COMMAND_LINE:
+            if not self._host.kept(f"before-{backup_id}"):
+                self._host.record()
+                self._host.keep(f"before-{backup_id}", self._host.kept())
+            settings.change_settings(self._files, source, changes)
+            return "saved the new command line"
+        result = self._files.replace(
+            {_real_path(self._host, edit.path): edit.after.encode() for edit in edits}, backup_id
+        )
+        self._reload()
+        return result
+
+    def revert(self, paths: Sequence[str], backup_id: str) -> str:
+        """See `ManagesNodes.revert_settings`."""
+        if COMMAND_LINE not in paths:
+            result = self._files.restore([_real_path(self._host, path) for path in paths], backup_id)
+            self._reload()
+            return result
+        if record := self._host.kept(f"before-{backup_id}"):
+            self._host.keep("", record)
+            self._host.refresh(
+                replace(self._host.etcd, argv=tuple(record["argv"]), env=record.get("env", {}))
+            )
+        return "restored the command line"
+
+    def _reload(self) -> None:
+        if self._host.etcd.manager is ServiceManager.SYSTEMD:
+            self._files.run(["systemctl", "daemon-reload"])
+        self._host.refresh(self._host.etcd)
+
+    def running(self) -> Mapping[str, str] | None:
+        """Return the settings from the command line and environment of etcd, and from the file they name."""
+        process = detect.running_process(self._host.probe(full=True), self._host.configured, self._host.etcd)
+        # The environment of another account's process is only visible to root, as is its working directory.
+        if process is None or not process.cwd:
+            return None
+        return read_settings(process.argv, process.env, self._host.text, process.cwd)
+
+    def resolve(self, name: str) -> tuple[str, ...]:
+        """Return the IP addresses of a DNS name, as the host resolves it."""
+        lines = self._host.shell.run(["getent", "ahosts", name]).text.splitlines()
+        return tuple(dict.fromkeys(line.split()[0] for line in lines if line.strip()))
 
 
 def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileEdit, ...]:
@@ -114,55 +167,6 @@ def _real_path(host: Host, path: str) -> str:
     return stopped_manifest(path) if path == host.etcd.manifest else path
 
 
-def apply(files: Files, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
-    """See `ManagesNodes.apply_settings`."""
-    host = files.host
-    source = settings.read(host)
-    edits = _edits(host, source, changes)
-    require_reviewed(host.name, edits, paths)
-    if any(edit.needs_stop for edit in edits):
-        host.require_stopped("reconfigured")
-    if edits and edits[0].path == COMMAND_LINE:
-        if not host.kept(f"before-{backup_id}"):
-            host.record()
-            host.keep(f"before-{backup_id}", host.kept())
-        settings.change_settings(files, source, changes)
-        return "saved the new command line"
-    result = replace_files(
-        files, {_real_path(host, edit.path): edit.after.encode() for edit in edits}, backup_id
-    )
-    _reload(files)
-    return result
-
-
-def revert(files: Files, paths: Sequence[str], backup_id: str) -> str:
-    """See `ManagesNodes.revert_settings`."""
-    host = files.host
-    if COMMAND_LINE not in paths:
-        result = restore_files(files, [_real_path(host, path) for path in paths], backup_id)
-        _reload(files)
-        return result
-    if record := host.kept(f"before-{backup_id}"):
-        host.keep("", record)
-        host.refresh(replace(host.etcd, argv=tuple(record["argv"]), env=record.get("env", {})))
-    return "restored the command line"
-
-
-def _reload(files: Files) -> None:
-    if files.host.etcd.manager is ServiceManager.SYSTEMD:
-        files.run(["systemctl", "daemon-reload"])
-    files.host.refresh(files.host.etcd)
-
-
-def running(host: Host) -> Mapping[str, str] | None:
-    """Return the settings from the process's command line and environment, and from the file they name."""
-    process = detect.running_process(host.probe(full=True), host.configured, host.etcd)
-    # The environment of another account's process is only visible to root, as is its working directory.
-    if process is None or not process.cwd:
-        return None
-    return read_settings(process.argv, process.env, host.text, process.cwd)
-
-
 def remarks(edits: Sequence[FileEdit]) -> tuple[str, ...]:
     """Name the tools that may overwrite the edits, and where the change belongs."""
     notes = []
@@ -182,9 +186,3 @@ def remarks(edits: Sequence[FileEdit]) -> tuple[str, ...]:
         elif tool := _MANAGED.search(edit.before):
             notes.append(f"{tool[1].capitalize()} manages {edit.path}: also change its template or variables")
     return tuple(f"warning: {sanitize(note)}" for note in notes)
-
-
-def resolve(host: Host, name: str) -> tuple[str, ...]:
-    """Return the IP addresses of a DNS name, as the host resolves it."""
-    lines = host.shell.run(["getent", "ahosts", name]).text.splitlines()
-    return tuple(dict.fromkeys(line.split()[0] for line in lines if line.strip()))

@@ -1,4 +1,4 @@
-"""The shell functions with which every script replaces or restores one of etcd's files on a host."""
+"""The shell functions and scripts that replace or restore etcd's files on a host."""
 
 from __future__ import annotations
 
@@ -60,4 +60,59 @@ commit() {
 ``stage FILE BYTES MODE [OWNER]``: writes stdin to ``FILE.etcdtui-part``, which has the attributes of FILE.
 MODE applies only to a new file, or together with OWNER. The caller removes the part after a failure.
 ``commit SOURCE FILE [OLD]``: replaces FILE with a staged file or a backup, and tries to keep it as OLD.
+"""
+
+CHECK = r"""
+least=$1; shift
+for path; do
+    file=$(real "$path"); dir=$(dirname "$file")
+    while [ ! -d "$dir" ]; do dir=$(dirname "$dir"); done
+    [ -w "$dir" ] || fail "$path: its directory is not writable"
+    [ ! -e "$file" ] || [ -f "$file" ] || fail "$path: not a regular file"
+    [ ! -e "$file" ] || [ -w "$file" ] || { [ -O "$file" ] && [ "$(id -u)" != 0 ]; } ||
+        fail "$path: not writable"
+    df -Pk "$dir" | awk -v least="$least" 'NR == 2 && $2 > 0 && $4 < least { exit 1 }' ||
+        fail "$path: the disk is full"
+    df -Pi "$dir" | awk 'NR == 2 && $2 > 0 && $4 < 16 { exit 1 }' || fail "$path: the disk has no free inodes"
+done
+"""
+# Standard input has a line "MODE BYTES BASE64 end" for each file, so that no private key is in a command
+# line. All files are staged first: a full disk or a lost connection then leaves the old files in place.
+REPLACE = r"""
+backup=before-$1; shift
+trap 'for path; do rm -f -- "$(real "$path").etcdtui-part"; done' EXIT
+for path; do
+    file=$(real "$path"); owner=
+    read -r mode size content end && [ "$end" = end ] || fail "$path: only a part of it arrived"
+    (umask 022; mkdir -p -- "$(dirname "$file")")
+    if [ -e "$file" ]; then
+        [ -e "$file.$backup" ] || [ -e "$file.$backup.absent" ] || back_up "$file" "$file.$backup"
+    else
+        [ -e "$file.$backup" ] || : > "$file.$backup.absent"
+        [ "$(id -u)" != 0 ] || owner=$(stat -c %u:%g -- "$(dirname "$file")")
+    fi
+    printf %s "${content#:}" | base64 -d | stage "$file" "$size" "$mode" "$owner"
+done
+for path; do
+    file=$(real "$path")
+    [ ! -e "$file.etcdtui-part" ] || commit "$file.etcdtui-part" "$file" # two paths can lead to one file
+done
+"""
+# The replaced file is kept too, because someone may have edited it since.
+RESTORE = r"""
+backup=before-$1 undone=undone-$1; shift
+for path; do
+    file=$(real "$path")
+    [ -e "$file.$backup" ] || [ -e "$file.$backup.absent" ] || continue
+    if [ -e "$file.$backup" ]; then commit "$file.$backup" "$file" "$file.$undone"
+    else
+        [ ! -e "$file" ] || mv -fT -- "$file" "$file.$undone"
+        rm -f -- "$file.$backup.absent"
+    fi
+    echo "$path"
+done
+"""
+READ = r"""
+[ -e "$1" ] || { [ ! -d "$(dirname "$1")" ] || [ -x "$(dirname "$1")" ] || fail "$1: not readable"; exit 0; }
+echo present; base64 < "$1"
 """
