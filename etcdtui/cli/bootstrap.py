@@ -23,13 +23,7 @@ from etcdtui.config.profiles import DEMO, NAME, NAME_HAS, Config, EndpointsProfi
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.config.writer import as_yaml, check_writable, save, with_profile
 from etcdtui.errors import ConfigError, ProviderError, UsageError
-from etcdtui.model.bootstrap import (
-    Discovery,
-    HostsBootstrap,
-    Tls,
-    problems,
-    sentence,
-)
+from etcdtui.model.bootstrap import Discovery, HostsBootstrap, Tls, problems, sentence
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize

@@ -18,14 +18,7 @@ from etcdtui.model.settings.setting import Changes
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import (
-    EXECUTORS,
-    Context,
-    executor,
-    report_progress,
-    startable,
-    stop,
-)
+from etcdtui.ops.engine.executors import EXECUTORS, Context, executor, report_progress, startable, stop
 from etcdtui.ops.engine.plan import Args, Check, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.rolling import steps as rolling_steps

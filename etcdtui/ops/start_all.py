@@ -12,14 +12,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import StartCheck, check_start, data_without_leader, quorum_to_elect
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
-from etcdtui.ops.nodes import (
-    START_TIMEOUT,
-    can_start,
-    start_all_step,
-    start_sentence,
-    start_step,
-    with_data,
-)
+from etcdtui.ops.nodes import START_TIMEOUT, can_start, start_all_step, start_sentence, start_step, with_data
 from etcdtui.providers.data_dir import Gap, StoredData, find_gap, newest
 from etcdtui.providers.orchestrated import RECOVER_HINT, Orchestrated
 

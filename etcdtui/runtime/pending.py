@@ -15,7 +15,7 @@ DISCOVERY_TIMEOUT = 30.0
 """Seconds after which etcdtui stops waiting. A login and a probe of a host can both time out before that."""
 ELECTION_TIMEOUT = 5.0
 """Seconds without a leader that count as a normal election, which may need a second round."""
-FOLLOW_TIMEOUT = 2.0
+FOLLOW_TIMEOUT = 3.0
 """Seconds in which the remaining voters normally learn about a new leader."""
 
 

@@ -128,7 +128,7 @@ class Poller:
         self._side: dict[str, Worker] = {}
         """The workers that read the member list, alarms and nodes, and run the cross-checks."""
         self._next_tick = _NEVER
-        self._turns = Worker(self._turn, self._side_failed("poller"))
+        self._turns = Worker(self._turn, partial(self._side_failed, "poller"))
         """The worker that runs `_turn`."""
         self._turn_at = _FOREVER
         """Monotonic time of the next call of `_turn`."""
@@ -161,7 +161,7 @@ class Poller:
             if isinstance(self.provider, HasNodes):
                 work["nodes"] = self._read_nodes
             for name, read in work.items():
-                self._side[name] = Worker(read, self._side_failed(name), self._worker_done)
+                self._side[name] = Worker(read, partial(self._side_failed, name), self._worker_done)
             self._match_workers()
             self._turn_by(time.monotonic())
         if self._remote is not None:
@@ -368,16 +368,10 @@ class Poller:
             if self._waiting:
                 self._cv.notify_all()
 
-    def _side_failed(self, name: str) -> Callable[[str], None]:
-        def failed(text: str) -> None:
-            with self._cv:
-                setattr(
-                    self._known,
-                    {"members": "members_error", "alarms": "alarms_error"}.get(name, "provider_error"),
-                    text,
-                )
-
-        return failed
+    def _side_failed(self, name: str, text: str) -> None:
+        field = f"{name}_error" if name in ("members", "alarms") else "provider_error"
+        with self._cv:
+            setattr(self._known, field, text)
 
     # -- polling ---------------------------------------------------------------------------
 
@@ -400,40 +394,33 @@ class Poller:
         for url in wanted:
             if url not in self._workers and not self._closed:
                 self._known.readings.setdefault(url, Reading())
-                worker = Worker(self._reader(url), self._failed(url), self._worker_done, self._hang_up(url))
-                self._workers[url] = worker
+                read, hang_up = partial(self._read_status, url), partial(self._hang_up, url)
+                self._workers[url] = worker = Worker(read, self._failed(url), self._worker_done, hang_up)
                 worker.wake()
 
-    def _hang_up(self, url: str) -> Callable[[], None]:
-        """Return a callback that closes the connection to an endpoint that is no longer polled."""
+    def _hang_up(self, url: str) -> None:
+        """Close the connection to an endpoint that is no longer polled."""
+        with self._cv:
+            gone = url not in self._workers
+        if gone:
+            self._disconnect(url)
 
-        def close() -> None:
-            with self._cv:
-                gone = url not in self._workers
-            if gone:
-                self._disconnect(url)
-
-        return close
-
-    def _reader(self, url: str) -> Callable[[], None]:
-        def read() -> None:
-            began, waited = time.monotonic(), cpu_wait_seconds()
-            try:
-                status = self._call(url, "status", lambda api: api.status(self.timeout))
-            except EtcdtuiError as error:
-                self._starvation.note_reading(cpu_wait_seconds() - waited, self.timeout)
-                self._store_error(url, self._second_chance(url, error, began))
-                if isinstance(error, NotPermitted):
-                    self._refresh_members(None)
-            else:
-                ended = time.monotonic()
-                self._tried.add(url)
-                self._store(url, lambda old: answered(old, status, began, ended))
-                self._refresh_members(status)
-                if self.metrics is not None:
-                    self.metrics.read(url, self.api(url), self.timeout)
-
-        return read
+    def _read_status(self, url: str) -> None:
+        began, waited = time.monotonic(), cpu_wait_seconds()
+        try:
+            status = self._call(url, "status", lambda api: api.status(self.timeout))
+        except EtcdtuiError as error:
+            self._starvation.note_reading(cpu_wait_seconds() - waited, self.timeout)
+            self._store_error(url, self._second_chance(url, error, began))
+            if isinstance(error, NotPermitted):
+                self._refresh_members(None)
+        else:
+            ended = time.monotonic()
+            self._tried.add(url)
+            self._store(url, lambda old: answered(old, status, began, ended))
+            self._refresh_members(status)
+            if self.metrics is not None:
+                self.metrics.read(url, self.api(url), self.timeout)
 
     def _call(self, url: str, purpose: str, call: Callable[[EtcdReader], _T]) -> _T:
         """Send a request, unless the endpoint just rejected our credentials. Retry if they were replaced."""

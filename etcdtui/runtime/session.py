@@ -46,8 +46,6 @@ MAX_EVENTS = 2000
 """The number of events that the timeline retains."""
 FIRST_ANSWER_WAIT = 3.0
 """Seconds before a cluster that has never responded is reported as down. It may still be starting."""
-ELECTION_GRACE_PERIOD = 5.0
-"""Seconds that voters may disagree about the leader before the timeline reports it."""
 
 
 class Session:
@@ -110,7 +108,6 @@ class Session:
         self._published = self._latest
         self._agreed = self._latest
         """The state whose leader and quorum were last compared for the timeline."""
-        self._disagree_since: float | None = None
         self._replacement = ReplacementDetector()
         self._started = self._closed = False
         self._opened = False
@@ -439,13 +436,7 @@ class Session:
 
     def _last_agreed(self, state: ClusterState) -> ClusterState:
         """Return the state to compare leader and quorum with. During an election it is `state` itself."""
-        if _is_planned_outage(state):
-            return state
-        if voters_agree(state):
-            self._disagree_since = None
-        elif self._disagree_since is None:
-            self._disagree_since = state.taken_at
-        if self._disagree_since is not None and state.taken_at - self._disagree_since < ELECTION_GRACE_PERIOD:
+        if _is_planned_outage(state) or (state.pending and not voters_agree(state)):
             return state
         agreed, self._agreed = self._agreed, state
         return agreed

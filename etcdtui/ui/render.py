@@ -33,17 +33,7 @@ from etcdtui.model.views.tables import (
     status_columns,
 )
 from etcdtui.ui.headline import INTERRUPTED, Headline, headline
-from etcdtui.ui.spans import (
-    Line,
-    Span,
-    cut_words,
-    fitted,
-    joined,
-    spread,
-    width_of,
-    without_middle,
-    wrapped,
-)
+from etcdtui.ui.spans import Line, Span, cut_words, fitted, joined, spread, width_of, without_middle, wrapped
 
 STATE_STYLES = {
     State.LEADER: "leader",

@@ -21,7 +21,6 @@ from etcdtui.model.cluster import ClusterState, EndpointStatus, State
 from etcdtui.model.quorum import quorum_status
 from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import EndpointsProvider, target
-from etcdtui.runtime import session as sessions
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled
@@ -135,7 +134,8 @@ def another_leads(name: str) -> Callable[[ClusterState], bool]:
 def test_election_is_not_reported_as_leader_or_quorum_loss(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(sessions, "ELECTION_GRACE_PERIOD", 60)
+    monkeypatch.setattr("etcdtui.runtime.pending.ELECTION_TIMEOUT", 60)
+    monkeypatch.setattr("etcdtui.runtime.pending.FOLLOW_TIMEOUT", 60)
     cluster = make_cluster(tmp_path, 3)
     with contextlib.closing(cluster), watching(EndpointsProvider("test", cluster.urls)) as (session, watch):
         # The console is open while the members elect their first leader.

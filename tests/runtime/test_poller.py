@@ -159,7 +159,7 @@ def test_member_is_not_down_if_its_poll_was_cpu_starved() -> None:
         # The affinity applies only to this thread and the process it starts.
         os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
         with subprocess.Popen([sys.executable, "-Sc", spin]) as other:
-            poller._reader(url)()
+            poller._read_status(url)
             other.kill()
 
     poller._apis[url] = cast("EtcdReader", SimpleNamespace(status=handshake))

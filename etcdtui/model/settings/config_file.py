@@ -10,6 +10,8 @@ from collections.abc import Mapping
 from functools import cache, lru_cache
 from typing import Any
 
+import yaml
+
 from etcdtui.model.settings.etcd_config import as_yaml
 from etcdtui.model.settings.setting import FILE_KEYS, Setting
 from etcdtui.model.tls_settings import flatten_tls
@@ -29,8 +31,6 @@ def load(text: str) -> dict[str, Any]:
 
 def _read(text: str) -> tuple[dict[str, Any], Any]:
     """Return the values and the YAML node of the first document. etcd ignores any further documents."""
-    import yaml
-
     if len(text) > MAX_YAML_LENGTH:
         raise ValueError(f"more than {MAX_YAML_LENGTH >> 10} KiB")
     try:
@@ -53,8 +53,6 @@ def _read(text: str) -> tuple[dict[str, Any], Any]:
 
 def _count_nodes(node: Any, counts: dict[int, int]) -> int:
     """Count the values under a node, with aliases expanded. Raises ValueError if there are too many."""
-    import yaml
-
     if id(node) not in counts:
         # Start at the limit, so that a node that contains itself exceeds it.
         counts[id(node)] = MAX_YAML_NODES
@@ -71,8 +69,6 @@ def _count_nodes(node: Any, counts: dict[int, int]) -> int:
 
 @cache
 def _loader() -> Any:
-    import yaml
-
     class Loader(yaml.SafeLoader):
         """Treats tabs between tokens as spaces, like etcd's parser."""
 
@@ -139,7 +135,6 @@ def _text(value: Any) -> str:
 
 def dump(value: object) -> str:
     """Serialize to YAML, quoting strings that Go would read as another type, such as 12e45 and y."""
-    import yaml
 
     class Dumper(yaml.SafeDumper):
         """Quotes strings that look like numbers or booleans to Go."""

@@ -12,14 +12,7 @@ from etcdtui.model.quorum import transferee
 from etcdtui.model.space import space_of, spaces
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import parse_version, safe_defrag
-from etcdtui.ops.engine.executors import (
-    CALL_TIMEOUT,
-    EXECUTORS,
-    Context,
-    Lock,
-    executor,
-    report_progress,
-)
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, Lock, executor, report_progress
 from etcdtui.ops.engine.lock import candidates
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.maintenance.checks import NEGLIGIBLE_FREE_BYTES, NEGLIGIBLE_FREE_PERCENT, describe_reclaimed

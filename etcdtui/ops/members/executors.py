@@ -5,14 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Sequence
 
-from etcdtui.errors import (
-    DeadlineExceeded,
-    EtcdtuiError,
-    GuardRefused,
-    OutcomeUnknown,
-    Refused,
-    Unreachable,
-)
+from etcdtui.errors import DeadlineExceeded, EtcdtuiError, GuardRefused, OutcomeUnknown, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_transient
 from etcdtui.model.cluster import ClusterState, Member

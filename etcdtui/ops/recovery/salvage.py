@@ -26,10 +26,13 @@ from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step, with_guard
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import actions as recovery_actions
+from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.disk_space import space_checks
 from etcdtui.ops.recovery.executors import REVISION_BUMP
+from etcdtui.ops.recovery.member_files import work_directory
 from etcdtui.ops.recovery.restore_source import restore_source
+from etcdtui.ops.recovery.salvage_choice import NodeCopies
 from etcdtui.ops.recovery.steps import Pair
 from etcdtui.ops.recovery.v2_keys import plan_transfer
 from etcdtui.providers.base import Provider
@@ -101,10 +104,6 @@ def plan_salvage(request: Request) -> Plan:
 
 
 def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan:
-    from etcdtui.ops.recovery import salvage_file
-    from etcdtui.ops.recovery.member_files import work_directory
-    from etcdtui.ops.recovery.salvage_choice import NodeCopies
-
     provider, all_names = request.provider, [node.name for _, node in pairs]
     names = [named] if request.options.get("only") else list(dict.fromkeys((named, *all_names)))
     default_directory = snapshots.directory_for(request.state.name)
@@ -176,9 +175,6 @@ def _confirm(args: Args, context: Context) -> str:
     """Fail if a node has accepted writes since the review. Args: ``node``, ``revision``, ``keys``,
     ``directory`` for temporary files.
     """
-    from etcdtui.ops.recovery.member_files import work_directory
-    from etcdtui.ops.recovery.salvage_choice import NodeCopies
-
     with work_directory(Path(args["directory"])) as work:
         now = NodeCopies(context.provider, work).salvage(args["node"]).rescued
     figures = f"{sanitize(args['node'])} has {plural(now.keys, 'key')} at revision {now.revision}"

@@ -12,9 +12,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from etcdtui.errors import EtcdtuiError, NodeError
+from etcdtui.etcd.salvage.rescue import rescue_v2
+from etcdtui.etcd.salvage.v2 import V2Data
 from etcdtui.etcd.storage.database import BLOCK
 from etcdtui.etcd.storage.raft_snapshot import parse_snapshot
 from etcdtui.model.cluster import RunState
@@ -26,13 +27,11 @@ from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
+from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasOfflineTools, managed, offline_tools
 from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.orchestrated import Orchestrated
-
-if TYPE_CHECKING:
-    from etcdtui.etcd.salvage.v2 import V2Data
 
 _PATRONI = "if Patroni uses them, stop its replicas first, or a stale one can promote itself"
 _RESTORED = f"snap/{1:016x}-"
@@ -153,9 +152,6 @@ def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2
     Args:
         directory: for temporary files.
     """
-    from etcdtui.etcd.salvage.rescue import rescue_v2
-    from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
-
     source, results = managed(provider), []
     for node in nodes:
         if (files := source.data_files(node)).may_have_v2():

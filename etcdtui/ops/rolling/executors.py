@@ -7,13 +7,7 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import minor_version
-from etcdtui.ops.engine.executors import (
-    CALL_TIMEOUT,
-    Context,
-    Lock,
-    executor,
-    report_progress,
-)
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Lock, executor, report_progress
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.rolling.checks import leads
 from etcdtui.providers.capabilities import managed, offline_tools, on_hosts

@@ -15,9 +15,7 @@ from typing import Any
 from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import NodeError, ProviderError, file_errors, os_errors
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
-from etcdtui.model.formats import (
-    require_known_format,
-)
+from etcdtui.model.formats import require_known_format
 from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import minor_version

@@ -17,9 +17,7 @@ import psutil
 
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import Node, RunState
-from etcdtui.model.formats import (
-    require_known_format,
-)
+from etcdtui.model.formats import require_known_format
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts

@@ -15,12 +15,7 @@ from etcdtui.providers import sole_member
 from etcdtui.providers.data_dir import LocalFiles, inspect_survivor
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import JsonFile, locked
-from etcdtui.providers.local.data_dir import (
-    NOTE,
-    LocalArchive,
-    restore_tool,
-    start_settings,
-)
+from etcdtui.providers.local.data_dir import NOTE, LocalArchive, restore_tool, start_settings
 from etcdtui.providers.sole_member import RecoveryTools, SoleMember
 
 

@@ -14,9 +14,8 @@ from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, DataLoss, Route, RunState
-from etcdtui.providers.base import Provider
+from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.providers.orchestrated import Orchestrated
-from etcdtui.providers.unattended import UNATTENDED
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows

@@ -18,12 +18,7 @@ from etcdtui.model.health import Finding
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.text import plural, sanitize
 from etcdtui.polling import wait_until
-from etcdtui.providers.bootstrap import (
-    BootstrapStep,
-    PreflightResult,
-    Progress,
-    is_bootstrapped,
-)
+from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult, Progress, is_bootstrapped
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight, steps
 from etcdtui.providers.kube.bootstrap.manifests import Manifests

@@ -20,9 +20,7 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     KubeProviderBase,
     short_call,
 )
-from etcdtui.providers.kube.statefulset.resources import (
-    mentions_etcd,
-)
+from etcdtui.providers.kube.statefulset.resources import mentions_etcd
 from etcdtui.providers.kube.statefulset.spec import DATA_DIR, STOPPED_FROM, EtcdSet
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.orchestrated import RECOVER_HINT
