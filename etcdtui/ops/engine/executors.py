@@ -22,7 +22,7 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.audit import AuditLog
-from etcdtui.ops.engine.data_checks import check_start
+from etcdtui.ops.engine.data_checks import START_OTHERS, check_start
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.providers.base import Killable, Provider, StartStop
@@ -231,6 +231,9 @@ def killable(provider: Provider) -> Killable:
 def _start(args: Args, context: Context) -> str:
     """Start a node. Args: ``node``, ``raft_index`` (of outdated data that the operator has accepted)."""
     check = check_start(context.provider, context.state(), args["node"])
+    if check.problem and check.hint == START_OTHERS:
+        # The nodes that were just started may have formed a quorum since the last poll.
+        check = check_start(context.provider, context.settled(fresh=True), args["node"])
     accepted = check.overridable and check.accepted().get("raft_index") == args.get("raft_index", -1)
     if check.problem and not accepted:
         raise GuardRefused(check.problem, check.hint)
