@@ -1,4 +1,4 @@
-"""Decides what a cluster state is still waiting for. A failed attempt counts as finished."""
+"""Lists the results that a cluster state is still waiting for. A failed attempt counts as finished."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Delays one stage of discovery, and records what a new session then plans and diagnoses."""
+"""Delays one stage of discovery, and records the plans and findings of a new session."""
 
 import contextlib
 import re

@@ -81,7 +81,7 @@ def test_reviews_lead_with_the_keys_that_are_lost(tmp_path, monkeypatch):
         assert first_line("snapshot-save") == "a snapshot leaves out the 1 v2 key (/pg/config)"
         etcdctl(provider, "snapshot", "save", saved := str(tmp_path / "saved.db"))
         kill(provider, session, "n1")
-        monkeypatch.setattr("etcdtui.ops.recovery.member_files.node_etcd", no_etcd)
+        monkeypatch.setattr("etcdtui.ops.recovery.v2_keys.node_etcd", no_etcd)
         assert first_line("restore", snapshot=saved).startswith("1 v2 key (/pg/config) will be lost")
         assert "all of its data" not in str(prepare(session, "recover-quorum").steps)
         Path(provider.data_files("n1").path).rename(tmp_path / "gone")
