@@ -6,17 +6,18 @@ import os
 import re
 import signal
 import subprocess
-from dataclasses import replace
 
 import pytest
 
-from etcdtui.ops.certs import files, inventory, renew
+from etcdtui.ops.certs import files, renew
 from etcdtui.providers.certs.client import client_context
 from etcdtui.providers.certs.parse import load
+from etcdtui.providers.ssh.host.host import Host
 from tests.cli.command import Cli
 from tests.ops.certs.support import DAY, Authority, run
 from tests.providers.certs.support import crl, http_status
 from tests.providers.local.support import wait_until
+from tests.support.delays import delayed
 from tests.support.etcd import free_ports
 from tests.support.sshd import USER, keygen, sshds
 from tests.support.tools import etcd, release
@@ -219,16 +220,9 @@ def test_supplied_files_are_checked_before_the_first_step(cluster, tmp_path):
         assert cluster.root.joinpath(*file.name.split("-", 1)).read_text() == file.read_text()
 
 
-def test_ports_are_checked_if_the_hosts_were_not_probed_before_planning(cluster, monkeypatch):
-    def unprobed(row):
-        node = replace(row.node, client_urls=(), peer_urls=())
-        return replace(row, endpoint="https://127.0.0.1:1", member=None, node=node)
-
-    real = inventory.member_rows
-    monkeypatch.setattr(
-        inventory, "member_rows", lambda request: {name: unprobed(row) for name, row in real(request).items()}
-    )
-    output = cluster.certs("renew", "--yes")
+def test_ports_are_checked_if_the_hosts_are_probed_late(cluster):
+    with delayed(Host, "probe", seconds=4):
+        output = cluster.certs("renew", "--yes")
     served = " ".join(re.findall("a new handshake gets the new certificate at (.*)", output))
     assert all(f":{port}" in served for ports in cluster.ports.values() for port in ports), output
 
