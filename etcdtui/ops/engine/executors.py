@@ -23,8 +23,10 @@ from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.data_checks import START_OTHERS, check_start
+from etcdtui.ops.engine.guards import is_in_transition
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args, Step
+from etcdtui.polling import attempts
 from etcdtui.providers.base import Killable, Provider, StartStop
 from etcdtui.providers.orchestrated import orchestrated
 
@@ -231,9 +233,12 @@ def killable(provider: Provider) -> Killable:
 def _start(args: Args, context: Context) -> str:
     """Start a node. Args: ``node``, ``raft_index`` (of outdated data that the operator has accepted)."""
     check = check_start(context.provider, context.state(), args["node"])
-    if check.problem and check.hint == START_OTHERS:
-        # The nodes that were just started may have formed a quorum since the last poll.
-        check = check_start(context.provider, context.settled(fresh=True), args["node"])
+    # The nodes that were just started may be forming a quorum, whose member list can be trusted.
+    for _ in attempts(CALL_TIMEOUT, 0.2) if check.problem and check.hint == START_OTHERS else ():
+        state = context.settled(fresh=True)
+        check = check_start(context.provider, state, args["node"])
+        if not check.problem or check.overridable or not is_in_transition(state):
+            break
     accepted = check.overridable and check.accepted().get("raft_index") == args.get("raft_index", -1)
     if check.problem and not accepted:
         raise GuardRefused(check.problem, check.hint)
