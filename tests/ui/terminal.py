@@ -47,7 +47,7 @@ class Terminal:
         command_read, self._command = os.pipe()
         self._reply, reply_write = os.pipe()
         env = {**os.environ, "TERM": "xterm-256color", "COLORTERM": "truecolor", "TEXTUAL_ANIMATIONS": "none"}
-        for name in ("NO_COLOR", "TMUX"):
+        for name in ("COLUMNS", "LINES", "NO_COLOR", "TMUX"):
             env.pop(name, None)
         argv = [sys.executable, "-m", module, str(command_read), str(reply_write), *args]
         self.process = subprocess.Popen(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shlex
 import signal
 import socket
@@ -232,7 +233,7 @@ def test_process_without_a_run_file_is_adopted_before_it_listens(tmp_path: Path)
         argv = shlex.split(provider.describe_start("n1"))
         provider.stop_node("n1", 10)
         # etcd reads its configuration first, so a FIFO blocks it until the test writes the file.
-        flags = argv[1 : -len(QUICK)]
+        flags = [word for word in argv[1 : -len(QUICK)] if not re.match(r"--[\w-]+=", word)]
         settings = json.dumps({flag[2:]: value for flag, value in zip(flags[::2], flags[1::2], strict=True)})
         pipe = tmp_path / "configuration"
         os.mkfifo(pipe)
