@@ -415,7 +415,8 @@ _GO = re.compile(
 )
 
 
-_RUN_START = re.compile(r'"msg":"Running: "|etcdmain: etcd Version: ')
+# Under systemd, etcd 3.4 logs to the journal without a prefix.
+_RUN_START = re.compile(r'"msg":"Running: "|(?:^|etcdmain: )etcd Version: ')
 EXIT_LOG_LINES = 1000
 """The number of log lines to search for an exit reason. A panic is followed by long stack traces."""
 

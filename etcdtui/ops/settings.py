@@ -14,6 +14,7 @@ from etcdtui.config import writer
 from etcdtui.config.profiles import Profile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, NodeError, UsageError
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.errors import last_run
 from etcdtui.model import metrics
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.facts import MemberSettings
@@ -75,10 +76,9 @@ def running_quota(row: EndpointRow, reader: Callable[[str], EtcdReader] | None) 
 def _logged_values(provider: Provider, node: str) -> dict[str, str]:
     """Return the settings that etcd logged at its last start, if that line is still near the end."""
     with contextlib.suppress(EtcdtuiError, ValueError):
-        for line in reversed(provider.log_tail(node, LOG_LINES) if isinstance(provider, HasLogs) else ()):
-            if "etcdmain: etcd Version" in line:
-                # etcd 3.4's default logger omits the settings, so any earlier line is from another process.
-                break
+        lines = provider.log_tail(node, LOG_LINES) if isinstance(provider, HasLogs) else ()
+        # etcd 3.4's default logger omits the settings, and an earlier run must not be taken for this one.
+        for line in reversed(last_run(lines)):
             if '"starting an etcd server"' in line:
                 fields = json.loads(line[line.index("{") :])
                 return {name: str(value).lower() for name, value in fields.items()}
