@@ -7,7 +7,9 @@ from types import SimpleNamespace
 
 import pytest
 
+from etcdtui.errors import UsageError
 from etcdtui.ops.engine.action import Request
+from etcdtui.providers.endpoints import target
 from etcdtui.runtime.session import Session
 
 RECIPE_NAMES = {
@@ -41,3 +43,8 @@ def test_cluster_state_keeps_its_old_name_for_planners_and_executors():
     session = Session(provider, profile="demo")
     assert session.snapshot() is session.state()
     assert Request(session.state(), provider).snapshot is session.state()
+
+
+def test_invalid_target_still_raises_a_usage_error():
+    with pytest.raises(UsageError):
+        target("ftp://host:1")
