@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery check lint bench mutants chaos soak test-matrix lab-hosts lab-kube tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kubeadm check lint bench mutants chaos soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -53,12 +53,17 @@ test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "(slow or long) and not hosts and not kube"
 	$(MAKE) --no-print-directory test-discovery
 	$(BIN)/python -m pytest -m "hosts and not discovery"
+	$(MAKE) --no-print-directory test-kubeadm
 	$(BIN)/python -m pytest -m kube -n 3 --dist loadfile --ignore $(RESTARTS_API_SERVER)
 	$(BIN)/python -m pytest $(RESTARTS_API_SERVER)
 
 # The host tests that discover hosts over SSH, in a network namespace without a default route. Needs root.
 test-discovery: $(DEV) lab-hosts
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts and discovery $(ONLY)" tests/labs/hosts'
+
+# The tests on control planes made by kubeadm, in such a namespace too. Needs root. One file: make test-kubeadm TESTS=FILE
+test-kubeadm: lab-kubeadm
+	HOSTS_LAB=kadm unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts $(ONLY)" $(or $(TESTS),tests/labs/kubeadm)'
 
 # Bootstrap with every pair of size, discovery method, TLS mode, user and etcd version, in both labs. About 20 minutes.
 test-matrix: $(DEV) tools lab-hosts lab-kube
@@ -101,6 +106,10 @@ lab-hosts: $(DEV)
 # Compile the Kubernetes 1.36 that tests/labs/kube starts. Needs root on Debian, and takes about six minutes.
 lab-kube: $(DEV)
 	$(BIN)/python -m tests.labs.kube build
+
+# Build the hosts and images that tests/labs/kubeadm boots. Needs root on Debian, and micromamba for kubeadm.
+lab-kubeadm: $(DEV) tools lab-hosts
+	$(BIN)/python -m tests.labs.kubeadm build
 
 # Record the README's screenshots on a real cluster.
 pictures: $(DEV)

@@ -38,6 +38,12 @@ def can_run() -> str:
     return ""
 
 
+def is_isolated() -> bool:
+    """Return whether this network namespace has no default route."""
+    routes = Path("/proc/net/route")
+    return routes.exists() and all(line.split()[1] != "00000000" for line in routes.read_text().splitlines())
+
+
 def build() -> Path:
     """Return the base tree, building it if needed. That takes about a minute and 300 MB."""
     CACHE.mkdir(parents=True, exist_ok=True)

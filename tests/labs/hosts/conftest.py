@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 
-from tests.labs.hosts.base import can_run
+from tests.labs.hosts.base import can_run, is_isolated
 from tests.labs.hosts.clusters import MIXED, LabCluster
 from tests.labs.hosts.lab import Lab, ready
 from tests.support.tools import missing
@@ -28,12 +27,8 @@ DISCOVERING = {
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
     """If discovery regresses, it dials private addresses directly. Those must not leave this machine."""
-    if item.get_closest_marker("discovery"):
-        routes = Path("/proc/net/route")
-        if not routes.exists() or any(
-            line.split()[1] == "00000000" for line in routes.read_text().splitlines()
-        ):
-            missing("a network namespace without a default route", "run make test-discovery")
+    if item.get_closest_marker("discovery") and not is_isolated():
+        missing("a network namespace without a default route", "run make test-discovery")
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -31,7 +31,7 @@ version = 2
 """
 
 # The unit as installed by the kubelet and kubeadm packages.
-_UNIT = """\
+UNIT = """\
 [Unit]
 Description=kubelet: The Kubernetes Node Agent
 Documentation=https://kubernetes.io/docs/
@@ -39,7 +39,7 @@ Wants=network-online.target
 After=network-online.target
 
 [Service]
-ExecStart=/usr/bin/kubelet $KUBELET_CONFIG_ARGS
+ExecStart=/usr/bin/kubelet $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS
 Restart=always
 StartLimitInterval=0
 RestartSec=10
@@ -54,16 +54,16 @@ Environment="KUBELET_CONFIG_ARGS=ARGUMENTS"
 ExecStartPre=/bin/sh /usr/local/lib/before-kubelet
 """
 
-_ROOT = f"{LAB}-NAME-kubelet"
+CGROUP_ROOT = f"{LAB}-NAME-kubelet"
 """A separate cgroup root per machine. Machines may share cgroup trees, and a kubelet kills unknown pods."""
 
-_PREPARE = f"""\
+PREPARE = f"""\
 # A machine has these read-only.
 for tree in /sys/fs/cgroup/*/; do
     mount -o remount,rw,bind $tree
-    mkdir -p $tree/{_ROOT}
+    mkdir -p $tree/{CGROUP_ROOT}
     for file in cpuset.cpus cpuset.mems; do
-        [ ! -e $tree/$file ] || cat $tree/$file > $tree/{_ROOT}/$file
+        [ ! -e $tree/$file ] || cat $tree/$file > $tree/{CGROUP_ROOT}/$file
     done
 done
 # The kernel's log is not for machines: here nothing ever comes.
@@ -78,11 +78,9 @@ for each in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/pani
 done
 """
 
-_CONFIG = {
+CONFIG = {
     "apiVersion": "kubelet.config.k8s.io/v1beta1",
     "kind": "KubeletConfiguration",
-    "authentication": {"anonymous": {"enabled": False}, "webhook": {"enabled": False}},
-    "authorization": {"mode": "AlwaysAllow"},
     "containerRuntimeEndpoint": "unix:///run/containerd/containerd.sock",
     "cgroupDriver": "cgroupfs",
     "failCgroupV1": False,
@@ -92,6 +90,10 @@ _CONFIG = {
     "evictionHard": {"memory.available": "100Mi", "nodefs.available": "1%", "imagefs.available": "1%"},
     "imageGCHighThresholdPercent": 100,
     "imageGCLowThresholdPercent": 99,
+}
+_STANDALONE = {
+    "authentication": {"anonymous": {"enabled": False}, "webhook": {"enabled": False}},
+    "authorization": {"mode": "AlwaysAllow"},
 }
 
 START = """
@@ -122,14 +124,14 @@ def put(machine: Machine, config_file: str, folder: str, names: Mapping[str, str
     install(machine, "containerd")
     shutil.copy(program, machine.root / "usr/bin/kubelet")
     copy_images(machine, {images.PAUSE: images.PAUSE, **names})
-    config = _CONFIG | {"cgroupRoot": "/" + _ROOT.replace("NAME", machine.name)}
+    config = CONFIG | _STANDALONE | {"cgroupRoot": "/" + CGROUP_ROOT.replace("NAME", machine.name)}
     if not flag:
         config["staticPodPath"] = folder
     as_yaml = config_file.endswith(".yaml")
     machine.write(config_file, yaml.safe_dump(config) if as_yaml else json.dumps(config, indent=2))
     machine.write("/etc/containerd/config.toml", _CONTAINERD)
-    machine.write("/usr/local/lib/before-kubelet", _PREPARE.replace("NAME", machine.name))
-    machine.write("/etc/systemd/system/kubelet.service", _UNIT)
+    machine.write("/usr/local/lib/before-kubelet", PREPARE.replace("NAME", machine.name))
+    machine.write("/etc/systemd/system/kubelet.service", UNIT)
     arguments = f"--config={config_file}" + (f" {flag}={folder}" if flag else "")
     machine.write("/etc/systemd/system/kubelet.service.d/lab.conf", _DROP_IN.replace("ARGUMENTS", arguments))
 

@@ -55,9 +55,9 @@ class Lab:
     a password) and ``nosudo``. Each password is the account name followed by ``-secret``.
     """
 
-    def __init__(self) -> None:
-        self.machines = {m.name: m for m in MACHINES}
-        self.jump, self.nodes, self.spare = JUMP, NODES, SPARE
+    def __init__(self, hosts: tuple[Machine, ...] = (*NODES, SPARE)) -> None:
+        self.machines = {m.name: m for m in (JUMP, *hosts)}
+        self.jump, self.nodes, self.spare = JUMP, hosts[: len(NODES)], SPARE
         self.ssh_config = RUN / "ssh_config"
         self.key = RUN / "id_ed25519"
         self.known_hosts = RUN / "known_hosts"
@@ -67,7 +67,8 @@ class Lab:
 
     def up(self) -> None:
         """Boot the machines unless they are already running, and wait until every sshd responds."""
-        if all(m.pid for m in MACHINES):
+        machines = list(self.machines.values())
+        if all(m.pid for m in machines):
             # If a test left machines frozen or broken, fall through and recreate them.
             with contextlib.suppress(RuntimeError):
                 self.wait_ssh(timeout=5)
@@ -82,12 +83,12 @@ class Lab:
             sh("ip", "link", "set", bridge, "up")
         sh("ip", "address", "add", GATEWAY, "dev", OUTER)
         with ThreadPoolExecutor(len(MACHINES)) as pool:
-            list(pool.map(lambda m: m.prepare(public, hosts), MACHINES))
-            list(pool.map(Machine.boot, MACHINES))
-            list(pool.map(Machine.connect, MACHINES))
+            list(pool.map(lambda m: m.prepare(public, hosts), machines))
+            list(pool.map(Machine.boot, machines))
+            list(pool.map(Machine.connect, machines))
         keys = [
             f"{m.nics[0].address.split('/')[0]} " + (m.root / "etc/ssh/ssh_host_ed25519_key.pub").read_text()
-            for m in MACHINES
+            for m in machines
         ]
         self.known_hosts.write_text("".join(keys))
         self.ssh_config.write_text(SSH_CONFIG.format(run=RUN))
@@ -96,7 +97,7 @@ class Lab:
     def wait_ssh(self, *names: str, timeout: float = 30) -> None:
         """Wait until sshd responds on these machines (default: all), as seen from the jump host."""
         deadline = time.monotonic() + scaled_timeout(timeout)
-        for machine in [self[name] for name in names] or list(MACHINES):
+        for machine in [self[name] for name in names or self.machines]:
             while not self._answers(machine):
                 if time.monotonic() > deadline:
                     raise RuntimeError(f"{machine.name}: no sshd answers after {timeout:g} s")

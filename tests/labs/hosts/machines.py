@@ -14,6 +14,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from etcdtui.polling import wait_until
 from tests.labs.hosts import old_tools
 from tests.labs.hosts.base import BASE, CACHE, releases
 from tests.support.timeouts import scaled_timeout
@@ -55,10 +56,14 @@ class Machine:
     Args:
         name: the hostname. The container's name is the same, prefixed with the lab's name.
         nics: the first is named ``host0``, and an optional second one ``inner0``.
+        layer: a directory whose files are added to the base tree. Defaults to the etcd releases.
+        volumes: directories that are not on the overlay, so that they can hold other overlays.
     """
 
     name: str
     nics: tuple[Nic, ...]
+    layer: Path | None = None
+    volumes: tuple[str, ...] = ()
 
     @property
     def home(self) -> Path:
@@ -73,12 +78,17 @@ class Machine:
     def address(self) -> str:
         return self.nics[0].address.split("/")[0]
 
+    def mount(self) -> None:
+        for part in ("upper", "work", "root", *(f"volumes{path}" for path in self.volumes)):
+            (self.home / part).mkdir(parents=True, exist_ok=True)
+        options = (
+            f"lowerdir={self.layer or releases()}:{BASE},upperdir={self.home}/upper,workdir={self.home}/work"
+        )
+        sh("mount", "-t", "overlay", "overlay", "-o", options, str(self.root))
+
     def prepare(self, authorized_keys: str, hosts: str) -> None:
         """Mount the overlay and write this machine's own files. `hosts` contains lines for /etc/hosts."""
-        for part in ("upper", "work", "root"):
-            (self.home / part).mkdir(parents=True)
-        options = f"lowerdir={releases()}:{BASE},upperdir={self.home / 'upper'},workdir={self.home / 'work'}"
-        sh("mount", "-t", "overlay", "overlay", "-o", options, str(self.root))
+        self.mount()
         etc = self.root / "etc"
         (etc / "hostname").write_text(f"{self.name}\n")
         (etc / "machine-id").write_text(hashlib.md5(self.name.encode()).hexdigest() + "\n")
@@ -129,6 +139,7 @@ class Machine:
             "--register=no", "--keep-unit", f"--machine={LAB}-{self.name}", "--console=pipe",
             "--system-call-filter=@keyring",  # required by docker
             *(f"--network-veth-extra={LAB}-{self.name}-i:inner0" for _ in others),
+            *(f"--bind={self.home}/volumes{path}:{path}" for path in self.volumes),
         ]  # fmt: skip
         with (self.home / "console.log").open("ab") as log:
             nspawn = subprocess.Popen(
@@ -166,14 +177,14 @@ class Machine:
             raise RuntimeError(f"{self.name} does not run")
         return int(children[0])
 
-    def run(self, *argv: str, check: bool = True, stdin: str = "") -> str:
+    def run(self, *argv: str, check: bool = True, stdin: str = "", timeout: float = 60) -> str:
         """Run a command in the machine as root and return its stdout.
 
         Bypasses SSH and the old-tool wrappers.
         """
         done = subprocess.run(
             ["nsenter", "-t", str(self.init()), "-a", *argv], env={**os.environ, "PATH": _PATH},
-            input=stdin, capture_output=True, text=True, check=False, timeout=60,
+            input=stdin, capture_output=True, text=True, check=False, timeout=timeout,
         )  # fmt: skip
         if check and done.returncode:
             raise RuntimeError(f"{self.name}: {' '.join(argv)}: {done.stderr.strip() or done.stdout.strip()}")
@@ -226,16 +237,18 @@ class Machine:
                 with contextlib.suppress(ChildProcessError):
                     os.waitpid(pid, os.WNOHANG)
                 time.sleep(0.05)
-        for group in self.cgroups:
-            for inner in sorted(group.rglob("*/"), reverse=True):
-                with contextlib.suppress(OSError):
-                    inner.rmdir()
-            with contextlib.suppress(OSError):
-                group.rmdir()
+        # Processes exit some time after systemd-nspawn. Their leftover cgroups would stall the next kubelet.
+        wait_until(self._remove_cgroups, scaled_timeout(timeout), 0.05)
         # The kernel removes the interfaces only some time after the last process exits, which would break a
         # reboot.
         for name in self._interfaces():
             sh("ip", "link", "delete", name, check=False)
+
+    def _remove_cgroups(self) -> bool:
+        groups = [*self.cgroups, *Path("/sys/fs/cgroup").glob(f"*/{LAB}-{self.name}-kubelet")]
+        for group in groups:
+            sh("find", str(group), "-depth", "-type", "d", "-delete", check=False)
+        return not any(group.exists() for group in groups)
 
     def remove(self) -> None:
         """Unmount and delete the overlay. The machine must be stopped."""

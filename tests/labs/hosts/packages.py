@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import fcntl
 import subprocess
+from pathlib import Path
 
 from tests.labs.hosts.base import BASE, CACHE
 from tests.labs.hosts.machines import Machine
@@ -21,8 +22,8 @@ STORAGE = (
 """podman's default storage driver does not work on a machine's overlay file system."""
 
 
-def install(machine: Machine, *packages: str) -> None:
-    """Unpack packages and their dependencies, without running maintainer scripts or starting anything."""
+def download(*packages: str) -> Path:
+    """Download packages and their dependencies unless they are cached, and return their directory."""
     archives = CACHE / "-".join(("packages", *packages))
     (archives / "partial").mkdir(parents=True, exist_ok=True)
     with (CACHE / "lock").open("w") as lock:
@@ -33,10 +34,21 @@ def install(machine: Machine, *packages: str) -> None:
             argv = ["apt-get", "-y", "-q", "--no-install-recommends", "--download-only", *options]
             subprocess.run([*argv, "install", *packages], check=True, stdout=subprocess.DEVNULL)
             (archives / "complete").touch()
+    return archives
+
+
+def unpack(root: Path, *packages: str) -> None:
+    """Unpack packages and their dependencies, without running maintainer scripts."""
+    archives = download(*packages)
     # Keep the machine's /bin and /lib, which are symlinks.
-    unpack = 'for each in "$1"/*.deb; do dpkg-deb --fsys-tarfile "$each" |'
-    script = f'{unpack} tar -x --keep-directory-symlink -C "$2" || exit 1; done'
-    subprocess.run(["sh", "-c", script, "sh", str(archives), str(machine.root)], check=True)
+    loop = 'for each in "$1"/*.deb; do dpkg-deb --fsys-tarfile "$each" |'
+    script = f'{loop} tar -x --keep-directory-symlink -C "$2" || exit 1; done'
+    subprocess.run(["sh", "-c", script, "sh", str(archives), str(root)], check=True)
+
+
+def install(machine: Machine, *packages: str) -> None:
+    """Unpack packages on a running machine and configure them for the lab, without starting anything."""
+    unpack(machine.root, *packages)
     machine.write("/etc/containers/storage.conf", STORAGE)
     machine.write("/etc/containers/containers.conf", CONTAINERS)
     if {"docker.io", "containerd"} & {*packages}:

@@ -49,7 +49,7 @@ def make(s: Settings) -> None:
         archive.image([PAUSE], [archive.layer({"pause": s.bin_dir / "pause"})], "/pause")
         archive.image(["localhost/busybox:latest"], [shell], "/bin/sh")
         for version in versions:
-            etcd = archive.layer(_etcd(FOLDER / version))
+            etcd = archive.layer(etcd_files(FOLDER / version))
             archive.image([name(version, shell=False)], [etcd], "etcd")
             more = [AS_IN_THE_WILD] if version == DEBIAN else []
             archive.image([name(version), *more], [etcd, shell], "etcd")
@@ -75,7 +75,7 @@ def containerd(s: Settings, *words: str) -> None:
     subprocess.run([*ctr, *words], check=True, stdout=subprocess.DEVNULL)
 
 
-def _etcd(folder: Path) -> dict[str, Path]:
+def etcd_files(folder: Path) -> dict[str, Path]:
     """Return the etcd binaries and the shared libraries that Debian's build needs."""
     programs = sorted(folder.glob("etcd*"))
     return {f"usr/local/bin/{p.name}": p for p in programs} | libraries(programs)
