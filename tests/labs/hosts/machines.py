@@ -245,7 +245,18 @@ class Machine:
             sh("ip", "link", "delete", name, check=False)
 
     def _remove_cgroups(self) -> bool:
-        groups = [*self.cgroups, *Path("/sys/fs/cgroup").glob(f"*/{LAB}-{self.name}-kubelet")]
+        # In the hierarchies that systemd does not use, the kubelet's cgroup is below its starter's.
+        kubelet = (
+            "-name",
+            f"{LAB}-{self.name}-kubelet",
+            "-print",
+            "-prune",
+            "-o",
+            "-name",
+            "kubepods",
+            "-prune",
+        )
+        groups = [*self.cgroups, *map(Path, sh("find", "/sys/fs/cgroup", *kubelet, check=False).splitlines())]
         for group in groups:
             sh("find", str(group), "-depth", "-type", "d", "-delete", check=False)
         return not any(group.exists() for group in groups)
