@@ -183,10 +183,11 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
             state=session.state(),
             steps_done=result.steps_done,
             overridable=result.overridable,
+            next_steps=result.next_steps,
             **details,
         )
     elif result.outcome is Outcome.DONE:
-        print(f"done: {sanitize(result.message)}")
+        print(f"done: {sanitize(result.message)}", *(f"next: {task}" for task in result.next_steps), sep="\n")
     if result.outcome is not Outcome.DONE:
         print_error(f"{result.outcome.value}: {sanitize(result.message)}{_hint(result)}")
     if result.outcome is Outcome.CANCELLED and stop.number:

@@ -76,6 +76,7 @@ def print_outcome(
         "steps": len(plan.steps) if plan is not None else 0,
         "steps_done": steps_done,
         "overridable": overridable,
+        "next_steps": [],
         **_ids_as_text(more, ids),
     }
     print_json(value)

@@ -353,7 +353,7 @@ _READ_ONLY_CALLS = (
     "nodes", "log_tail", "log_from", "log_follow", "log_previous", "on_change", "new_events", "note",
     "findings", "check_permissions", "profile_keys", "place", "credential_files", "renew_credentials",
     "connect_now", "discover", "use_timeout",
-    "node_config", "tls_layout", "running_settings",
+    "node_config", "tls_layout", "running_settings", "dependents",
 )  # fmt: skip
 
 

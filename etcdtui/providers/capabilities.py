@@ -17,6 +17,7 @@ from etcdtui.providers.node_files import FileEdit, HasNodeFiles
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
+    from etcdtui.model.dependents import Dependent
     from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.sole_member import SoleMember
 
@@ -252,6 +253,45 @@ class HasHosts(Protocol):
 
     def kubeadm_renew(self, node: str, name: str) -> None:
         """Run ``kubeadm certs renew NAME``."""
+
+
+@runtime_checkable
+class HasDependents(Protocol):
+    """A provider that knows clients of its members and can check them, in read-only mode too."""
+
+    def dependents(self, node: str) -> tuple[Dependent, ...]:
+        """Find the dependents of a node and check their readiness now."""
+
+
+@runtime_checkable
+class ControlsDependents(HasDependents, Protocol):
+    """A provider that can restart the dependents that have `Dependent.can_restart`."""
+
+    def start_dependents(self, node: str) -> str:
+        """Start the crashed dependents now, without the back-off of their service manager."""
+
+    def describe_restart_dependents(self, node: str) -> str:
+        """Describe `restart_dependents`."""
+
+    def restart_dependents(self, node: str) -> str:
+        """Restart the dependents. They may not be ready yet on return."""
+
+    def describe_reset_dependents(self, node: str) -> str:
+        """Describe `reset_dependents`."""
+
+    def reset_dependents(self, node: str) -> str:
+        """Restart the dependents and their own clients on the node, while etcd is stopped.
+
+        Returns once the old processes are gone.
+        """
+
+    def tasks_after_rebuild(self, node: str, lost: Sequence[str]) -> tuple[str, ...]:
+        """Return instructions for the operator after a restore or recovery.
+
+        Args:
+            node: a node of the new cluster that has dependents.
+            lost: names of the members whose hosts cannot be reached.
+        """
 
 
 def is_managed(provider: Provider) -> bool:

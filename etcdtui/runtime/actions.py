@@ -16,8 +16,9 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.topology import moved
-from etcdtui.ops import nodes
+from etcdtui.ops import dependents, nodes
 from etcdtui.ops.backups import files as snapshot_copies
+from etcdtui.ops.dependent_plans import with_dependents
 from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
@@ -40,7 +41,8 @@ _SEVERITY = {
 }
 
 
-_CHECKING = {"restore.rehearse", "node.require-data"}
+_AUXILIARY = {"restore.rehearse", "node.require-data", dependents.WAIT, dependents.RESTART, dependents.RESET}
+"""Steps that a plan saved by an earlier release may lack."""
 _REPLACING_VERBS = frozenset({"node.restore", "data.copy"})
 _RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-all", "stop-all"})
 _REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
@@ -49,7 +51,7 @@ _REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
 
 def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
     """Return the changes that a plan makes. Titles and checks are omitted: they differ between releases."""
-    changing = (step for step in plan.steps if step.verb not in _CHECKING and not only_reads([step]))
+    changing = (step for step in plan.steps if step.verb not in _AUXILIARY and not only_reads([step]))
     return [(step.verb, step.args.get("node"), step.args.get("member")) for step in changing]
 
 
@@ -129,6 +131,7 @@ class ActionService:
         if action_id in _REBUILDING_ACTIONS:
             state = session.check_data(state, "planning")
         plan = action.plan(replace(request, state=state, reader=session.reader, scan=session.scan))
+        plan = with_dependents(plan, session.provider, state)
         if action_id not in _REBUILDING_ACTIONS:
             self._check_data(plan, state)
         public = engine_action.without_secret_values(action, values)
@@ -335,6 +338,7 @@ class ActionService:
         rest = resume.finish_plan(interrupted, state, uuid.uuid4().hex[:12])
         rest = nodes.stopped_first(rest, state, self._session.provider)
         rest = check_resumed(rest, self._session.provider, state)
+        rest = with_dependents(rest, self._session.provider, state, interrupted.executed)
         self._check_data(rest, state)
         return guard_resume(rest, interrupted, self._session.provider)
 
@@ -350,6 +354,7 @@ class ActionService:
         key = (self._lock or ChangeLock()).key
         undo = resume.undo_plan(interrupted, state, uuid.uuid4().hex[:12])
         undo = nodes.stopped_first(undo, state, self._session.provider)
+        undo = with_dependents(undo, self._session.provider, state)
         self._check_data(undo, state)
         return guard_undo(undo, interrupted, state, self._session.provider, key)
 

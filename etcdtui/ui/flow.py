@@ -268,9 +268,9 @@ class ActionFlow:
     def _finished(self, panel: ProgressPanel, result: Result, before: ClusterState) -> None:
         self._busy = False
         self.running = None
-        if offer := self._offer_after(result):
+        if (offer := self._offer_after(result)) or result.next_steps:
             self._app.main.interrupted = ""
-            panel.finish(result, offer.action)
+            panel.finish(result, offer.action if offer else "")
         elif str(result.outcome) == "done" and self._app.screen is panel:
             # Clear the notice. If another plan is interrupted, the periodic check shows it again.
             self._app.main.interrupted = ""
@@ -280,7 +280,7 @@ class ActionFlow:
         else:
             panel.finish(result)
         # Stay open after a failure, so that the user sees it even though they asked to quit.
-        if self._leaving and str(result.outcome) in ("done", "cancelled"):
+        if self._leaving and str(result.outcome) in ("done", "cancelled") and not result.next_steps:
             self._app.leave()
         self._leaving = False
         if self._on_result is not None:

@@ -77,6 +77,11 @@ class Step:
         return self.undo if self.args.get("own", True) else None
 
 
+AFTERWARDS = "next: "
+"""Prefix of the `Plan.consequences` that are left to the operator. They become `Result.next_steps`."""
+NEXT_STEPS = "next_steps"
+"""The argument in which an executor adds to `Result.next_steps`; see `executors.Changed`."""
+
 WAIT_CALL = "Maintenance.Status of every endpoint"
 """The `Step.call` of a step that only waits for its verification."""
 
@@ -204,6 +209,8 @@ class Result:
     """For REFUSED: whether the operator may override it by typing the cluster's name."""
     loses_data: bool = False
     """For REFUSED: whether the plan runs only if the operator accepts a loss of data."""
+    next_steps: tuple[str, ...] = ()
+    """For DONE: the tasks that are left to the operator, safe to print on a terminal."""
 
 
 FORMAT = 2

@@ -18,13 +18,13 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine import executors, guards
 from etcdtui.ops.engine.action import member_ids
-from etcdtui.ops.engine.plan import WAIT_CALL, Args, Check, Plan, Step, bind_member, wait_step
+from etcdtui.ops.engine.plan import AFTERWARDS, WAIT_CALL, Args, Check, Plan, Step, bind_member, wait_step
 from etcdtui.ops.engine.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
 
 _REBUILDS = ("restore", "recover-quorum", "salvage")
 _SAVES = {"snapshot.save", "backup.save"}
-_NOTHING_TO_UNDO = {"restore.rehearse", "node.require-data", "v2.save"}
+_NOTHING_TO_UNDO = {"restore.rehearse", "node.require-data", "v2.save", "dependents.wait", "dependents.reset"}
 """Steps that need a lock but leave nothing to undo."""
 _NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.switch")
 """Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
@@ -84,6 +84,14 @@ class InterruptedPlan:
     def _marked(self) -> tuple[tuple[Step, StepStatus], ...]:
         pairs = zip(self.entry.plan.steps, self.entry.states, strict=True)
         return tuple((step, state.mark) for step, state in pairs)
+
+
+def archive_task(result: str) -> str:
+    """Return the line of `Result.next_steps` for the result of ``data.shelve``; empty without data."""
+    node, _, path = result.partition(": its data is in ")
+    return (
+        f"the old data of {node} is archived in {path}; delete it once you no longer need it" if path else ""
+    )
 
 
 def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
@@ -249,7 +257,11 @@ def _skip_to_new_cluster(interrupted: InterruptedPlan, state: ClusterState) -> I
         if step.verify is not None and step.verify.name == "cluster-founded":
             if not run_check(step.verify, state).done:
                 break
-            done = (replace(step_state, mark=StepStatus.DONE) for step_state in states[:number])
+            # Whoever started the nodes may not have restarted their dependents.
+            done = (
+                old if earlier.verb == "dependents.reset" else replace(old, mark=StepStatus.DONE)
+                for earlier, old in zip(steps, states[:number], strict=False)
+            )
             return replace(interrupted, entry=replace(interrupted.entry, states=(*done, *states[number:])))
     return interrupted
 
@@ -282,12 +294,14 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         *steps,
     ]
     gone = guards.removed_by((*interrupted.done, *happened))
+    has_tasks = any(line.startswith(AFTERWARDS) for line in plan.consequences)
+    archives = [AFTERWARDS + task for task in map(archive_task, interrupted.archived) if task and has_tasks]
     return replace(
         plan,
         id=plan_id,
         title=f"finish: {plan.title.removeprefix('finish: ')}",
         steps=tuple(steps),
-        consequences=(*_progress_summary(interrupted), *plan.consequences),
+        consequences=(*_progress_summary(interrupted), *plan.consequences, *archives),
         member_ids=tuple(mid for mid in plan.member_ids if mid not in gone),
         members=member_ids(state),
         origin=interrupted.id,

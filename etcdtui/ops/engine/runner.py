@@ -47,8 +47,9 @@ from etcdtui.ops.engine.executors import (
     reporting_to,
 )
 from etcdtui.ops.engine.lock import HeldLock, held
-from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step, bind_member
+from etcdtui.ops.engine.plan import AFTERWARDS, NEXT_STEPS, Check, Outcome, Plan, Result, Step, bind_member
 from etcdtui.ops.engine.plan_log import PlanLog
+from etcdtui.ops.engine.resume import archive_task
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.providers.timeouts import extended_timeouts
@@ -161,6 +162,22 @@ def run(
         return Result(plan, Outcome.REFUSED, str(error))
 
 
+def _success(plan: Plan, results: Sequence[str]) -> Result:
+    """Return the result of a finished plan, given the result of each step."""
+    verbs = [step.verb for step in plan.steps]
+    # The wait for dependents says nothing about etcd, so the result of the step before it is kept.
+    shown = results[-2:] if verbs[-1:] == ["dependents.wait"] else results[-1:]
+    tasks = [task for step in plan.steps for task in step.args.get(NEXT_STEPS, ())]
+    tasks += [line.removeprefix(AFTERWARDS) for line in plan.consequences if line.startswith(AFTERWARDS)]
+    if tasks:
+        tasks += [
+            archive_task(text) for verb, text in zip(verbs, results, strict=True) if verb == "data.shelve"
+        ]
+    message = "; ".join(shown) if results else "there was nothing to do"
+    next_steps = tuple(dict.fromkeys(map(sanitize, filter(None, tasks))))
+    return Result(plan, Outcome.DONE, message, len(results), next_steps=next_steps)
+
+
 @dataclass
 class _Run:
     """One execution of a plan. The fields are the arguments of `run`."""
@@ -182,7 +199,7 @@ class _Run:
 
     def all(self, lock: ChangeLock | None) -> Result:
         """Execute the steps in order until all are done or one stops the plan."""
-        message = "there was nothing to do"
+        results: list[str] = []
         try:
             self._check_override()
             self.log.write(Phase.PLAN, before=self.state)
@@ -191,7 +208,7 @@ class _Run:
                 for index in range(len(self.plan.steps)):
                     self.index = index
                     # Reread the step from self.plan, because an earlier step may have filled in a member ID.
-                    message = self._step(self.plan.steps[index])
+                    results.append(self._step(self.plan.steps[index]))
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
             return Result(self.plan, Outcome.REFUSED, str(error), overridable=error.overridable)
@@ -208,7 +225,7 @@ class _Run:
             text = f"stopped before step {self.index + 1} of {len(self.plan.steps)}: {error}"
             text += self._completed_before()
             return Result(self.plan, Outcome.FAILED, text + self._stopped_now(text), self.index)
-        return Result(self.plan, Outcome.DONE, message, len(self.plan.steps))
+        return _success(self.plan, results)
 
     def _note_lock(self, text: str) -> None:
         self.log.write(Phase.LOCK, result=text)

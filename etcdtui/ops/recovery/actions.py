@@ -151,6 +151,9 @@ _WATCHER_NOTE = (
     "if the restore tool supports it, the revision is bumped (--bump-revision --mark-compacted), so "
     "that watchers notice; if not, restart all clients with watches"
 )
+_NO_BUMP_NOTE = "restart all clients with watches: revisions may repeat"
+WATCHER_NOTES = (_WATCHER_NOTE, _NO_BUMP_NOTE)
+"""Review lines that are replaced by exact instructions if the clients are known."""
 
 
 RESTORE = Action(
@@ -442,7 +445,7 @@ def _recovery_consequences(
     return (
         undo,
         f"afterwards the cluster has {identity} and one member, {name}{others}",
-        _WATCHER_NOTE if survivor.tool else "restart all clients with watches: revisions may repeat",
+        _WATCHER_NOTE if survivor.tool else _NO_BUMP_NOTE,
         f"then scale back to {count} voters with S",
         "alternatively, the restore action creates a new cluster on all nodes from a snapshot",
     )

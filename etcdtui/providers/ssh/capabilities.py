@@ -18,8 +18,10 @@ from etcdtui.providers.ssh.connection.hop import Status
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
+    from etcdtui.model.dependents import Dependent
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.sole_member import SoleMember
+    from etcdtui.providers.ssh.host.control_plane import ControlPlane
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.releases import Releases
 
@@ -117,6 +119,17 @@ class NodeCapabilities:
     def _describe(self, node: str, verb: str) -> str:
         host = self._host(node)
         return host.service.describe_command(verb, host.latest.pid)
+
+    # -- dependents ------------------------------------------------------------------------------------
+
+    def _control_plane(self, node: str) -> ControlPlane:
+        from etcdtui.providers.ssh.host.control_plane import ControlPlane
+
+        urls = (url for host in self.hosts().values() for url in host.etcd.client_urls)
+        return ControlPlane(self._host(node), urls)
+
+    def dependents(self, node: str) -> tuple[Dependent, ...]:
+        return self._control_plane(node).dependents()
 
     # -- data ------------------------------------------------------------------------------------------
 

@@ -362,7 +362,11 @@ class ProgressPanel(Panel[bool]):
                 lines.append((Span("✖ ", "bad"), title))
             else:
                 lines.append((Span("· ", "dim"), Span(title.text, "dim")))
-        if self.result is not None:
+        if self.result is not None and self.result.next_steps:
+            # All steps are done, and their list would push the tasks off a small screen.
+            lines = [(Span(sanitize(self.result.message)),)]
+            lines += [(Span("Next: ", "warn"), Span(task)) for task in self.result.next_steps]
+        elif self.result is not None:
             lines.append((Span(sanitize(self.result.message), TONES[self.result.outcome]),))
         elif self._cancel.is_set() and self.end.down:
             lines.append((Span(f"Cancelling {self.end.sentence(self.plan)}", "warn"),))

@@ -1,0 +1,50 @@
+"""Dependents: the known clients of a member, each with a readiness check."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+from etcdtui.model.text import sanitize
+
+
+class Readiness(StrEnum):
+    READY = "ready"
+    NOT_READY = "not ready"
+    UNKNOWN = "unknown"
+    """The check could not be made."""
+
+
+@dataclass(frozen=True, slots=True)
+class Dependent:
+    """A client that needs the member on a node, and the result of its readiness check."""
+
+    name: str
+    node: str
+    readiness: Readiness
+    detail: str = ""
+    """The reason why it is not ready, or could not be checked. Untrusted."""
+    check: str = ""
+    """The readiness check, for the review."""
+    run: str = ""
+    """Identifies the current process. Empty if it is not running."""
+    can_restart: bool = False
+    needs_repair: bool = False
+    """Whether waiting cannot make it ready, for example because its certificate has expired."""
+    is_disconnected: bool = False
+    """Whether it is running and reports that it cannot reach etcd."""
+    files: tuple[str, ...] = ()
+    """Paths of the TLS files with which it connects to etcd."""
+
+    @property
+    def is_ready(self) -> bool:
+        return self.readiness is Readiness.READY
+
+    @property
+    def label(self) -> str:
+        return sanitize(f"{self.name} on {self.node}")
+
+    def sentence(self) -> str:
+        """Describe the result of the check."""
+        result = "could not be checked" if self.readiness is Readiness.UNKNOWN else f"is {self.readiness}"
+        return f"{self.label} {result}" + (f": {sanitize(self.detail, 240)}" if self.detail else "")

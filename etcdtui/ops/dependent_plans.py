@@ -1,0 +1,142 @@
+"""Adds the steps for dependents to any plan, based on the nodes that it stops, starts or gives other data."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.dependents import Dependent, Readiness
+from etcdtui.model.text import sanitize
+from etcdtui.ops import reconfigure
+from etcdtui.ops.dependents import RESET, RESTART, WAIT, labels, read_dependents, reset_step, wait_step
+from etcdtui.ops.engine.plan import AFTERWARDS, Plan, Step
+from etcdtui.ops.reconfigure import Restart
+from etcdtui.ops.recovery.actions import WATCHER_NOTES
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import ControlsDependents
+
+_RESTARTS = ("node.restart", "node.renew", "node.empty")
+_STARTS = ("node.start", "nodes.start", "node.force-new", *_RESTARTS)
+_STOPS = ("node.stop", "nodes.stop", "node.kill", "member.remove", RESTART, *_RESTARTS)
+_REPLACES_DATA = ("node.restore", "data.copy", "data.unshelve", "node.force-new")
+
+
+def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: Sequence[Step] = ()) -> Plan:
+    """Return the plan with the steps and review lines for dependents that it does not have yet.
+
+    Args:
+        done: the steps that were executed before, if the plan resumes another.
+    """
+    steps = (*done, *plan.steps)
+    if not plan.steps or not any(_starts(s) or _stops(s) or s.verb in _REPLACES_DATA for s in steps):
+        return plan
+    dependents = read_dependents(provider, [node.name for node in state.nodes if not node.unreachable])
+    if not dependents:
+        return plan
+    if any(step.verb in _REPLACES_DATA for step in steps) and isinstance(provider, ControlsDependents):
+        plan = _with_reset(plan, provider, dependents, done)
+        lines = [line for line in plan.consequences if not line.startswith(WATCHER_NOTES)]
+        lines += [AFTERWARDS + line for line in _after_rebuild(plan, provider, state, dependents)]
+    else:
+        lines = [*_outage_warnings(plan, dependents), *plan.consequences]
+        lines += [f"before this plan, {d.sentence()}" for d in dependents if not d.is_ready]
+    plan = _with_waits(plan, state, dependents, done)
+    # A resumed plan has most of these lines already. Indented lines are parts of a diff, and may repeat.
+    lines = [line for at, line in enumerate(lines) if line.startswith(" ") or line not in lines[:at]]
+    return replace(plan, consequences=tuple(lines))
+
+
+def _restart_mode(step: Step) -> str:
+    return step.args["restart"] if step.verb == reconfigure.VERB else ""
+
+
+def _starts(step: Step) -> bool:
+    return step.verb in _STARTS or _restart_mode(step) in (Restart.ROLLING, Restart.OFFLINE)
+
+
+def _stops(step: Step) -> bool:
+    """Offline restarts do not count: the cluster may work only after the last of them."""
+    return step.verb in _STOPS or _restart_mode(step) == Restart.ROLLING
+
+
+def _affected(step: Step, dependents: Collection[Dependent]) -> set[Dependent]:
+    nodes = [entry.get("node") for entry in step.args.get("dependents", [step.args])]
+    return {d for d in dependents if d.node in nodes or step.verb.startswith("nodes.")}
+
+
+def _insert(plan: Plan, index: int, step: Step) -> Plan:
+    if not index:
+        # The review shows the guards of the first step.
+        step = replace(step, guards=plan.steps[0].guards)
+    steps = (*plan.steps[:index], step, *plan.steps[index:])
+    return replace(plan, steps=steps, undone_before=plan.undone_before + (index < plan.undone_before))
+
+
+def _with_waits(
+    plan: Plan, state: ClusterState, dependents: Sequence[Dependent], done: Sequence[Step]
+) -> Plan:
+    """Wait for the dependents of started nodes before the next node goes down, and at the end."""
+    ready = {dependent for dependent in dependents if dependent.is_ready}
+    down = {d for d in dependents if (node := state.node(d.node)) and node.run_state.has_ended}
+    pending: set[Dependent] = set()
+    waits: dict[int, set[Dependent]] = {}
+    for index, step in enumerate((*done, *plan.steps), -len(done)):
+        affected = _affected(step, dependents)
+        if step.verb == WAIT:
+            pending -= affected
+        if _stops(step):
+            pending -= affected
+            # A broken dependent may need its own restart, which comes later.
+            due = pending & ready if step.verb == RESTART else set(pending)
+            if due and index >= 0:
+                waits[index] = due
+                pending -= due
+            if step.verb != RESTART:
+                down |= affected
+        if _starts(step):
+            down -= affected
+            # A node that brings back the quorum repairs the dependents of the other nodes too.
+            pending |= affected if state.leader_id is not None else set(dependents) - down
+    if pending:
+        waits[len(plan.steps)] = pending
+    for index, due in reversed(waits.items()):
+        plan = _insert(plan, index, wait_step([d for d in dependents if d in due]))
+    return plan
+
+
+def _with_reset(
+    plan: Plan, provider: ControlsDependents, dependents: Sequence[Dependent], done: Sequence[Step]
+) -> Plan:
+    """Restart the dependents before etcd starts on other data, so that no stale cache can cause a write."""
+    steps = (*done, *plan.steps)
+    restartable = [dependent for dependent in dependents if dependent.can_restart]
+    if not restartable or any(step.verb == RESET for step in steps):
+        return plan
+    replaced = next(at for at, step in enumerate(steps) if step.verb in _REPLACES_DATA)
+    start = next((at for at in range(replaced, len(steps)) if _starts(steps[at])), len(steps))
+    return _insert(plan, max(0, start - len(done)), reset_step(provider, restartable))
+
+
+def _outage_warnings(plan: Plan, dependents: Sequence[Dependent]) -> Iterator[str]:
+    """Warn if the plan interrupts the last working one of several dependents."""
+    working = [dependent for dependent in dependents if dependent.readiness is not Readiness.NOT_READY]
+    if len(dependents) > len(working) == 1 and any(_stops(s) and _affected(s, working) for s in plan.steps):
+        yield f"warning: {working[0].label} is the last one that is ready, and this plan interrupts it"
+
+
+def _after_rebuild(
+    plan: Plan, provider: ControlsDependents, state: ClusterState, dependents: Sequence[Dependent]
+) -> Iterator[str]:
+    """Yield the tasks that a restore or recovery leaves to the operator."""
+    if manual := [dependent for dependent in dependents if not dependent.can_restart]:
+        yield f"restart {labels(manual)} and its clients yourself: they have cached the old data"
+    started = {d.node for step in plan.steps if _starts(step) for d in _affected(step, dependents)}
+    if plan.undoes or not started or any(line.startswith(AFTERWARDS) for line in plan.consequences):
+        return
+    archived = {step.args["node"] for step in plan.steps if step.verb == "data.shelve"}
+    if stopped := [dependent for dependent in dependents if dependent.node in archived - started]:
+        scale = f"etcdtui scale {len(archived)}"
+        yield f"{labels(stopped)} has no etcd member now; add the members again with `{scale}`"
+    lost = [row for row in state.rows if (row.node.unreachable if row.node else row.member)]
+    yield from provider.tasks_after_rebuild(min(started), [sanitize(row.name) for row in lost])

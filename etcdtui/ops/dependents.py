@@ -1,0 +1,212 @@
+"""Steps that wait for and restart the dependents of members. `dependent_plans` adds them to plans."""
+
+from __future__ import annotations
+
+import math
+import time
+from collections.abc import Iterable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field, replace
+
+from etcdtui.errors import EtcdtuiError, NodeError, NotOffered, ProviderError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.dependents import Dependent, Readiness
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.executors import Changed, Context, Lock, executor, raise_if_cancelled, report_progress
+from etcdtui.ops.engine.plan import NEXT_STEPS, Args, Step
+from etcdtui.ops.engine.verifications import running_voters
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import ControlsDependents, HasDependents
+
+WAIT, RESTART, RESET = "dependents.wait", "dependents.restart", "dependents.reset"
+
+CHECK_INTERVAL = 0.5
+STABLE_PERIOD = 2.5
+"""Seconds that a dependent must stay ready. Its first answer may be cached from before etcd's restart."""
+IDLE_TIMEOUT = 180.0
+"""Seconds without progress after which a dependent that must become ready fails the plan."""
+BROKEN_IDLE_TIMEOUT = 60.0
+"""Like `IDLE_TIMEOUT`, for a dependent that was not ready before. The plan then continues with a warning."""
+START_DELAY = 3.0
+"""Seconds that a service manager gets to start a dependent, before its back-off is ended."""
+RECONNECT_DELAY = 20.0
+"""Seconds after which a disconnected dependent is restarted. gRPC's back-off grows to two minutes."""
+MAX_STARTS = 2
+"""Limits the starts and restarts of a dependent during one wait."""
+
+
+def read_dependents(provider: Provider, nodes: Iterable[str]) -> tuple[Dependent, ...]:
+    """Check the dependents of several nodes in parallel, omitting the nodes that cannot be reached."""
+    if not isinstance(provider, HasDependents):
+        return ()
+
+    def read(node: str) -> tuple[Dependent, ...]:
+        try:
+            return provider.dependents(node)
+        except ProviderError:
+            return ()
+
+    with ThreadPoolExecutor() as pool:
+        return tuple(dependent for of_node in pool.map(read, nodes) for dependent in of_node)
+
+
+def labels(dependents: Iterable[Dependent]) -> str:
+    """Name several dependents, for example ``kube-apiserver on n1, n2``."""
+    nodes: dict[str, list[str]] = {}
+    for dependent in dependents:
+        nodes.setdefault(dependent.name, []).append(dependent.node)
+    return sanitize(" and ".join(f"{name} on {', '.join(names)}" for name, names in nodes.items()))
+
+
+def wait_step(dependents: Sequence[Dependent], *, required: bool = False) -> Step:
+    """Return the step that waits until dependents are ready.
+
+    Args:
+        required: fail even for a dependent that is not ready now. By default it only causes a warning.
+    """
+    entries = [
+        {
+            "name": dependent.name,
+            "node": dependent.node,
+            "required": dependent.is_ready or (required and dependent.readiness is Readiness.NOT_READY),
+        }
+        for dependent in dependents
+    ]
+    call = sanitize(", ".join(dict.fromkeys(dependent.check for dependent in dependents)))
+    if any(dependent.can_restart for dependent in dependents):
+        call += "; restart it if it has crashed or does not reconnect"
+    return Step(WAIT, {"dependents": entries}, f"wait until {labels(dependents)} is ready", call)
+
+
+def restart_steps(provider: Provider, dependents: Sequence[Dependent]) -> tuple[Step, ...]:
+    """Return the steps that restart dependents one at a time, broken ones first, if they can be restarted."""
+    steps: list[Step] = []
+    for dependent in sorted(dependents, key=lambda dependent: dependent.is_ready):
+        if dependent.can_restart:
+            call = _controlling(provider).describe_restart_dependents(dependent.node)
+            restart = Step(RESTART, {"node": dependent.node}, f"restart {dependent.label}", call)
+            steps += [restart, wait_step([dependent])]
+    return tuple(steps)
+
+
+def reset_step(provider: ControlsDependents, dependents: Sequence[Dependent]) -> Step:
+    """Return the step that makes dependents drop their caches, because etcd's data was replaced."""
+    nodes = list(dict.fromkeys(dependent.node for dependent in dependents))
+    call = "; ".join(map(provider.describe_reset_dependents, nodes))
+    return Step(RESET, {"nodes": nodes}, f"restart {labels(dependents)} and its clients", call)
+
+
+def _controlling(provider: Provider) -> ControlsDependents:
+    if not isinstance(provider, ControlsDependents):
+        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot restart etcd's clients")
+    return provider
+
+
+@executor(RESTART)
+def _restart(args: Args, context: Context) -> str:
+    """Restart the dependents of a node. Args: ``node``."""
+    return _controlling(context.provider).restart_dependents(args["node"])
+
+
+@executor(RESET)
+def _reset(args: Args, context: Context) -> str:
+    """Restart everything that has cached the old data. Args: ``nodes``."""
+    provider, problems = _controlling(context.provider), []
+
+    def reset(node: str) -> str:
+        try:
+            return provider.reset_dependents(node)
+        except EtcdtuiError as error:
+            # A failed step would leave etcd stopped.
+            problems.append(f"restart etcd's clients on {node}, which may have cached the old data: {error}")
+            return f"warning: {error.message}"
+
+    with ThreadPoolExecutor() as pool:
+        return Changed("; ".join(pool.map(reset, args["nodes"])), {NEXT_STEPS: problems})
+
+
+@dataclass
+class _Watch:
+    """Follows one dependent until it is ready or makes no more progress."""
+
+    latest: Dependent
+    required: bool
+    since: float = math.inf
+    """The time since which the checks have returned `latest`."""
+    last_progress: float = field(default_factory=lambda: time.monotonic())
+    seen: set[str] = field(default_factory=set)
+    starts: int = 0
+
+    def poll(self, provider: HasDependents) -> bool:
+        """Check the dependent, start it if necessary, and return whether the wait is over."""
+        current, now = self._read(provider), time.monotonic()
+        self.since = min(self.since, now) if current == self.latest else now
+        self.latest = current
+        # A crash loop repeats its states, and so does not count as progress. Digits may be times or ports.
+        if (stage := "".join(filter(str.isalpha, current.detail))) not in self.seen:
+            self.seen.add(stage)
+            self.last_progress = now
+        duration = now - self.since
+        if current.is_ready or (current.readiness is Readiness.UNKNOWN and not self.required):
+            return duration >= STABLE_PERIOD
+        is_down = current.readiness is Readiness.NOT_READY and not current.run and duration >= START_DELAY
+        is_stuck = current.is_disconnected and duration >= RECONNECT_DELAY
+        if (is_down or is_stuck) and current.can_restart and isinstance(provider, ControlsDependents):
+            if self.starts < MAX_STARTS:
+                self._start(provider)
+                return False
+            if not self.required:
+                return True
+        timeout = IDLE_TIMEOUT if self.required else BROKEN_IDLE_TIMEOUT
+        return current.needs_repair or now - self.last_progress >= timeout
+
+    def _read(self, provider: HasDependents) -> Dependent:
+        gone = Dependent(self.latest.name, self.latest.node, Readiness.NOT_READY, "it is not running")
+        try:
+            return next((d for d in provider.dependents(gone.node) if d.name == gone.name), gone)
+        except ProviderError as error:
+            return replace(gone, readiness=Readiness.UNKNOWN, detail=error.message)
+
+    def _start(self, provider: ControlsDependents) -> None:
+        report_progress(f"restarting {self.latest.label}: {sanitize(self.latest.detail, 240)}")
+        self.starts += 1
+        try:
+            (provider.restart_dependents if self.latest.run else provider.start_dependents)(self.latest.node)
+        except EtcdtuiError as error:
+            self.starts = MAX_STARTS
+            report_progress(sanitize(error.message))
+        self.since = self.last_progress = time.monotonic()
+
+
+def _can_serve(state: ClusterState, name: str) -> bool:
+    """Return whether the member on a node can serve its dependents."""
+    node, (running, quorum) = state.node(name), running_voters(state)
+    return running >= quorum and node is not None and not node.run_state.has_ended
+
+
+@executor(WAIT, Lock.CLUSTER)
+def _wait(args: Args, context: Context) -> str:
+    """Wait until dependents are ready. Args: ``dependents``, each with ``name``, ``node``, ``required``."""
+    provider, state = context.provider, context.state()
+    if not isinstance(provider, HasDependents):
+        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot check etcd's clients")
+    no_etcd = "its etcd is stopped or has no quorum"
+    watches = [
+        _Watch(Dependent(entry["name"], entry["node"], Readiness.NOT_READY, no_etcd), entry["required"])
+        for entry in args["dependents"]
+    ]
+    waiting = [watch for watch in watches if watch.required or _can_serve(state, watch.latest.node)]
+    while waiting := [watch for watch in waiting if not watch.poll(provider)]:
+        slow = [watch.latest for watch in waiting if not watch.latest.is_ready]
+        if slow:
+            report_progress("; ".join(dependent.sentence() for dependent in slow))
+            raise_if_cancelled(f"{labels(slow)} not ready")
+        time.sleep(CHECK_INTERVAL)
+    if failed := [w.latest.sentence() for w in watches if w.required and not w.latest.is_ready]:
+        raise NodeError("; ".join(failed), "check its log, or run `etcdtui diagnose`")
+    ready = [watch.latest for watch in watches if watch.latest.is_ready]
+    broken = [watch.latest for watch in watches if not watch.latest.is_ready]
+    results = [f"{labels(ready)} is ready"] if ready else []
+    results += [f"warning: {dependent.sentence()}" for dependent in broken]
+    next_steps = [f"run `etcdtui diagnose`, because {dependent.sentence()}" for dependent in broken]
+    return Changed("; ".join(results), {NEXT_STEPS: next_steps})

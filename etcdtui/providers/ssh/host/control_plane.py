@@ -1,0 +1,163 @@
+"""The Kubernetes API server on a member's host, as a dependent of that member."""
+
+from __future__ import annotations
+
+import contextlib
+import posixpath
+import time
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from urllib.parse import urlsplit
+
+from etcdtui.errors import OutcomeUnknown, ProviderError
+from etcdtui.model.advertised import is_loopback, parse_ip
+from etcdtui.model.bootstrap import CLIENT_PORT
+from etcdtui.model.dependents import Dependent, Readiness
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.config_file import load
+from etcdtui.providers.ssh.host import readyz
+from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.manifest import MANIFEST, command_of
+from etcdtui.providers.ssh.host.probe import Process, parse_probe
+
+API_SERVER = "kube-apiserver"
+_KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
+# Prints the processes in the format of the probe. The last error and the manifests follow, each after a NUL.
+_FIND = r"""
+for p in $(grep -lx kube-apiserver /proc/[0-9]*/comm); do
+    p=${p%/comm}
+    echo "proc ${p#/proc/}"
+    grep -aE '^(State|Uid):|^[0-9]+:[[:print:]]*$' $p/status $p/cgroup /proc/1/cgroup
+    grep -azH '' $p/cmdline | tr '\000-\037' '\n '
+done
+printf '\0'
+log=$(ls -t /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log | head -n 1)
+[ -z "$log" ] || tail -n 1 -- "$log" | sed -nE 's/^[^ ]+ stderr F ([EF][0-9]{4} [^]]*\]|Error:) //p'
+for file in "$1"/*; do
+    if [ -f "$file" ] && grep -q -e --etcd-servers -- "$file"; then printf '\0'; cat -- "$file"; fi
+done
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class _ApiServer:
+    flags: Mapping[str, str]
+    is_static_pod: bool
+    pid: int | None = None
+    unit: str = ""
+    """The systemd unit that runs only the API server."""
+    last_error: str = ""
+
+
+class ControlPlane:
+    """The Kubernetes components on a host. Methods raise ProviderError.
+
+    Args:
+        client_urls: the advertised client URLs of all members.
+    """
+
+    def __init__(self, host: Host, client_urls: Iterable[str]) -> None:
+        self._host = host
+        self._client_urls = tuple(client_urls)
+
+    def dependents(self) -> tuple[Dependent, ...]:
+        """Return the API server with its readiness, if the host has one that uses this cluster."""
+        server = self._find()
+        return () if server is None else (self._check(server),)
+
+    def _find(self) -> _ApiServer | None:
+        host = self._host
+        directory = posixpath.dirname(host.etcd.manifest or MANIFEST)
+        try:
+            output = host.shell.run_privileged(["sh", "-c", _FIND, "sh", directory]).text
+        except OutcomeUnknown as error:
+            raise ProviderError(error.message) from None
+        processes, last_error, *manifests = f"{output}\0".split("\0")
+        servers = [
+            _ApiServer(parse_flags(p.argv), p.in_pod, p.pid, p.unit if "apiserver" in p.unit else "")
+            for p in parse_probe(processes).processes
+            if self._is_trusted(p)
+        ]
+        for text in manifests:
+            servers += [_ApiServer(flags, True, last_error=last_error.strip()) for flags in _flags_in(text)]
+        # A host without a member has no settings. Its next member listens on the default port.
+        listen = host.etcd.settings.get("listen-client-urls") or f"//localhost:{CLIENT_PORT}"
+        urls = (*self._client_urls, *listen.split(","))
+        return next((server for server in servers if uses_etcd(server.flags, urls)), None)
+
+    def _is_trusted(self, process: Process) -> bool:
+        """Any account or pod can name a process kube-apiserver, and its flags name files that root reads."""
+        is_ours = process.uid in (0, self._host.shell.uid) and "kubepods" not in process.cgroup
+        return process.in_pod or bool(process.unit) or is_ours
+
+    def _check(self, server: _ApiServer) -> Dependent:
+        flags, url = server.flags, readyz_url(server.flags)
+        dependent = Dependent(
+            API_SERVER,
+            self._host.name,
+            Readiness.NOT_READY,
+            check=f"GET {url}",
+            run=str(server.pid or ""),
+            can_restart=server.is_static_pod or bool(server.unit),
+            files=tuple(filter(None, map(flags.get, ("etcd-cafile", "etcd-certfile", "etcd-keyfile")))),
+        )
+        if server.pid is None:
+            reason = f" ({server.last_error})" if server.last_error else ""
+            return replace(dependent, detail=f"it is not running{reason}")
+        # Every authenticated user may read /readyz.
+        own = flags.get("kubelet-client-certificate", ""), flags.get("kubelet-client-key", "")
+        try:
+            response = readyz.request(self._host, url, filter(all, ((_KUBELET_CERT, _KUBELET_CERT), own)))
+        except (ProviderError, OutcomeUnknown) as error:
+            return replace(dependent, readiness=Readiness.UNKNOWN, detail=error.message)
+        return _with_response(dependent, response)
+
+
+def _with_response(dependent: Dependent, response: readyz.Response) -> Dependent:
+    if response.expires is not None and response.expires < time.time():
+        return replace(dependent, detail="its serving certificate has expired", needs_repair=True)
+    if response.status == 200:
+        return replace(dependent, readiness=Readiness.READY)
+    if response.status in readyz.DENIED:
+        detail = f"/readyz returns HTTP {response.status}, and the host has no accepted client certificate"
+        return replace(dependent, readiness=Readiness.UNKNOWN, detail=detail)
+    if response.failed:
+        detail = f"failed checks: {', '.join(response.failed)}"
+        return replace(dependent, detail=detail, is_disconnected="etcd" in response.failed)
+    detail = f"/readyz returns HTTP {response.status}" if response.status else "/readyz does not respond"
+    return replace(dependent, detail=detail)
+
+
+def _flags_in(manifest: str) -> Iterator[dict[str, str]]:
+    """Yield the flags of the API servers in a manifest."""
+    with contextlib.suppress(ValueError, KeyError, TypeError, AttributeError):
+        for container in load(manifest)["spec"]["containers"]:
+            argv = command_of(container).argv
+            if API_SERVER in (container.get("name"), *map(posixpath.basename, argv)):
+                yield parse_flags(("", *argv))
+
+
+def readyz_url(flags: Mapping[str, str]) -> str:
+    """Return the URL of an API server's readiness check on its own host."""
+    address, port = parse_ip(flags.get("bind-address", "")), flags.get("secure-port", "")
+    name = "127.0.0.1" if address is None or address.is_unspecified else str(address)
+    is_port = port.isdecimal() and len(port) <= 5 and int(port) < 65536
+    return f"https://{f'[{name}]' if ':' in name else name}:{int(port) if is_port else 6443}/readyz"
+
+
+def uses_etcd(flags: Mapping[str, str], urls: Iterable[str]) -> bool:
+    """Return whether an API server connects to one of the URLs that etcd advertises or listens on."""
+    servers = flags.get("etcd-servers", "").split(",")
+    for override in flags.get("etcd-servers-overrides", "").split(","):
+        servers += override.partition("#")[2].split(";")
+    return not set(_addresses(servers)).isdisjoint(_addresses(urls))
+
+
+def _addresses(urls: Iterable[str]) -> Iterator[tuple[str, int | None]]:
+    for url in urls:
+        with contextlib.suppress(ValueError):
+            parts = urlsplit(url if "//" in url else f"//{url}")
+            if name := parts.hostname:
+                address = parse_ip(name)
+                is_local = is_loopback(parts.geturl()) or (address is not None and address.is_unspecified)
+                yield "localhost" if is_local else name, parts.port
