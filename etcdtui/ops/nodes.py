@@ -150,7 +150,8 @@ def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
                 return replace(plan, steps=(stop_all_step(provider, "nodes-stopped", None), *plan.steps))
             call = startable(provider).describe_stop(name)
             stops.append(bare_stop(state.row_of_node(name), node, call))
-        known.add(name)
+        if step.verb != "restore.stage":
+            known.add(name)
     return replace(plan, steps=(*stops, *plan.steps)) if stops else plan
 
 

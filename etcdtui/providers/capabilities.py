@@ -251,6 +251,14 @@ class HasHosts(Protocol):
         Raises ProviderError if the version is missing on a node, or a node cannot switch versions.
         """
 
+    def stage_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
+    ) -> str:
+        """Do the slow part of `ManagesNodes.restore_node` in a temporary directory. etcd may be running."""
+
+    def unstage_restore(self, node: str) -> str:
+        """Delete the temporary directory of `stage_restore`. Idempotent."""
+
     def kubeadm_renew(self, node: str, name: str) -> None:
         """Run ``kubeadm certs renew NAME``."""
 

@@ -41,7 +41,14 @@ _SEVERITY = {
 }
 
 
-_AUXILIARY = {"restore.rehearse", "node.require-data", dependents.WAIT, dependents.RESTART, dependents.RESET}
+_AUXILIARY = {
+    "restore.rehearse",
+    "restore.stage",
+    "node.require-data",
+    dependents.WAIT,
+    dependents.RESTART,
+    dependents.RESET,
+}
 """Steps that a plan saved by an earlier release may lack."""
 _REPLACING_VERBS = frozenset({"node.restore", "data.copy"})
 _RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-all", "stop-all"})

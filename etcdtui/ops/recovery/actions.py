@@ -98,6 +98,7 @@ def plan_restore(request: Request) -> Plan:
     steps = (
         check,
         *dry_run,
+        *rebuild.staging,
         *rebuild.steps,
         *compare_steps(rebuild.founds, source, bump),
         *forget_steps(path),

@@ -9,7 +9,7 @@ from etcdtui.ops.engine.executors import Changed, Context, Lock, executor, start
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.recovery.v2_keys import add_saved_keys
-from etcdtui.providers.capabilities import managed, offline_tools
+from etcdtui.providers.capabilities import managed, offline_tools, on_hosts
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 
@@ -38,6 +38,20 @@ def _unarchive(args: Args, context: Context) -> str:
         # Allow it to start with the older data.
         accept(node, held)
     return result
+
+
+@executor("restore.stage")
+def _stage(args: Args, context: Context) -> str:
+    """Restore a snapshot into a temporary directory. Args: as for ``node.restore``."""
+    return on_hosts(context.provider).stage_restore(
+        args["node"], args["snapshot"], args["initial_cluster"], args["token"], bump=args["bump"]
+    )
+
+
+@executor("restore.unstage")
+def _unstage(args: Args, context: Context) -> str:
+    """Undo ``restore.stage``. Args: ``node``."""
+    return on_hosts(context.provider).unstage_restore(args["node"])
 
 
 @executor("node.restore")

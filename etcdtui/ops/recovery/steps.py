@@ -18,7 +18,7 @@ from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.plan import Check, Step, wait_step
 from etcdtui.ops.recovery.checks import NEW_CLUSTER
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasOfflineTools, is_managed, managed
+from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, managed
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.orchestrated import Orchestrated
@@ -222,6 +222,8 @@ class ClusterRebuild:
     steps: tuple[Step, ...]
     founds: int
     """ID of the new cluster."""
+    staging: tuple[Step, ...] = ()
+    """Optional steps that shorten the outage if they run before `steps`."""
 
 
 def rebuild(
@@ -249,15 +251,23 @@ def rebuild(
     founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
     members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
     healthy = Check(NEW_CLUSTER, {"cluster_id": founds, "members": len(pairs)})
+    restores = [_restore_step(request, node, path, members, token, bump) for _, node in pairs]
     steps = (
         *stop_steps(provider, pairs),
         *stopped,
         *(archive_step(provider, node, request.plan_id) for _, node in pairs),
-        *(_restore_step(request, node, path, members, token, bump) for _, node in pairs),
+        *restores,
         *start_steps(provider, pairs, token),
         wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, HEALTHY_TIMEOUT),
     )
-    return ClusterRebuild(steps, founds)
+    return ClusterRebuild(steps, founds, tuple(map(_stage_step, restores)) if has_hosts(provider) else ())
+
+
+def _stage_step(restore: Step) -> Step:
+    node, name = {"node": restore.args["node"]}, sanitize(restore.args["node"])
+    undo = Step("restore.unstage", node, f"delete the prepared data on {name}", "rm -r DATA_DIR.etcdtui-part")
+    call = f"upload the snapshot and run the restore command of {name} in advance, into DATA_DIR.etcdtui-part"
+    return Step("restore.stage", restore.args, f"prepare the restored data on {name}", call, undo=undo)
 
 
 def _restore_step(

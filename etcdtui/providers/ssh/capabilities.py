@@ -60,6 +60,7 @@ class NodeCapabilities:
     archive = _delegate(lambda host: host.data_dir.archive, configures=True)
     archive_old_data = _delegate(lambda host: host.data_dir.archive_old_data, configures=True)
     describe_unarchive = _delegate(lambda host: host.data_dir.describe_unarchive, configures=True)
+    unstage_restore = _delegate(lambda host: host.data_dir.unstage, configures=True)
     unarchive = _delegate(lambda host: host.data_dir.unarchive, configures=True)
 
     read_file = _delegate(lambda host: host.files.read)
@@ -158,6 +159,12 @@ class NodeCapabilities:
         """Upload a snapshot and restore it into the empty data directory of a stopped node."""
         data, members = self._configurable_host(node).data_dir, self._by_member(initial_cluster)
         return data.restore(snapshot, members, token, bump, partial(self.add_event, Severity.OK))
+
+    def stage_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
+    ) -> str:
+        data, members = self._configurable_host(node).data_dir, self._by_member(initial_cluster)
+        return data.stage(snapshot, members, token, bump, partial(self.add_event, Severity.OK))
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
         from etcdtui.providers.ssh.host import recovery

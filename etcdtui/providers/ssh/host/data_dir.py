@@ -79,17 +79,24 @@ _TOOL = (
 if [ -z "$tool" ]; then echo "${why:-there is no etcdutl to restore with}" >&2; exit 1; fi
 """
 )
-# The script first deletes the partial output of any interrupted restore.
-_RESTORE = r"""
-data=$(readlink -m -- "$4"); up=$(dirname "$data") part=$data.etcdtui-part
+_PART = r"""
+data=$(readlink -m -- "$1"); up=$(dirname "$data") part=$data.etcdtui-part
 if [ "$(stat -c %d -- "$data")" != "$(stat -c %d -- "$up")" ]; then part=$data/etcdtui-part; fi
-rm -rf -- "$part"; file=$3 bump=$5; shift 5
+"""
+# The script first deletes the output of any interrupted restore. A file named after the token marks success.
+_STAGE = r"""
+rm -rf -- "$part"; token=$2 file=$3 bump=$4; shift 4
 if [ "$bump" != 0 ] && "$tool" snapshot restore --help 2>&1 | grep -q -- --bump-revision; then
     set -- "$@" --bump-revision "$bump" --mark-compacted
 fi
 "$tool" snapshot restore "$file" --data-dir "$part" "$@" >&2 || { rm -rf -- "$part"; exit 1; }
-chown -R --reference="$data" -- "$part" && mv -nT -- "$part/member" "$data/member" && rm -rf -- "$part"
-echo "$tool"
+echo "$tool" > "$part/$token"
+"""
+_USE_STAGED = r"""
+set -e
+[ -s "$part/$2" ] && [ -d "$part/member" ] && [ -O "$part" ] && [ ! -L "$part" ] || exit 0
+chown -R --reference="$data" -- "$part/member"; mv -nT -- "$part/member" "$data/member"
+cat -- "$part/$2"; rm -rf -- "$part"
 """
 
 
@@ -220,7 +227,7 @@ class DataDir:
         bump: int,
         report: Callable[[str], None],
     ) -> str:
-        """Upload a snapshot, restore it to a temporary directory, and move the result into place.
+        """Move the result of `stage` into place. Stage the snapshot first if that has not been done.
 
         `members` maps member names to peer URLs. If the node already has data and is configured with `token`,
         an earlier attempt completed the restore, and the data is kept.
@@ -241,13 +248,31 @@ class DataDir:
         }
         # Write the token first. Data together with this token later proves that the restore completed.
         change_settings(self.files, before, changes)
-        digest = sha256(Path(snapshot))
+        if not (tool := self._run(_PART + _USE_STAGED, data, token)):
+            self.stage(snapshot, members, token, bump, report)
+            tool = self._run(_PART + _USE_STAGED, data, token)
+        if not tool:
+            raise NodeError(f"{host.name}: the restored data is missing, or belongs to another account")
+        return f"{host.name}: restored from {snapshot} with {tool}"
+
+    def stage(
+        self, snapshot: str, members: Mapping[str, str], token: str, bump: int, report: Callable[[str], None]
+    ) -> str:
+        """Upload a snapshot and restore it to a temporary directory. etcd may be running."""
+        host, data, digest = self.host, self.path(), sha256(Path(snapshot))
+        if not self.holds_member():
+            self.create(data, owner(self.files, read(host)))
         path = self.files.upload(Path(snapshot), f"{RECORDS}/snapshot-{digest[:16]}.db", digest, report)
         flags = restore_flags(host.member_name, members, token)
-        given = (*tool_arguments(host), path, data, str(bump), *flags)
-        tool = self._run(_TOOL + _RESTORE, *given, timeout=RESTORE_TIMEOUT)
+        given = (*tool_arguments(host), data, token, path, str(bump), *flags)
+        self._run(f"{_TOOL}shift 2{_PART}{_STAGE}", *given, timeout=RESTORE_TIMEOUT)
         host.shell.run(["rm", "-f", "--", path])
-        return f"{host.name}: restored from {snapshot} with {tool}"
+        return f"{host.name}: the restored data is ready"
+
+    def unstage(self) -> str:
+        """Delete the result of `stage`, if it is still there."""
+        self._run(_PART + 'rm -rf -- "$part"', self.path())
+        return f"{self.host.name}: the temporary directory is deleted"
 
     def write_file(self, name: str, content: bytes) -> None:
         """Replace a file in the ``member`` directory."""
