@@ -1,0 +1,97 @@
+"""Restore, salvage and recover-quorum on real control planes."""
+
+from __future__ import annotations
+
+import json
+import re
+
+from etcdtui.polling import wait_until
+from tests.labs.kubeadm.availability import READ, watched
+from tests.labs.kubeadm.cluster import ADMIN, IGNORED
+from tests.labs.kubeadm.commands import sizes
+from tests.support.timeouts import scaled_timeout
+
+YES = ("prod", "--yes", "--override", "prod")
+COMPONENTS = "kube-apiserver|kube-controller|kube-scheduler|kubelet"
+
+
+def assert_serves(cluster, expected, *nodes):
+    """Compare the ConfigMaps in each API server's watch cache, and in a consistent list."""
+    for node in nodes or cluster.nodes:
+        for query in ("?resourceVersion=0", ""):
+            listed = cluster.kubectl(node, "get", "--raw", f"/api/v1/namespaces/default/configmaps{query}")
+            names = {item["metadata"]["name"] for item in json.loads(listed)["items"]}
+            assert names - {"kube-root-ca.crt"} == expected
+    cluster.assert_works(*nodes)
+
+
+def assert_controllers_work(cluster, node):
+    """The controller manager creates a ServiceAccount in every new namespace."""
+    cluster.kubectl(node, "create", "namespace", "new")
+    assert wait_until(lambda: cluster.kubectl(node, "get", "sa", "-n", "new"), scaled_timeout(90), 2)
+
+
+def assert_archived(cluster, output, names):
+    archives = dict(re.findall(r"^next: the old data of (\S+) is archived in (\S+);", output, re.MULTILINE))
+    assert sorted(archives) == names
+    for name, path in archives.items():
+        cluster[name].run("test", "-s", f"{path}/member/snap/db")
+
+
+def processes(cluster):
+    return {(node.name, pid) for node in cluster.nodes for pid in node.run("pgrep", "-x", COMPONENTS).split()}
+
+
+@sizes(1, 3, in_ci=True)
+def test_api_servers_serve_the_restored_state(cluster, cli, tmp_path):
+    first, file = cluster["n1"], str(tmp_path / "saved.db")
+    cluster.kubectl(first, "create", "configmap", "before")
+    cluster.etcdctl(first, "snapshot", "save", file)
+    cluster.kubectl(first, "delete", "configmap", "before")
+    cluster.kubectl(first, "create", "configmap", "after")
+    old = processes(cluster)
+    with watched(cluster, READ, timeout=1) as api:
+        output = cli.done("restore", file, *YES)
+    print(f"API outage: {api.outage:.1f} s")
+    assert_serves(cluster, {"before"})
+    assert not old & processes(cluster)
+    assert_archived(cluster, output, [node.name for node in cluster.nodes])
+    assert_controllers_work(cluster, first)
+
+
+@sizes(1, 3)
+def test_salvage_after_a_power_cut(cluster, cli):
+    def destroy_meta_pages(root):
+        with (root / "var/lib/etcd/member/snap/db").open("r+b") as database:
+            database.write(bytes(8192))
+
+    cluster.kubectl(cluster["n1"], "create", "configmap", "acknowledged")
+    cluster.on_all(lambda node: cluster.reboot(node, destroy_meta_pages))
+    output = cli.done("salvage", "n1", *YES)
+    assert_serves(cluster, {"acknowledged"})
+    assert_archived(cluster, output, [node.name for node in cluster.nodes])
+    assert_controllers_work(cluster, cluster["n1"])
+
+
+@sizes(3)
+def test_printed_commands_lead_from_a_recovered_quorum_to_three_control_planes(cluster, cli):
+    """n2 has lost its data, and n3 is powered off."""
+    survivor, wiped, off = cluster.nodes
+    cluster.kubectl(survivor, "create", "configmap", "acknowledged")
+    off.power(False)
+    wiped.run("sh", "-c", "rm -r /var/lib/etcd/member; pkill -KILL -x etcd")
+    output = cli.done("recover-quorum", *YES)
+    assert_serves(cluster, {"acknowledged"}, survivor)
+
+    scale, delete, print_join, reset, _ = re.findall(r"`(.*?)`", output.partition("\ndone: ")[2])
+    cli.done(*scale.split()[1:], *YES)
+    assert_serves(cluster, {"acknowledged"}, survivor, wiped)
+    survivor.run("env", f"KUBECONFIG={ADMIN}", "sh", "-c", delete)
+    join = survivor.run("sh", "-c", print_join, timeout=120)
+    off.power(True)
+    cluster.lab.wait_ssh(off.name)
+    off.run(*reset.split(), stdin="y\n", timeout=400)
+    off.run(*join.split(), IGNORED, timeout=400)
+    cluster.wait_ready()
+    assert_serves(cluster, {"acknowledged"})
+    assert cluster.etcdctl(survivor, "member", "list").count(", started, ") == 3
