@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Any
+from typing import Any, TypeGuard
 
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
@@ -15,7 +15,8 @@ from etcdtui.ops.engine.executors import killable, startable
 from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.restart_check import check_restart
-from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, StartStop
+from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, RestartsInPlace, StartStop
+from etcdtui.providers.capabilities import has_hosts
 from etcdtui.providers.orchestrated import Orchestrated
 
 DOWN_TIMEOUT = 15.0
@@ -158,8 +159,15 @@ def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
 _DATA_MOVING_VERBS = ("data.shelve", "data.unshelve")
 
 
+def restarts_in_place(provider: object, node: Node) -> TypeGuard[RestartsInPlace]:
+    """Return whether a single step restarts the node, as for pods and static pods."""
+    if isinstance(provider, Orchestrated):
+        return True
+    return isinstance(provider, RestartsInPlace) and bool(provider.describe_restart(node.name))
+
+
 def restart_step(
-    provider: Orchestrated,
+    provider: RestartsInPlace,
     row: EndpointRow | None,
     node: Node,
     guards: tuple[Check, ...],
@@ -260,11 +268,14 @@ def start_sentence(state: ClusterState, starting: list[Node]) -> str:
 
 def plan_start_node(request: Request) -> Plan:
     row, node = target(request, "start")
-    if node.run_state.has_process:
+    # A static pod without a process waits for the kubelet, whose back-off a start ends.
+    is_waiting = node.run_state is RunState.STARTING and node.pid is None and has_hosts(request.provider)
+    is_waiting = is_waiting and restarts_in_place(request.provider, node)
+    if node.run_state.has_process and not is_waiting:
         raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
     check = check_start(request.provider, request.state, node.name)
     check = check_votes(request.provider, request.state, check)
-    steps = (with_data(start_step(request.provider, row, node), check),)
+    steps = (with_data(start_step(request.provider, row, node, guard=not is_waiting), check),)
     consequences = (start_sentence(request.state, [node]), *filter(None, (check.sentence(),)))
     return make_plan(request, START_NODE.id, f"start {sanitize(node.name)}", steps, consequences, (row,))
 
@@ -335,7 +346,7 @@ def plan_restart_node(request: Request) -> Plan:
     quorum = loss([(row, node)], "restarting")
     consequences = [budget_sentence(request.state, row, "in between"), leadership_sentence(row)]
     consequences += check_restart(provider, request.state, [node.name])
-    if isinstance(provider, Orchestrated):
+    if restarts_in_place(provider, node):
         steps = [restart_step(provider, row, node, (quorum,))]
     else:
         guards = (Check("node-running", {"node": node.name}), quorum)

@@ -213,6 +213,17 @@ class StartStop(Protocol):
 
 
 @runtime_checkable
+class RestartsInPlace(Protocol):
+    """A provider with nodes whose service manager starts etcd again after it has exited."""
+
+    def describe_restart(self, node: str) -> str:
+        """Describe `restart_node`; empty if this node has to be stopped and started instead."""
+
+    def restart_node(self, node: str) -> str:
+        """Stop etcd gracefully, and let the service manager start it again."""
+
+
+@runtime_checkable
 class Killable(Protocol):
     """A provider that can kill etcd on a node with SIGKILL."""
 

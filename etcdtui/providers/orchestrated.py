@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
-from etcdtui.providers.base import Provider
+from etcdtui.providers.base import Provider, RestartsInPlace
 from etcdtui.providers.capabilities import NewNode
 
 RECOVER_HINT = "recover the quorum from a node that has its data"
@@ -14,7 +14,7 @@ RECOVER_HINT = "recover the quorum from a node that has its data"
 
 
 @runtime_checkable
-class Orchestrated(Protocol):
+class Orchestrated(RestartsInPlace, Protocol):
     """A provider whose nodes are numbered, are started by an orchestrator and have volumes.
 
     The ``describe_*`` methods return the exact calls for the review, and raise ProviderError if the call
@@ -26,12 +26,6 @@ class Orchestrated(Protocol):
 
     def stop_blocked_reason(self, node: str) -> str:
         """Return the reason a node cannot be stopped, with an alternative; empty if it can be stopped."""
-
-    def describe_restart(self, node: str) -> str:
-        """Describe `restart_node`."""
-
-    def restart_node(self, node: str) -> str:
-        """Stop etcd gracefully; the orchestrator starts it again."""
 
     def describe_stop_all(self) -> str:
         """Describe `stop_all`."""

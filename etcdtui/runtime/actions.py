@@ -59,7 +59,12 @@ _REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
 def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
     """Return the changes that a plan makes. Titles and checks are omitted: they differ between releases."""
     changing = (step for step in plan.steps if step.verb not in _AUXILIARY and not only_reads([step]))
-    return [(step.verb, step.args.get("node"), step.args.get("member")) for step in changing]
+    return [
+        (verb, step.args.get("node"), step.args.get("member"))
+        for step in changing
+        # Released versions restart a static pod in two steps.
+        for verb in (("node.stop", "node.start") if step.verb == "node.restart" else (step.verb,))
+    ]
 
 
 def _refuse_other_cluster(action_id: str, state: ClusterState, row: EndpointRow) -> None:

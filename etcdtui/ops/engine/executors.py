@@ -27,8 +27,10 @@ from etcdtui.ops.engine.guards import is_in_transition
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.polling import attempts
-from etcdtui.providers.base import Killable, Provider, StartStop
+from etcdtui.providers.base import Killable, Provider, RestartsInPlace, StartStop
 from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.progress import LISTENER
+from etcdtui.providers.progress import report_progress as report_progress
 
 Scan = Callable[[bytes, bytes, int], Iterator[KeyValue]]
 
@@ -155,7 +157,6 @@ def only_reads(steps: Iterable[Step]) -> bool:
     return required_lock(steps) is Lock.NONE
 
 
-_listener: ContextVar[Callable[[str], None] | None] = ContextVar("listener", default=None)
 _registrar: ContextVar[Callable[[Sequence[str], int], None] | None] = ContextVar("registrar", default=None)
 _cancel: ContextVar[threading.Event | None] = ContextVar("cancel", default=None)
 
@@ -193,19 +194,12 @@ def reporting_to(
             last = time.monotonic()
             listener(text)
 
-    old_listener, old_registrar = _listener.set(throttled), _registrar.set(registrar)
+    old_listener, old_registrar = LISTENER.set(throttled), _registrar.set(registrar)
     try:
         yield
     finally:
-        _listener.reset(old_listener)
+        LISTENER.reset(old_listener)
         _registrar.reset(old_registrar)
-
-
-def report_progress(text: str) -> None:
-    """Report the progress of the current step; cheap enough to be called often."""
-    listener = _listener.get()
-    if listener is not None:
-        listener(text)
 
 
 def report_member(peer_urls: Sequence[str], member: int) -> None:
@@ -270,7 +264,9 @@ def stop(provider: StartStop, node: str, timeout: float) -> str:
 @executor("node.restart")
 def _restart(args: Args, context: Context) -> str:
     """Restart a node unless it has already restarted. Args: ``node``, ``run`` (`Node.run` when planned)."""
-    provider = orchestrated(context.provider)
+    provider = context.provider
+    if not isinstance(provider, RestartsInPlace):
+        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot restart nodes in one step")
     state = context.fresh()
     node = state.node(args["node"])
     if node is not None and args["run"] and node.run not in ("", args["run"]):

@@ -16,7 +16,7 @@ from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.ops.rolling import executors  # noqa: F401  # registers the verbs of these steps
 from etcdtui.ops.rolling.checks import is_healthy
-from etcdtui.providers.base import Provider
+from etcdtui.providers.base import Provider, RestartsInPlace
 from etcdtui.providers.capabilities import ManagesNodes, managed
 from etcdtui.providers.orchestrated import Orchestrated
 
@@ -136,11 +136,13 @@ class _NodeChange:
     stable_for: float
 
     def steps(self, version: str) -> list[Step]:
-        """Return one step for an orchestrated node. Otherwise return stop, switch and start steps."""
+        """Return one step for a pod or static pod. Otherwise return stop, switch and start steps."""
         provider, node = self.provider, self.node
         if isinstance(provider, Orchestrated) and node.run_state is not RunState.STOPPED:
             return [self._upgrade(provider, version) if version else self._restart(provider)]
         running = not node.run_state.has_ended
+        if running and not version and nodes.restarts_in_place(provider, node):
+            return [self._restart(provider)]
         node_steps = [self._stop(self._guards("stopping"), self._start())] if running else []
         if not version:
             return [*node_steps, self._start()]
@@ -178,7 +180,7 @@ class _NodeChange:
         call = startable(self.provider).describe_stop(self.node.name)
         return replace(nodes.bare_stop(self.row, self.node, call), guards=guards, undo=undo)
 
-    def _restart(self, provider: Orchestrated) -> Step:
+    def _restart(self, provider: RestartsInPlace) -> Step:
         settled = self._settled("", run=self.node.run)
         return nodes.restart_step(provider, self.row, self.node, self._guards("restarting"), settled)
 

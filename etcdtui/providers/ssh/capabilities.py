@@ -47,6 +47,8 @@ class NodeCapabilities:
 
     start_node = _delegate(lambda host: host.service.start)
     stop_node = _delegate(lambda host: host.service.stop)
+    restart_node = _delegate(lambda host: host.service.restart)
+    describe_restart = _delegate(lambda host: host.service.describe_restart)
     kill_node = _delegate(lambda host: host.service.kill)
     log_tail = _delegate(lambda host: host.log.tail)
     log_from = _delegate(lambda host: host.log.since)

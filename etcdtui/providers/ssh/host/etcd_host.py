@@ -18,18 +18,18 @@ from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.shell import Shell
-from etcdtui.providers.ssh.host.detect import ServiceSettings
+from etcdtui.providers.ssh.host.detect import ServiceManager, ServiceSettings
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.log import Log
 from etcdtui.providers.ssh.host.probe import ProbeResult
-from etcdtui.providers.ssh.host.service import Service
 from etcdtui.providers.ssh.host.status import describe, mismatches
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.data_dir import DataDir
     from etcdtui.providers.ssh.host.reconfigure import Reconfiguration
     from etcdtui.providers.ssh.host.releases import Releases
+    from etcdtui.providers.ssh.host.service import Service
 
 UNRESPONSIVE_GRACE = 5.0
 """Seconds that a running etcd may be unresponsive before this is reported. It may still be starting."""
@@ -61,6 +61,8 @@ class EtcdHost(Host):
 
     @cached_property
     def service(self) -> Service:
+        from etcdtui.providers.ssh.host.service import Service
+
         return Service(self, self.log)
 
     @cached_property
@@ -216,5 +218,6 @@ class EtcdHost(Host):
             peer_urls=detected.peer_urls, client_urls=detected.client_urls, data_dir=detected.data_dir,
             details=(("disk", ", ".join(disks)),) if disks else (), disks=self.space,
             is_restarting=state is RunState.FAILED and self.unit_property("SubState") == "auto-restart",
+            run=str(pid or "") if detected.manager is ServiceManager.STATIC_POD else "",
             memory_limit=int(limit) if (limit := self.unit_property("MemoryMax")).isdecimal() else None,
         )  # fmt: skip

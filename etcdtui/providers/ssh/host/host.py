@@ -155,6 +155,12 @@ class Host:
                 raise ProviderError(f"{self.name}: its probe{ending}") from None
             return self._last_probe
 
+    def note_manifest(self, place: str) -> None:
+        """Record a move of the manifest. Only full probes can see into a directory of mode 0700."""
+        with self._lock:
+            if self._last_probe is not None:
+                self._last_probe.manifest = place
+
     def _full_probe_interval(self) -> float:
         """Return the interval until the next full probe. It is short after a change and then doubles."""
         return min(
@@ -426,4 +432,5 @@ def _keep_hidden(before: ProbeResult, now: ProbeResult) -> None:
         now.data = before.data
     now.space = now.space or before.space
     if now.manifest == "hidden":
-        now.manifest = before.manifest
+        # If etcd has started, someone else has put the manifest back.
+        now.manifest = "present" if now.processes and not before.processes else before.manifest

@@ -11,11 +11,13 @@ from dataclasses import dataclass, replace
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
+from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.ssh.connection.shell import TIMEOUT, checked, shown
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager, is_configured
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.log import Log
-from etcdtui.providers.ssh.host.probe import Process, stopped_manifest
+from etcdtui.providers.ssh.host.probe import Process
+from etcdtui.providers.ssh.host.static_pod import StaticPod
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action, supervisor_of
 
@@ -30,19 +32,6 @@ RESTART_WAIT = 60.0
 SUPERVISOR_TIMEOUT = 75.0
 """Timeout in seconds for commands of docker and other supervisors. A stop may take up to 60 seconds."""
 
-_MOVE = """
-from=$1 to=$2
-if [ -e "$from" ] && [ -e "$to" ]; then echo "both $from and $to exist: one of them must go" >&2; exit 1; fi
-if [ -e "$to" ]; then echo already; exit 0; fi
-if [ ! -e "$from" ]; then echo "neither $from nor $to exists" >&2; exit 1; fi
-# A relative symlink must lead to the same file from its new directory, which is one level up or down.
-if link=$(readlink -- "$from") && [ "$link" = "${link#/}" ]; then
-    here=${from%/*} there=${to%/*}
-    if [ "${here%/*}" = "$there" ]; then link=${here##*/}/$link
-    else case $link in "${there##*/}"/*) link=${link#*/};; *) link=../$link;; esac; fi
-    ln -s -- "$link" "$to" && rm -- "$from"
-else mv -n -- "$from" "$to"; fi && [ -e "$to" ] && [ ! -e "$from" ]
-"""
 _SPAWN = """
 log=$1 pidfile=$2 folder=$3; shift 3
 [ -z "$folder" ] || cd -- "$folder" || exit 1
@@ -67,12 +56,6 @@ class Command:
     description: str = ""
     """Text to show instead of the argv if the command is a script."""
     timeout: float = TIMEOUT
-
-
-def _move(source: str, target: str) -> Command:
-    return Command(
-        ["sh", "-c", _MOVE, "sh", source, target], root=True, description=f"mv -n {source} {target}"
-    )
 
 
 def _start_process(host: Host) -> Command:
@@ -156,17 +139,29 @@ class Service:
         self._planned: dict[str, str] = {}
         """The commands that the review showed, by verb."""
 
+    @property
+    def is_static_pod(self) -> bool:
+        return self.host.etcd.manager is ServiceManager.STATIC_POD
+
+    def _static_pod(self, action: Action) -> StaticPod:
+        self.host.require(action)
+        return StaticPod(self.host, self._log)
+
     def start(self) -> str:
         """Start etcd. If it exits immediately, the error includes etcd's last log message."""
         host = self.host
-        state, detail, _ = self._state()
-        if state.has_process:
+        state, detail, pid = self._state()
+        # A static pod without a process may be waiting for the kubelet's back-off.
+        if state.has_process and (pid is not None or not self.is_static_pod):
             return f"{host.name}: already running ({detail})"
         if host.probe(full=True).data == "absent" and not is_configured(host.configured):
             raise NodeError(
                 f"{host.name}: {host.etcd.data_dir} is missing: the member would start without its data",
                 "if that is intended, set `unit`, `manifest` or `pid_file` in the profile",
             )
+        if self.is_static_pod:
+            with _unknown_if_disconnected(host, "the start"):
+                return self._static_pod(Action.START).start()
         # Build the command now, because the detected service may have changed since the plan was created.
         command = self.command("start")
         waits = self._restart_delay()
@@ -216,6 +211,18 @@ class Service:
     def stop(self, timeout: float) -> str:
         return self._end("stop", timeout)
 
+    def describe_restart(self) -> str:
+        """Describe `restart`. Empty unless etcd is a static pod."""
+        return self._static_pod(Action.STOP).describe("restart") if self.is_static_pod else ""
+
+    def restart(self) -> str:
+        """Restart the container of a static pod."""
+        self._state()
+        if not self.is_static_pod:
+            raise NodeError(f"{self.host.name}: etcd is no longer a static pod", "make a new plan")
+        with _unknown_if_disconnected(self.host, "the restart"):
+            return self._static_pod(Action.STOP).restart(STOP_TIMEOUT)
+
     def kill(self) -> str:
         """Kill etcd and wait until the process has exited. A service manager may start a new one."""
         return self._end("kill", KILL_WAIT)
@@ -223,14 +230,16 @@ class Service:
     def _end(self, verb: str, timeout: float) -> str:
         host = self.host
         state, _, pid = self._state()
+        if self.is_static_pod and verb == "stop":
+            with _unknown_if_disconnected(host, "the stop"):
+                return self._static_pod(Action.STOP).stop(timeout)
         command = self.command(verb, pid)
-        if state.has_ended and pid is None and verb == "kill":
+        if (state.has_ended or self.is_static_pod) and pid is None and verb == "kill":
             return f"{host.name}: not running"
-        waits = host.etcd.manager is ServiceManager.STATIC_POD and state is RunState.STARTING
         restarts = (
             host.etcd.manager is ServiceManager.SYSTEMD and host.unit_property("SubState") == "auto-restart"
         )
-        if pid is None and not waits and not restarts and state is not RunState.STARTING:
+        if pid is None and not restarts and state is not RunState.STARTING:
             return f"{host.name}: not running"
         needs_record = host.etcd.manager in (ServiceManager.PROCESS, ServiceManager.SUPERVISED)
         if needs_record and not host.configured.command:
@@ -287,6 +296,8 @@ class Service:
     def command(self, verb: str, pid: int | None = None) -> Command:
         """Return the command for ``start``, ``stop`` (SIGTERM) or ``kill`` (SIGKILL).
 
+        `StaticPod` starts and stops static pods.
+
         Args:
             pid: the process to signal. None if the command is only for display.
 
@@ -314,15 +325,11 @@ class Service:
                 return Command(
                     ["systemctl", "restart" if exited else verb, "--no-block", detected.unit], root=True
                 )
-            case ServiceManager.STATIC_POD, "start":
-                return _move(stopped_manifest(detected.manifest), detected.manifest)
-            case ServiceManager.STATIC_POD, "stop":
-                return _move(detected.manifest, stopped_manifest(detected.manifest))
             case ServiceManager.SUPERVISED, _:
                 return _supervisor_command(host, verb)
             case _, "start":
                 return _start_process(host)
-        root = detected.manager is ServiceManager.STATIC_POD or _runs_as_other_user(host)
+        root = self.is_static_pod or _runs_as_other_user(host)
         return Command(["kill", "-KILL" if verb == "kill" else "-TERM", str(pid or "PID")], root)
 
     def _stray_process(self, pid: int | None) -> Process | None:
@@ -343,6 +350,8 @@ class Service:
 
     def describe_command(self, verb: str, pid: int | None) -> str:
         """Describe the command for ``start``, ``stop`` or ``kill`` in a review. Raises NodeError."""
+        if self.is_static_pod and verb != "kill":
+            return self._static_pod(Action(verb)).describe(verb)
         self._planned[verb] = self._describe(self.command(verb, pid))
         return self._planned[verb]
 

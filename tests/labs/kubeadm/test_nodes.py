@@ -1,0 +1,106 @@
+"""Stop, start, restart and settings under a real kubelet. kubectl must work when a command returns."""
+
+from __future__ import annotations
+
+from etcdtui.polling import wait_until
+from tests.labs.kubeadm.availability import watched
+from tests.labs.kubeadm.cluster import MANIFEST
+from tests.labs.kubeadm.commands import sizes
+
+YES = ("prod", "--yes")
+OVERRIDE = (*YES, "--override", "prod")
+
+
+def pid(node, program):
+    return node.run("pidof", program, check=False).strip()
+
+
+def has_quota(cluster, node, quota):
+    return f'"dbSizeQuota":{quota}' in cluster.etcdctl(node, "endpoint", "status", "-w", "json")
+
+
+@sizes(1, in_ci=True)
+def test_restart_and_settings(cluster, cli):
+    n1 = cluster["n1"]
+    assert n1.run("stat", "-c", "%a", "/etc/kubernetes/manifests").strip() == "700"
+    manifest = n1.run("cat", MANIFEST)
+    assert "systemctl restart kubelet" in cli("restart", "n1", "prod", "--dry-run").stdout
+    # The kubelet backs off at the second restart.
+    for _ in range(2):
+        before = pid(n1, "etcd")
+        cli.done("restart", "n1", *OVERRIDE)
+        cluster.assert_works()
+        assert pid(n1, "etcd") != before
+    assert n1.run("cat", MANIFEST) == manifest
+
+    cli.done("settings", "set", "quota-backend-bytes=3GiB", *OVERRIDE)
+    cluster.assert_works()
+    assert has_quota(cluster, n1, 3 << 30)
+
+
+@sizes(1, 3)
+def test_stop_all_and_start_all(cluster, cli):
+    cli.done("stop-all", *OVERRIDE)
+    assert not any(pid(node, "etcd") for node in cluster.nodes)
+    cli.done("start-all", *YES)
+    cluster.assert_works()
+
+
+@sizes(3)
+def test_rolling_plans_keep_two_api_servers_ready(cluster, cli):
+    for command in (("rolling-restart",), ("settings", "set", "quota-backend-bytes=3GiB")):
+        before = [pid(node, "etcd") for node in cluster.nodes]
+        with watched(cluster) as api:
+            cli.done(*command, *YES)
+            cluster.assert_works()
+        assert api.fewest_ready >= 2
+        assert all(pid(node, "etcd") != old for node, old in zip(cluster.nodes, before, strict=True))
+    assert all(has_quota(cluster, node, 3 << 30) for node in cluster.nodes)
+
+
+@sizes(3)
+def test_stop_and_start_after_a_reboot_without_quorum(cluster, cli):
+    """This kubelet has never reached its API server, so it ignores a removed manifest."""
+    n1, n2, n3 = cluster.nodes
+    for node in (n2, n3):
+        node.power(False)
+    cluster.reboot(n1)
+    assert wait_until(lambda: pid(n1, "etcd"), 120, 0.5)
+    assert "restarted the kubelet" in cli.done("stop", "n1", *OVERRIDE)
+    assert not pid(n1, "etcd")
+    for node in (n2, n3):
+        node.power(True)
+    cluster.wait_ready(n2, n3)
+    assert not pid(n1, "etcd")
+    cli.done("start", "n1", *YES)
+    cluster.assert_works()
+
+
+@sizes(1)
+def test_start_reports_a_crash_and_ends_the_back_off(cluster, cli):
+    n1 = cluster["n1"]
+    key = n1.root / "etc/kubernetes/pki/etcd/peer.key"
+    cluster.reboot(n1, lambda _: key.rename(key.with_suffix(".lost")))
+    assert wait_until(
+        lambda: "20s restarting failed container=etcd" in n1.run("journalctl", "-bu", "kubelet"), 120, 1
+    )
+    failed = cli("start", "n1", *YES)
+    assert (
+        failed.returncode and "exited right after starting" in failed.stderr and "peer.key" in failed.stderr
+    )
+
+    key.with_suffix(".lost").rename(key)
+    cli.done("start", "n1", *YES)
+    cluster.assert_works()
+
+
+@sizes(1)
+def test_etcd_is_left_running_if_the_kubelet_could_not_start_it(cluster, cli):
+    n1 = cluster["n1"]
+    before = pid(n1, "etcd")
+    n1.run("sh", "-c", "echo 'maxPods: many' >> /var/lib/kubelet/config.yaml; systemctl restart kubelet")
+    for command in (("restart", "n1"), ("settings", "set", "quota-backend-bytes=3GiB")):
+        refused = cli(*command, *OVERRIDE)
+        assert refused.returncode and "the kubelet is not running" in refused.stderr, refused.stderr
+    assert pid(n1, "etcd") == before
+    cluster.assert_works()
