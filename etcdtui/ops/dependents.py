@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 import time
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -31,6 +30,8 @@ START_DELAY = 3.0
 """Seconds that a service manager gets to start a dependent, before its back-off is ended."""
 RECONNECT_DELAY = 20.0
 """Seconds after which a disconnected dependent is restarted. gRPC's back-off grows to two minutes."""
+START_GRACE = 12.0
+"""Seconds that a start or restart gets to show an effect."""
 MAX_STARTS = 2
 """Limits the starts and restarts of a dependent during one wait."""
 
@@ -131,7 +132,7 @@ class _Watch:
 
     latest: Dependent
     required: bool
-    since: float = math.inf
+    since: float = 0.0
     """The time since which the checks have returned `latest`."""
     last_progress: float = field(default_factory=lambda: time.monotonic())
     seen: set[str] = field(default_factory=set)
@@ -140,7 +141,8 @@ class _Watch:
     def poll(self, provider: HasDependents) -> bool:
         """Check the dependent, start it if necessary, and return whether the wait is over."""
         current, now = self._read(provider), time.monotonic()
-        self.since = min(self.since, now) if current == self.latest else now
+        if current != self.latest:
+            self.since = now
         self.latest = current
         # A crash loop repeats its states, and so does not count as progress. Digits may be times or ports.
         if (stage := "".join(filter(str.isalpha, current.detail))) not in self.seen:
@@ -175,7 +177,8 @@ class _Watch:
         except EtcdtuiError as error:
             self.starts = MAX_STARTS
             report_progress(sanitize(error.message))
-        self.since = self.last_progress = time.monotonic()
+        self.last_progress = time.monotonic()
+        self.since = self.last_progress + START_GRACE
 
 
 def _can_serve(state: ClusterState, name: str) -> bool:

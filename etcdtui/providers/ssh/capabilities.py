@@ -134,6 +134,24 @@ class NodeCapabilities:
     def dependents(self, node: str) -> tuple[Dependent, ...]:
         return self._control_plane(node).dependents()
 
+    def start_dependents(self, node: str) -> str:
+        return self._control_plane(node).start()
+
+    def describe_restart_dependents(self, node: str) -> str:
+        return self._control_plane(node).describe_restart()
+
+    def restart_dependents(self, node: str) -> str:
+        return self._control_plane(node).restart()
+
+    def describe_reset_dependents(self, node: str) -> str:
+        return self._control_plane(node).describe_reset()
+
+    def reset_dependents(self, node: str) -> str:
+        return self._control_plane(node).reset()
+
+    def tasks_after_rebuild(self, node: str, lost: Sequence[str]) -> tuple[str, ...]:
+        return tuple(self._control_plane(node).tasks_after_rebuild(lost))
+
     # -- data ------------------------------------------------------------------------------------------
 
     def scratch_etcd(self, node: str) -> ScratchEtcd:

@@ -4,23 +4,33 @@ from __future__ import annotations
 
 import contextlib
 import posixpath
+import shlex
 import time
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
-from etcdtui.errors import OutcomeUnknown, ProviderError
+from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.advertised import is_loopback, parse_ip
 from etcdtui.model.bootstrap import CLIENT_PORT
 from etcdtui.model.dependents import Dependent, Readiness
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.config_file import load
-from etcdtui.providers.ssh.host import readyz
+from etcdtui.polling import wait_until
+from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.host import kubelet, readyz
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import MANIFEST, command_of
 from etcdtui.providers.ssh.host.probe import Process, parse_probe
 
 API_SERVER = "kube-apiserver"
+COMPONENTS = (API_SERVER, "kube-controller-manager", "kube-scheduler")
+UNIT_TIMEOUT = 200.0
+"""Timeout in seconds for systemd to restart a unit. By default it allows 90 s each to stop and to start."""
+_PRINT_JOIN_COMMAND = (
+    "kubeadm token create --print-join-command "
+    "--certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -n 1)"
+)
 _KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
 # Prints the processes in the format of the probe. The last error and the manifests follow, each after a NUL.
 _FIND = r"""
@@ -64,6 +74,75 @@ class ControlPlane:
         """Return the API server with its readiness, if the host has one that uses this cluster."""
         server = self._find()
         return () if server is None else (self._check(server),)
+
+    def start(self) -> str:
+        """End the kubelet's back-off for all components, without waiting for them."""
+        host, unit = self._host, kubelet.require_working(self._host)
+        is_starting = unit.is_running and unit.age < kubelet.STARTUP_TIME
+        if not is_starting:
+            self._restart_kubelet()
+        return f"{host.name}: the kubelet is starting {API_SERVER}"
+
+    def describe_restart(self) -> str:
+        if unit := self._unit():
+            return self._host.shell.describe(f"systemctl restart {unit}")
+        return kubelet.describe_restart_pods(self._host, [API_SERVER])
+
+    def restart(self) -> str:
+        """Restart only the API server."""
+        host = self._host
+        if unit := self._unit():
+            checked(host.shell.sudo(["systemctl", "restart", "--", unit], timeout=UNIT_TIMEOUT), host.name)
+            return f"{host.name}: restarted {unit}"
+        return kubelet.restart_pods(host, [API_SERVER])
+
+    def describe_reset(self) -> str:
+        if unit := self._unit():
+            return self._host.shell.describe(_reset_command(unit))
+        return self._host.shell.describe(f"kill -KILL {', '.join(COMPONENTS)}; {kubelet.RESTART}")
+
+    def reset(self) -> str:
+        """Kill the components that have cached etcd's data. Without etcd, they have nothing to finish."""
+        host = self._host
+        host.shell.unlock()
+        if unit := self._unit():
+            checked(host.shell.sudo(["sh", "-c", _reset_command(unit)]), host.name)
+            return f"{host.name}: restarting {unit}"
+        old = kubelet.read_pods(host, COMPONENTS).pids
+        kubelet.send_signal(host, "KILL", old)
+        self._restart_kubelet()
+
+        def have_exited() -> bool:
+            return not old & kubelet.read_pods(host, COMPONENTS).pids
+
+        if not wait_until(have_exited, kubelet.GRACE_PERIOD, kubelet.POLL):
+            raise NodeError(f"{host.name}: the control plane did not exit after SIGKILL")
+        return f"{host.name}: restarting the control plane and the kubelet"
+
+    def tasks_after_rebuild(self, lost: Sequence[str]) -> Iterator[str]:
+        """Yield the operator's tasks; see `ControlsDependents`."""
+        server = self._find()
+        if server is None or not server.is_static_pod:
+            yield f"restart {', '.join(COMPONENTS[1:])} and the kubelets, which may have cached the old data"
+            return
+        yield "restart the kubelets of worker nodes and your own controllers: they have cached the old data"
+        if lost and self._host.etcd.manifest == MANIFEST:
+            # kubeadm names each member after its Kubernetes node.
+            yield f"delete the lost nodes: `kubectl delete node {shlex.join(lost)}`"
+            yield f"to replace them, run this as root on {self._host.name}: `{_PRINT_JOIN_COMMAND}`"
+            yield "then run `kubeadm reset` and the printed `kubeadm join` command on each replacement host"
+
+    def _restart_kubelet(self) -> None:
+        if not kubelet.restart_kubelet(self._host):
+            reason = kubelet.read_unit(self._host).obstacle or "there is no kubelet.service"
+            raise NodeError(f"{self._host.name}: the kubelet was not restarted, because {reason}")
+
+    def _unit(self) -> str:
+        """Return the API server's unit; empty for a static pod. Raises NodeError if it is neither."""
+        server = self._find()
+        if server is None or not (server.is_static_pod or server.unit):
+            raise NodeError(f"{self._host.name}: found no static pod or running unit of {API_SERVER}")
+        return server.unit
 
     def _find(self) -> _ApiServer | None:
         host = self._host
@@ -111,6 +190,13 @@ class ControlPlane:
         except (ProviderError, OutcomeUnknown) as error:
             return replace(dependent, readiness=Readiness.UNKNOWN, detail=error.message)
         return _with_response(dependent, response)
+
+
+def _reset_command(unit: str) -> str:
+    # A unit of Type=notify does not finish its start without etcd.
+    return (
+        f"systemctl kill -s KILL -- {shlex.quote(unit)}; systemctl restart --no-block -- {shlex.quote(unit)}"
+    )
 
 
 def _with_response(dependent: Dependent, response: readyz.Response) -> Dependent:
