@@ -102,8 +102,11 @@ def test_quorum_is_recovered_from_the_survivor(hosts: Lab, tmp_path: Path, kind:
 
 IN_AN_IMAGE = f"""
 [ -e {MANIFEST_FILE}.lab ] || exit 0
-layer=/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/7/fs/usr/local/bin
-mkdir -p $layer /run/image
+store=/var/lib/containers/storage
+layer=$store/overlay/7/diff/usr/local/bin
+mkdir -p $layer /run/image $store/overlay-images
+echo '[{{"id":"1","names":["registry.k8s.io/etcd:{release()}-0"],"layer":"7"}}]' \
+    >$store/overlay-images/images.json
 cp /opt/etcd/etcd* $layer/
 sed -i 's|image: .*|image: registry.k8s.io/etcd:{release()}-0|' {MANIFEST_FILE}.lab
 cat >/usr/local/sbin/contained <<END
@@ -144,10 +147,7 @@ def test_binaries_of_a_static_pod_are_found_in_its_image(hosts: Lab, tmp_path: P
         seen.done("snapshot-save", directory=str(tmp_path / "saved"))
         (file,) = (tmp_path / "saved").glob("*.db")
         plan = seen.session.prepare("restore", None, {"snapshot": str(file)})
-        assert (
-            "/snapshots/7/fs/usr/local/bin/etcd"
-            in next(s for s in plan.steps if s.verb == "node.restore").call
-        )
+        assert "-7/etcd" in next(s for s in plan.steps if s.verb == "node.restore").call
 
 
 BY_A_SHELL = """

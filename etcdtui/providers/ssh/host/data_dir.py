@@ -17,7 +17,7 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, inspect, measure
 from etcdtui.providers.ssh.connection.shell import TAKE, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
-from etcdtui.providers.ssh.host.files import Files, sha256, stamp
+from etcdtui.providers.ssh.host.files import MOVE_TIMEOUT, Files, sha256, stamp
 from etcdtui.providers.ssh.host.host import RECORDS
 from etcdtui.providers.ssh.host.settings import change_settings, owner, read
 from etcdtui.providers.ssh.host.tools import FIND_TOOL, tool_arguments
@@ -211,7 +211,7 @@ class DataDir:
         """Return the shell commands that are equivalent to `restore`, assuming that the data is archived."""
         host, data = self.host, self.path()
         find = ["sh", "-c", f'{_TOOL}echo "$tool"', "sh", *tool_arguments(host)]
-        tool = checked(host.shell.run_privileged(find), host.name)
+        tool = checked(host.shell.run_privileged(find, timeout=MOVE_TIMEOUT), host.name)
         flags = [*restore_flags(host.member_name, members, token), "--data-dir", data]
         argv = [tool.text.strip(), "snapshot", "restore", Path(snapshot).name, *flags]
         owned = f"chown -R --reference={shlex.quote(data)} {shlex.quote(f'{data}/member')}"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from etcdtui.errors import NodeError
+from etcdtui.model.text import sanitize
 from etcdtui.providers import sole_member
 from etcdtui.providers.data_dir import ShellFiles, inspect_survivor
 from etcdtui.providers.sole_member import RecoveryTools, SoleMember
@@ -57,12 +58,12 @@ def find_tools(host: EtcdHost, path: str) -> RecoveryTools:
     started = str(int(host.etcd.manager is ServiceManager.SYSTEMD))
     output = host.files.run(["sh", "-c", _FIND_TOOLS_SCRIPT, "sh", *tool_arguments(host), path, started]).text
     fields = dict(line.split(" ", 1) for line in output.splitlines() if " " in line)
+    tool, reason = fields.get("tool", ""), sanitize(fields.get("why", ""), 300)
     if "etcd" not in fields or not fields["version"]:
         raise NodeError(
-            f"{host.name}: no etcd binary is available to replay the WAL",
+            f"{host.name}: no etcd binary is available to replay the WAL{reason and f': {reason}'}",
             "install the member's etcd version on the host, or restore a snapshot instead",
         )
-    tool, reason = fields.get("tool", ""), fields.get("why", "")
     return RecoveryTools(fields["etcd"], fields["version"], tool, int(fields["copies"]), reason)
 
 

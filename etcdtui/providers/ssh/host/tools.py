@@ -2,14 +2,9 @@
 
 from __future__ import annotations
 
-import re
-
-from etcdtui.errors import NodeError
 from etcdtui.providers.ssh.connection.shell import SAFELY
-from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.host.new_host_files import image_of
-from etcdtui.providers.ssh.host.settings import read
+from etcdtui.providers.ssh.host.image import FROM_IMAGE, pod_image
 
 PROGRAM = (
     SAFELY
@@ -43,22 +38,14 @@ link_to() {
 ``is_etcd FILE`` tests whether a file is the etcd server. ``version PROGRAM`` prints its version. See the
 comments in the script for ``is_release FOLDER`` and ``link_to PROGRAM``.
 """
-# A static pod's binaries are in its image, so search the layers that the container runtime has unpacked.
 # Since etcd 3.6, only etcdutl can restore snapshots.
 FIND_TOOL = (
     PROGRAM
+    + FROM_IMAGE
     + r"""
 export ETCDCTL_API=3
 program=$(command -v -- "$1" || echo "$1") tool='' why=''
-if [ -n "$2" ] && { ! trusted "$program" || [ "$(version "$program")" != "$2" ]; }; then
-    snapshots=io.containerd.snapshotter.v1.overlayfs/snapshots
-    for layer in /var/lib/containerd/$snapshots/*/fs /var/lib/rancher/*/agent/containerd/$snapshots/*/fs \
-        /var/lib/containers/storage/overlay/*/diff /var/lib/docker/overlay2/*/diff; do
-        for each in "$layer/usr/local/bin/etcd" "$layer/usr/bin/etcd"; do
-            if [ -x "$each" ] && [ "$(version "$each")" = "$2" ]; then program=$each; break 2; fi
-        done
-    done
-fi
+from_image "$2"
 real=$(readlink -f -- "$program" || echo "$program")
 for each in "$(dirname "$program")/etcdutl" "$(dirname "$real")/etcdutl" "$(dirname "$real")/etcdctl" \
     "$(command -v etcdutl)" "$(command -v etcdctl)"; do
@@ -75,13 +62,7 @@ Its arguments come from `tool_arguments`.
 
 
 def tool_arguments(host: Host) -> tuple[str, str]:
-    """Return the host's etcd binary and, for a static pod, the version in its image tag (else empty)."""
+    """Return the host's etcd binary and, for a static pod, its image (else empty)."""
     argv = host.etcd.argv
     program = host.etcd.binary.removesuffix(" (deleted)") or (argv[0] if argv else "") or "etcd"
-    if host.etcd.manager is not ServiceManager.STATIC_POD:
-        return program, ""
-    try:
-        match = re.search(r":v?(\d+\.\d+\.\d+)", image_of(read(host), host.name))
-    except NodeError:
-        match = None
-    return program, match[1] if match else ""
+    return program, pod_image(host)

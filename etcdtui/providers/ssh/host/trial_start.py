@@ -9,6 +9,7 @@ from etcdtui.model.settings.environment import parse_variables
 from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.ssh.host.detect import ServiceManager, running_process
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.image import FROM_IMAGE, pod_image
 from etcdtui.providers.ssh.host.node_config import read_launch
 from etcdtui.providers.ssh.host.probe import Process
 from etcdtui.providers.ssh.host.tools import PROGRAM
@@ -16,8 +17,11 @@ from etcdtui.providers.trial_start import SHELL, TIMEOUT, run_trial
 
 # Root runs the trial as `nobody`, who has no access to the member's data and keys. That account gets the
 # binary as an open file, because it cannot reach into a container.
-_SCRIPT = f"""{PROGRAM}
-is_etcd "$1" || {{ echo 'its etcd binary is not accessible'; exit; }}
+_SCRIPT = f"""{PROGRAM}{FROM_IMAGE}
+program=$1 why=''
+case $1 in /proc/*) [ -e "$1" ] || from_image "$3";; *) from_image "$3";; esac
+set -- "$program" "$2"
+is_etcd "$1" || {{ echo "${{why:-its etcd binary is not accessible}}"; exit; }}
 exec 9<"$1"
 cd -- "$2" 2>/dev/null
 [ "$me" != 0 ] || exec setpriv --reuid=65534 --regid=65534 --clear-groups --no-new-privs -- {SHELL}
@@ -44,7 +48,7 @@ def try_settings(host: Host, changes: Changes) -> str:
         binary = f"/proc/{process.pid}/exe"
 
     def run(script: bytes) -> str:
-        argv = ["sh", "-c", _SCRIPT, "sh", binary, process.cwd if process else "/"]
+        argv = ["sh", "-c", _SCRIPT, "sh", binary, process.cwd if process else "/", pod_image(host)]
         result = host.shell.run_privileged(argv, stdin=script, timeout=TIMEOUT)
         return result.text or result.err
 
