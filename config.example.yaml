@@ -114,6 +114,8 @@ profiles:
     kind: ssh
     # [user@]host[:port], or host aliases from ~/.ssh/config. With a single host, `discover` is true.
     hosts: [etcd-a, etcd-b, etcd-c]
+    # true: also manage the machine that etcdtui runs on, without SSH. `hosts` is then optional.
+    this_host: false
     # true: add the hosts of all members in the member list.
     discover: false
     # Jump hosts, outermost first: [user@]host[:port].

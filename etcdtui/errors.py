@@ -130,6 +130,10 @@ class DeadlineExceeded(EtcdError):
     """There was no response before the deadline. A write may or may not have been applied."""
 
 
+class ExecTimedOut(DeadlineExceeded):
+    """A command in a pod did not finish in time. The API server or the kubelet may be slow, not etcd."""
+
+
 class NoToken(DeadlineExceeded):
     """The member requires an auth token but issued none before the deadline. Nothing else was sent."""
 

@@ -104,6 +104,8 @@ def pytest_configure(config: pytest.Config) -> None:
         there = ", ".join(binaries())
         raise pytest.UsageError(f"ETCD={CURRENT}: the releases here are {there}; make tools says why")
     os.environ["ETCDTUI_PORTS"] = demo_port_range()
+    # Never offer an etcd that is installed on the machine that runs the tests.
+    os.environ["ETCDTUI_HOST_ROOT"] = os.devnull
     # The console uses colors only if its terminal supports them.
     os.environ["TERM"] = "xterm-256color"
     os.environ.pop("NO_COLOR", None)

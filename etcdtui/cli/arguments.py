@@ -204,6 +204,7 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
     group = command.add_argument_group("clusters without a profile")
     group.add_argument("--local", action="store_true", help="the local cluster of `etcdtui demo`")
     group.add_argument("--dir", metavar="DIR", help="with --local: data directory")
+    group.add_argument("--this-host", action="store_true", help="the etcd on this host; needs no SSH")
     group.add_argument("--ssh", type=_comma_list, metavar="HOST,HOST", help="hosts to connect to over SSH")
     group.add_argument("-J", dest="jump", type=_comma_list, metavar="JUMP", help="with --ssh: jump hosts")
     group.add_argument("--endpoints", type=checked(profiles.endpoints), metavar="URL,URL", help="client URLs")

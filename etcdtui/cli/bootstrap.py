@@ -112,6 +112,8 @@ def wizard(args: argparse.Namespace) -> int:
     from etcdtui.ui.prompter import ConsolePrompter
     from etcdtui.ui.wizard.app import WizardApp
 
+    if args.this_host:
+        raise UsageError("a new cluster cannot be bootstrapped with --this-host", "use --ssh")
     if not (sys.stdin.isatty() and sys.stdout.isatty()):
         hint = "for a profile with a `bootstrap` section: etcdtui bootstrap PROFILE --dry-run"
         raise UsageError("the wizard needs a terminal", hint)
@@ -246,7 +248,7 @@ def adopt(args: argparse.Namespace) -> int:
         raise UsageError(text, "use another name or --overwrite")
     profile = choose(args, config)
     if not isinstance(profile, SshProfile | KubeProfile | EndpointsProfile):
-        raise UsageError("no cluster specified", "use --ssh, --context or --endpoints")
+        raise UsageError("no cluster specified", "use --this-host, --ssh, --context or --endpoints")
     with opened(args, config) as session:
         state = session.settled()
         mapping = mapping_of(profile, session.provider, state)

@@ -153,7 +153,7 @@ def _open(
 
 def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile]) -> int:
     """Open a console with a list of clusters; return its exit code."""
-    from etcdtui.providers.discovery import search
+    from etcdtui.providers.discovery import search, with_this_host
     from etcdtui.runtime.fleet import NoCluster
 
     prompter = ConsolePrompter()
@@ -163,9 +163,10 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
         cleanup.close(placeholder.close)
 
         def fleet() -> Fleet:
-            clusters = _fleet(args, config, profiles, prompter, cleanup)
+            listed = profiles if args.profile else with_this_host(profiles, is_first=not config.profiles)
+            clusters = _fleet(args, config, listed, prompter, cleanup)
             if not args.profile:
-                search(profiles, clusters.add, log_in=args.all)
+                search(listed, clusters.add, log_in=args.all)
             return clusters
 
         app = EtcdtuiApp(placeholder, config.ui, prompter=prompter, fleet=fleet, from_list=True)

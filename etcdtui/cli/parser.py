@@ -65,6 +65,7 @@ def _launch(commands: Subparsers) -> None:
     command.examples = (
         "launch prod --read-only",
         "launch --endpoints https://10.0.0.1:2379 --cacert ca.pem",
+        "launch --this-host",
         "launch --ssh etcd-a,etcd-b,etcd-c -J ops@bastion",
         "launch --context prod -n etcd",
     )

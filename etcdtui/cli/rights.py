@@ -11,12 +11,13 @@ import yaml
 
 from etcdtui.cli.target import choose, read_config
 from etcdtui.config.profiles import EndpointsProfile, LocalProfile, Profile
-from etcdtui.config.remote import KubeProfile, SshProfile
+from etcdtui.config.remote import KubeProfile, SshProfile, this_host_name
 from etcdtui.model.bootstrap import Tls
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.permissions import Permission
 from etcdtui.providers.kube.statefulset.selection import SYSTEM
 from etcdtui.providers.ssh.connection.route import Route
+from etcdtui.providers.ssh.connection.ssh_config import account, sudo_caller
 
 SUDOERS = """\
 # /etc/sudoers.d/etcdtui. These accounts are as good as root: starting, stopping and setting up etcd runs
@@ -66,6 +67,8 @@ def text_for(profile: Profile, *, read_only: bool) -> str:
 def sudoers(profile: SshProfile) -> str:
     """Return a sudoers file for the accounts that a profile logs in with. Raises ConfigError."""
     route, accounts = Route(profile), dict[str, list[str]]()
+    if profile.this_host and (own := caller.pw_name if (caller := sudo_caller()) else account()[0]) != "root":
+        accounts[own] = [this_host_name()]
     for text in profile.hosts:
         last = route.hops(text)[-1]
         if last.user != "root":

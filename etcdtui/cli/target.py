@@ -38,7 +38,8 @@ if TYPE_CHECKING:
     from etcdtui.config.remote import KubeProfile, SshProfile
 
 TARGET_ARGUMENTS = (
-    "local", "dir", "ssh", "jump", "endpoints", "context", "namespace", "statefulset", "static_pods",
+    "local", "dir", "this_host", "ssh", "jump", "endpoints",
+    "context", "namespace", "statefulset", "static_pods",
     "tls_secret", "helper_image", "cacert", "cert", "key", "server_name", "user", "insecure_skip_tls_verify",
 )  # fmt: skip
 """Arguments that select or describe a single cluster."""
@@ -86,7 +87,7 @@ def _selected(args: argparse.Namespace, config: Config, environ: Mapping[str, st
         f"profile {args.profile}": args.profile,
         "--local": args.local,
         "--endpoints": args.endpoints,
-        "--ssh": args.ssh,
+        _host_flag(args): args.this_host or args.ssh,
         "--context": args.context,
     }
     given = [name for name, value in selectors.items() if value]
@@ -99,9 +100,9 @@ def _selected(args: argparse.Namespace, config: Config, environ: Mapping[str, st
     _only_with(args, ("dir",), "--local", args.local)
     _only_with(args, ("jump",), "--ssh", args.ssh)
     _only_with(args, ("namespace", "statefulset", "static_pods", "tls_secret"), "--context", args.context)
-    managed = args.local or args.ssh or args.context
+    managed = args.local or args.this_host or args.ssh or args.context
     _only_with(args, ("insecure_skip_tls_verify",), "--endpoints", not managed)
-    if args.ssh:
+    if args.this_host or args.ssh:
         return _ssh(args)
     if args.context:
         return _kube(args)
@@ -132,17 +133,23 @@ def means_kubernetes(args: argparse.Namespace) -> bool:
     return bool(named) or Path(sys.argv[0]).name == PLUGIN
 
 
+def _host_flag(args: argparse.Namespace) -> str:
+    return "--this-host" if args.this_host else "--ssh"
+
+
 def _ssh(args: argparse.Namespace) -> SshProfile:
-    from etcdtui.config.remote import SshProfile
+    from etcdtui.config.remote import SshProfile, this_host_name
 
     user, password = split_user(args.user or "")
     if password:
         raise UsageError(
-            "--user with --ssh must not contain a password", "use ETCDCTL_PASSWORD or the prompt"
+            f"--user with {_host_flag(args)} must not contain a password",
+            "use ETCDCTL_PASSWORD or the prompt",
         )
     return SshProfile(
-        name=",".join(args.ssh),
-        hosts=args.ssh,
+        name=this_host_name() if args.this_host else ",".join(args.ssh),
+        hosts=args.ssh or (),
+        this_host=args.this_host,
         jump=args.jump or (),
         tls=_given_tls(args),
         etcd_user=user,
@@ -259,7 +266,14 @@ def _plain(args: argparse.Namespace, config: Config, environ: Mapping[str, str])
                     f"no cluster specified: {value} was read as the {what}, which is the first argument",
                     f"`etcdtui {args.command} --help` shows all arguments",
                 )
+        from etcdtui.providers.installed import has_etcd
+
         names = ", ".join(sorted(known))
+        if has_etcd():
+            raise UsageError(
+                "no cluster specified: use --this-host for the etcd on this host",
+                f"or a profile ({names}), --endpoints or ETCDCTL_ENDPOINTS",
+            )
         raise UsageError(
             f"no cluster specified: use a profile ({names}), --endpoints or ETCDCTL_ENDPOINTS",
             "`etcdtui demo` starts a local cluster",

@@ -322,8 +322,11 @@ JUMP_EXPECTED = "a jump host, or a list of them, as [user@]host[:port]"
 
 def _ssh(tree: Tree, common: _Common) -> Profile:
     hosts = tree.texts("hosts", "a list of hosts")
-    if not hosts:
+    this_host = tree.boolean("this_host")
+    if not hosts and not this_host:
         tree.fail("expected the key hosts with a list of hosts")
+    if this_host and tree.has("bootstrap"):
+        tree.fail("cannot be combined with bootstrap, which needs SSH", name="this_host")
     tls, host_tls, section = tree.child("tls"), tree.child("host_tls"), tree.child("bootstrap")
     if tls and host_tls:
         tree.fail("expected only one of tls and host_tls", name="host_tls")
@@ -338,6 +341,7 @@ def _ssh(tree: Tree, common: _Common) -> Profile:
     return SshProfile(
         **common,
         hosts=hosts,
+        this_host=this_host,
         jump=one.jump or (),
         **{key: getattr(one, key) for key in SSH_HOST_KEYS if key not in ("address", "like", "jump")},
         identities_only=tree.boolean("identities_only"),

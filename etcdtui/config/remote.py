@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -55,6 +57,8 @@ class SshProfile(Profile):
     kind: ClassVar[str] = "ssh"
     hosts: tuple[str, ...] = ()
     """Each is ``[user@]host[:port]`` or a host alias from the ssh configuration."""
+    this_host: bool = False
+    """Whether the machine that runs etcdtui is a host too. It is reached without SSH."""
     jump: tuple[str, ...] = ()
     """Jump hosts, outermost first: ``[user@]host[:port]``."""
     user: str = ""
@@ -90,6 +94,11 @@ class SshProfile(Profile):
     etcd_password_file: Path | None = None
     etcd_password_command: tuple[str, ...] = ()
     bootstrap: HostsBootstrap | None = None
+
+
+def this_host_name() -> str:
+    """Return the node name of this machine, which also names its cluster if there is no profile."""
+    return re.sub(r"[^\w.-]", "", os.uname().nodename, flags=re.ASCII) or "localhost"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

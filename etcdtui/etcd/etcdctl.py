@@ -61,6 +61,7 @@ class CtlEndpoint:
     Args:
         save: saves a snapshot, or None if that is not supported.
         published: fetches the metrics with a timeout in seconds, or None if that is not supported.
+        instead: the hint for requests that etcdctl cannot make.
     """
 
     def __init__(
@@ -70,12 +71,14 @@ class CtlEndpoint:
         options: Sequence[str] = (),
         save: Saver | None = None,
         published: Callable[[float], str] | None = None,
+        instead: str = "permit port forwarding",
     ) -> None:
         self.target = target
         self._run = run
         self._options = options
         self._save = save
         self._published = published
+        self._instead = instead
 
     def _argv(self, args: Sequence[str], timeout: float) -> list[str]:
         seconds = f"{max(timeout, 0.1):.2f}s"
@@ -193,7 +196,7 @@ class CtlEndpoint:
 
     def watch(self, *_args: Any, **_options: Any) -> Watch:
         """Raise Refused, because etcdctl's output is only available after it exits."""
-        raise Refused("keys cannot be watched through etcdctl", "permit port forwarding")
+        raise Refused("keys cannot be watched through etcdctl", self._instead)
 
     def lease_ttl(self, lease: int, timeout: float) -> int:
         return int(self._json(["lease", "timetolive", f"{lease:x}"], timeout).get("ttl", -1))
@@ -205,7 +208,7 @@ class CtlEndpoint:
     def snapshot(self, timeout: float) -> Iterator[bytes]:
         """Run ``etcdctl snapshot save`` on the host; yield the file in chunks and delete it there."""
         if self._save is None:
-            raise Refused("this etcdctl cannot save snapshots")
+            raise Refused("this etcdctl cannot save snapshots", self._instead)
         result = yield from self._save(self._argv(["snapshot", "save"], timeout), timeout)
         if result.code:
             self._fail(result, timeout)
@@ -213,12 +216,12 @@ class CtlEndpoint:
     def metrics(self, timeout: float) -> MetricsResponse:
         """Fetch `/metrics` with another tool on the host, since etcdctl cannot. Raises Refused."""
         if self._published is None:
-            raise Refused("metrics cannot be read through etcdctl", "permit port forwarding")
+            raise Refused("metrics cannot be read through etcdctl", self._instead)
         return MetricsResponse(self._published(timeout).encode())
 
     def v2_keys(self, timeout: float) -> tuple[str, ...]:
         del timeout
-        raise Refused("v2 keys cannot be listed through etcdctl", "permit port forwarding")
+        raise Refused("v2 keys cannot be listed through etcdctl", self._instead)
 
     def certificate(self, timeout: float) -> bytes:
         """Return empty bytes, because etcdctl does not expose the server certificate."""
@@ -234,14 +237,12 @@ class CtlEndpoint:
 
     def _refuse(self, *_args: Any, **_fields: Any) -> NoReturn:
         """Reject the `Verbatim` methods, which cannot be implemented with etcdctl's output."""
-        raise Refused(
-            "this needs a direct connection to etcd, but only etcdctl is available", "permit port forwarding"
-        )
+        raise Refused("this needs a direct connection to etcd, but only etcdctl is available", self._instead)
 
     ask = change = follow = keep_alive = _refuse
 
     def _refuse_users(self, *_args: Any, **_fields: Any) -> NoReturn:
-        raise Refused("users cannot be managed through etcdctl", "permit port forwarding")
+        raise Refused("users cannot be managed through etcdctl", self._instead)
 
     auth_is_on = auth_enable = auth_disable = _refuse_users
     user_names = user_add = user_password = user_roles = user_grant = _refuse_users

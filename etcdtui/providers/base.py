@@ -180,6 +180,18 @@ class HasFindings(Protocol):
 
 
 @runtime_checkable
+class HasLimitedReach(Protocol):
+    """A provider that may watch members whose nodes it cannot manage."""
+
+    def reach_hint(self) -> str:
+        """Return how to reach those nodes; empty if there is no such limit. Must not block."""
+
+
+def reach_hint(provider: Provider) -> str:
+    return provider.reach_hint() if isinstance(provider, HasLimitedReach) else ""
+
+
+@runtime_checkable
 class PermissionChecked(Protocol):
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         """Return a finding for each permission. Blocks for a few seconds.
@@ -363,7 +375,7 @@ def file_stamp(path: Path) -> tuple[int, ...]:
 _READ_ONLY_CALLS = (
     "nodes", "log_tail", "log_from", "log_follow", "log_previous", "on_change", "new_events", "note",
     "findings", "check_permissions", "profile_keys", "place", "credential_files", "renew_credentials",
-    "connect_now", "discover", "use_timeout",
+    "connect_now", "discover", "use_timeout", "reach_hint",
     "node_config", "tls_layout", "running_settings", "dependents",
 )  # fmt: skip
 

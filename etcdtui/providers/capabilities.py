@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.base import HasNodes, Provider, StartStop
 from etcdtui.providers.node_files import FileEdit, HasNodeFiles
@@ -299,6 +300,29 @@ class ControlsDependents(HasDependents, Protocol):
         Args:
             node: a node of the new cluster that has dependents.
             lost: names of the members whose hosts cannot be reached.
+        """
+
+
+@runtime_checkable
+class MayLackHosts(Protocol):
+    """A provider that may know only some of the members' hosts."""
+
+    def hosts(self) -> Mapping[str, object]:
+        """Return the known hosts by name."""
+
+    def require_hosts(
+        self,
+        state: ClusterState,
+        action: str,
+        *,
+        unless_lost: bool = False,
+        former: Sequence[Sequence[str]] = (),
+    ) -> None:
+        """Raise GuardRefused if a member's host is missing. May block for a few seconds.
+
+        Args:
+            unless_lost: whether hosts that are off the network may be missing.
+            former: the peer URLs of each member in a snapshot.
         """
 
 

@@ -6,15 +6,16 @@ import os
 import socket
 import tempfile
 import threading
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import closing
 from functools import partial
 from pathlib import Path
 
 from etcdtui.config.profiles import EndpointsProfile, Profile
-from etcdtui.config.remote import KubeProfile
+from etcdtui.config.remote import KubeProfile, SshProfile, this_host_name
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import plural, sanitize
+from etcdtui.providers.installed import has_etcd
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import contexts, open_access
 from etcdtui.providers.kube.statefulset.selection import candidates_in_all_namespaces
@@ -23,6 +24,19 @@ LOCAL = ("127.0.0.1", 2379)
 """The default client address of an etcd on this machine."""
 Found = tuple[tuple[Profile, ...], str]
 """The clusters found in one location, and a status line about the search."""
+
+
+def with_this_host(known: Sequence[Profile], *, is_first: bool) -> Sequence[Profile]:
+    """Add a profile for the etcd that is installed on this host, unless there is one already."""
+    own = SshProfile(name=this_host_name(), this_host=True)
+    if _this_host_in(known) or any(profile.name == own.name for profile in known) or not has_etcd():
+        return known
+    return (own, *known) if is_first else (*known, own)
+
+
+def _this_host_in(profiles: Iterable[Profile]) -> str:
+    """Return the name of the profile that manages this host, or an empty string."""
+    return next((p.name for p in profiles if isinstance(p, SshProfile) and p.this_host), "")
 
 
 def search(
@@ -46,7 +60,11 @@ def search(
         on_result([profile for profile in profiles if not _is_known(profile, known)], text)
 
     names = contexts(environ)
-    places: list[Callable[[], Found]] = [on_this_machine]
+    places: list[Callable[[], Found]] = []
+    if own := _this_host_in(known):
+        on_result((), f"this machine: etcd is installed, listed as {own}")
+    else:
+        places.append(on_this_machine)
     for name, plugin in names.items():
         if log_in or not plugin:
             places.append(partial(in_context, name, environ))

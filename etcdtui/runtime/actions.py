@@ -28,10 +28,12 @@ from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.reach import plan_within_reach, require_nodes
 from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import check_resumed
+from etcdtui.providers.base import StartStop, reach_hint
 from etcdtui.runtime.open_cluster import OpenCluster
 
 _SEVERITY = {
@@ -142,7 +144,9 @@ class ActionService:
         session, request = self._session, self._request(row, values, uuid.uuid4().hex[:12])
         if action_id in _REBUILDING_ACTIONS:
             state = session.check_data(state, "planning")
-        plan = action.plan(replace(request, state=state, reader=session.reader, scan=session.scan))
+        plan = plan_within_reach(
+            action, replace(request, state=state, reader=session.reader, scan=session.scan)
+        )
         plan = with_dependents(plan, session.provider, state)
         if action_id not in _REBUILDING_ACTIONS:
             self._check_data(plan, state)
@@ -214,7 +218,12 @@ class ActionService:
         session = self._session
         kind = session.provider.kind
         reason = "read-only mode" if session.read_only else f"not supported for kind {kind}"
-        raise UsageError(f"{action_id} is not available: {reason}")
+        hint = (
+            ""
+            if session.read_only or isinstance(session.provider, StartStop)
+            else reach_hint(session.provider)
+        )
+        raise UsageError(f"{action_id} is not available: {reason}", hint)
 
     def verdicts(self, plan: Plan) -> tuple[guards.Verdict, ...]:
         """Return the results of the checks before the first step, failures first.
@@ -341,6 +350,7 @@ class ActionService:
         """Return a plan for the remaining steps. Raises UsageError if none remain."""
         interrupted = self._reload(plan)
         old, state = interrupted.entry.plan, self._session.settled()
+        require_nodes(old, self._session.provider, state)
         if not old.undoes and resume.serves_again(interrupted, state):
             # The old cluster has accepted writes since, so the old plan understates the data loss.
             return self._prepare_again(interrupted)
@@ -363,6 +373,7 @@ class ActionService:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
         # Poll again, because clients may have written to the new cluster up to this moment.
         interrupted, state = self._reload(plan), self._session.settled(fresh=True)
+        require_nodes(interrupted.entry.plan, self._session.provider, state)
         key = (self._lock or ChangeLock()).key
         undo = resume.undo_plan(interrupted, state, uuid.uuid4().hex[:12])
         undo = nodes.stopped_first(undo, state, self._session.provider)

@@ -12,6 +12,7 @@ from etcdtui.errors import (
     CertificateRefused,
     EtcdError,
     EtcdtuiError,
+    ExecTimedOut,
     NoToken,
     NotPermitted,
     NotYet,
@@ -87,7 +88,7 @@ def lost(previous: Reading, error: EtcdtuiError, ended: float) -> Reading:
     """
     if isinstance(error, NotPermitted):
         outcome = State.NOT_PERMITTED
-    elif isinstance(error, ProviderError | CertificateRefused | NoToken):
+    elif isinstance(error, ProviderError | CertificateRefused | NoToken | ExecTimedOut):
         outcome = State.UNKNOWN
     else:
         outcome = State.DOWN

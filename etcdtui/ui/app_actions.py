@@ -19,6 +19,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.model.views.tables import status_columns
 from etcdtui.paths import replace_file, state_dir
+from etcdtui.providers.base import reach_hint
 from etcdtui.runtime.session import Session
 from etcdtui.ui.column_store import remember
 from etcdtui.ui.console import AboutMember, Console
@@ -136,8 +137,11 @@ class AppActions(Console):
                 target = self.main.state.row_by_key(row) if row else self.main.selected
                 self.flow.begin(action, target, self._remedy_options(action_id, target, offered))
                 return
-        reason = "in read-only mode" if self.session.read_only else "for this cluster"
+        reason = "in read-only mode" if self.session.read_only else f"for this cluster{self._reach_hint()}"
         self.say(f"{_title(action_id)} is not available {reason}", "warning")
+
+    def _reach_hint(self) -> str:
+        return f": {hint}" if (hint := reach_hint(self.session.provider)) else ""
 
     def _row_to_fix(self, action_id: str) -> str:
         """Return the row named in the header if the action is its remedy and the selected node runs."""
@@ -216,7 +220,7 @@ class AppActions(Console):
         if source is None:
             self.say("Logs are not available for these members", "warning")
         elif row is None or row.node is None:
-            self.say("No log: no node is known for this row", "warning")
+            self.say(f"No log: no node is known for this row{self._reach_hint()}", "warning")
         else:
             from etcdtui.ui.logfeed import LogFeed
             from etcdtui.ui.screens.log import LogScreen

@@ -75,7 +75,7 @@ def _select(args: argparse.Namespace, default: str) -> None:
         os.environ["ETCDCTL_PASSWORD"] = args.password
     if getattr(args, "insecure_transport", None) is not None:
         os.environ["ETCDCTL_INSECURE_TRANSPORT"] = str(args.insecure_transport).lower()
-    if args.profile or args.local or args.ssh or args.context or means_kubernetes(args):
+    if args.profile or args.local or args.this_host or args.ssh or args.context or means_kubernetes(args):
         args.asked, args.endpoints = args.endpoints or getattr(args, "asked", None), None
         return
     if args.endpoints:

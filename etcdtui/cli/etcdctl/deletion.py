@@ -29,7 +29,7 @@ MAX_UNCONFIRMED_KEYS = 5
 _MAX_GROUPS = 20
 _FIRST_PAGE_KEYS, _MAX_PAGE_KEYS, _PAGE_BYTES = 16, 4000, 2 << 20
 _SELECTORS = (
-    "config", "local", "dir", "ssh", "jump", "endpoints", "cacert", "cert", "key", "server_name",
+    "config", "local", "dir", "this_host", "ssh", "jump", "endpoints", "cacert", "cert", "key", "server_name",
     "insecure_skip_tls_verify", "user", "context", "namespace", "statefulset", "static_pods", "tls_secret",
 )  # fmt: skip
 """The flags that select a cluster."""

@@ -178,7 +178,7 @@ IGNORED_SWITCHES = ("--debug", "--insecure-transport", "--insecure-discovery")
 
 
 SWITCHES = frozenset(
-    {"--insecure-skip-tls-verify", "--local", "--static-pods", "--read-only", "-h", "--help"}
+    {"--insecure-skip-tls-verify", "--local", "--this-host", "--static-pods", "--read-only", "-h", "--help"}
     | set(IGNORED_SWITCHES)
     | {
         name

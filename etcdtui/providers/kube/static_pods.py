@@ -29,7 +29,7 @@ REASON = (
     "static pods: each kubelet runs them from a local manifest file, so the API server can neither start, "
     "stop nor restart them (deleting one deletes only its mirror pod)"
 )
-HINT = "use a profile of kind ssh for that; all etcd API actions work with this profile"
+HINT = "use --ssh HOST, or --this-host on a control plane node"
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,6 +146,9 @@ class StaticPods(KubePods):
         namespace = {"namespace": self._state.etcd.namespace} if self._state is not None else {}
         return {**namespace, "static_pods": True}
 
+    def reach_hint(self) -> str:
+        return HINT
+
     def dial(self, url: str) -> EtcdWriter:
         """Connect through a port-forward, or through etcdctl in the pod if we have no client certificate."""
         if self._client_tls() is None and url.startswith("https://"):
@@ -161,7 +164,7 @@ class StaticPods(KubePods):
     def _own_etcdctl(self, pod: str, url: str) -> EtcdWriter:
         etcd = self.state().etcd
         options = etcd.options.get(pod, ()) if isinstance(etcd, StaticSet) else ()
-        return etcdctl_endpoint(self.container(pod), url, options)
+        return etcdctl_endpoint(self.container(pod), url, options, HINT)
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return a finding that explains the limits of static pods and the alternative."""

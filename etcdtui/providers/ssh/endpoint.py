@@ -200,11 +200,16 @@ class TunneledEndpoint:
                     # The host had not been probed yet, so the URL was only a guess.
                     raise unprobed from None
                 if not isinstance(reason, ProviderError):
-                    host.set_trouble(reason.message)
+                    self._set_trouble(host, reason.message)
                 raise reason from None
-            host.set_trouble()
+            self._set_trouble(host)
             return answer
         raise AssertionError  # pragma: no cover  # the second iteration always returns or raises
+
+    def _set_trouble(self, host: EtcdHost, trouble: str = "") -> None:
+        """Record the result of a request, unless the host only passed it on to another member."""
+        if not (own := host.own_urls()) or self.target.url in own or not host.connection.is_local:
+            host.set_trouble(trouble)
 
     def _reason(self, host: EtcdHost, error: Unreachable | DeadlineExceeded, reading: bool) -> EtcdtuiError:
         """Find the real cause of a failed request.
@@ -218,7 +223,8 @@ class TunneledEndpoint:
                 f"{host.name}: etcdctl runs there without a client certificate: set the host's TLS files in "
                 "host_tls, or allow forwarding"
             )
-        if isinstance(error, TlsFailed) and "--c" in error.hint and self._provider.profile.tls is None:
+        has_local_files = self._provider.profile.tls is not None or host.connection.is_local
+        if isinstance(error, TlsFailed) and "--c" in error.hint and not has_local_files:
             # The hint names flags for local files, but this connection uses files on the host.
             error = type(error)(error.message, host_tls_hint(host.name), error.details)
         if isinstance(error, CertificateRefused):
@@ -236,7 +242,7 @@ class TunneledEndpoint:
 
     def _ready(self, host: EtcdHost) -> EtcdWriter:
         self._host = host
-        host.connection.transport(CONNECT_WAIT)
+        host.connection.wait(CONNECT_WAIT)
         if self._dialed_before_probe and host.probed:
             self._reconnect()
         with self._making:
@@ -271,6 +277,8 @@ class TunneledEndpoint:
         from etcdtui.etcd.rpc import dial
 
         endpoint = target(host.served_at(url), self._client_tls(host, url), self._provider.login())
+        if host.connection.is_local:
+            return dial(replace(endpoint, url=url)), None
         tunnel = Tunnel(self._provider.socket_path(), self._connect)
         return dial(replace(endpoint, url=url, address=address_of(tunnel.path))), tunnel
 
@@ -409,3 +417,14 @@ def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
     )
     # etcd asks for a client certificate whenever it has a trusted CA.
     return HostTls(ca, cert, key) if trusted_ca and cert and key else HostTls(ca)
+
+
+def with_member_certificate(host: EtcdHost, files: HostTls) -> HostTls:
+    """Add the member's own certificate if etcd requires a client certificate and no other was found."""
+    settings = host.etcd.settings
+    if files.cert or not (trusted := settings.get("trusted-ca-file")):
+        return files
+    # A peer certificate is always valid for client authentication. A server certificate usually is.
+    prefix = "peer-" if settings.get("peer-trusted-ca-file") == trusted else ""
+    cert, key = (settings.get(f"{prefix}{part}-file", "") for part in ("cert", "key"))
+    return replace(files, cert=cert, key=key)

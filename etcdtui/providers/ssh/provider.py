@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, cast
 from urllib.parse import urlsplit
 
 from etcdtui.config.profiles import TlsPaths
-from etcdtui.config.remote import HostTls, SshHost, SshProfile
+from etcdtui.config.remote import HostTls, SshHost, SshProfile, this_host_name
 from etcdtui.errors import EtcdtuiError, NodesLocked, NotYet, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
@@ -28,7 +28,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
-from etcdtui.providers.ssh.connection.hop import Hop, Status, parse_host
+from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
 if TYPE_CHECKING:
@@ -76,6 +76,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._prompter = prompter or NoPrompter()
         self._login = Login(credentials)
         self._hosts: dict[str, EtcdHost] = {}
+        self._local: EtcdHost | None = None
+        """With `this_host`, the host that is reached without SSH."""
+        self._peer_seeds: tuple[str, ...] = ()
+        """The other members' likely client URLs, while this host's etcd cannot list the members."""
         self._connections: dict[tuple[Hop, ...], Connection] = {}
         self._lock = threading.RLock()
         self._closed = False
@@ -117,6 +121,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         """Return the hosts as profile keys, including hosts discovered from the member list."""
         discovered = dict(self._discovered_hosts)
         keys: dict[str, object] = {"hosts": [*self.profile.hosts, *discovered]}
+        keys |= {"this_host": True} if self.profile.this_host else {}
         inherited = {text: {"address": s.address, "like": s.like} for text, s in discovered.items() if s.like}
         return keys | ({"host_settings": inherited} if inherited else {})
 
@@ -130,12 +135,16 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if route.note and route.note not in self.notes:
             self.notes += (route.note,)
             self.add_event(Severity.WARNING, route.note)
+        if self.profile.this_host:
+            routes = self._with_this_host(routes)
         for text, hops in routes.items():
             name = parse_host(text).host
             connection = self._connection(hops)
             configured = self._service_settings(name, settings := self._settings(text))
             shell = Shell(name, connection, self._secrets, may_sudo=self.profile.sudo)
             host = self._hosts.setdefault(name, EtcdHost(name, connection, shell, configured))
+            if connection.is_local:
+                self._local = host
             host.address = settings.address if settings.like or text in self._discovered_hosts else ""
             if own_tls := settings.host_tls:
                 shared = self.profile.host_tls or HostTls()
@@ -143,6 +152,14 @@ class SshProvider(NodeCapabilities, LoggedIn):
                 self._host_tls[name] = replace(own_tls, ca=own_tls.ca or shared.ca, server_name=server_name)
         for host in self._hosts.values():
             host.connection.open()
+
+    def _with_this_host(self, routes: Mapping[str, tuple[Hop, ...]]) -> dict[str, tuple[Hop, ...]]:
+        """Put this host first, with an empty route, and drop the routes that lead to it over SSH."""
+        from etcdtui.providers.ssh.this_host import leads_here
+
+        name = this_host_name()
+        others = {t: hops for t, hops in routes.items() if hops[-1].name != name and not leads_here(hops)}
+        return others if self._local else {name: (), **others}
 
     def _settings(self, text: str) -> SshHost:
         from etcdtui.providers.ssh.connection.route import host_settings
@@ -166,10 +183,15 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def _connection(self, hops: tuple[Hop, ...]) -> Connection:
         from etcdtui.providers.ssh.connection.connection import Connection
+        from etcdtui.providers.ssh.connection.local import LocalConnection
 
         if hops not in self._connections:
             via = self._connection(hops[:-1]) if len(hops) > 1 else None
-            self._connections[hops] = Connection(hops[-1], via, self._secrets, self._connection_changed)
+            self._connections[hops] = (
+                Connection(hops[-1], via, self._secrets, self._connection_changed)
+                if hops
+                else LocalConnection(this_host_name(), self._secrets)
+            )
             self._connections[hops].time_factor = self._time_factor
         return self._connections[hops]
 
@@ -190,20 +212,57 @@ class SshProvider(NodeCapabilities, LoggedIn):
         deadline = time.monotonic() + timeout
         for host in hosts.values():
             with contextlib.suppress(ProviderError):
-                host.connection.transport(max(0.05, deadline - time.monotonic()))
+                host.connection.wait(max(0.05, deadline - time.monotonic()))
             while host.connection.status is Status.CONNECTING and self._secrets.open:
                 with contextlib.suppress(ProviderError):
-                    host.connection.transport(1.0)
+                    host.connection.wait(1.0)
                 deadline = time.monotonic() + timeout
         up = [host for host in hosts.values() if host.connection.status is Status.UP]
         if not up:
             first = next(iter(hosts.values()))
             raise ProviderError(f"{self.name}: no host can be reached: {first.connection.why()}")
         self._probe()
+        if self._local is not None:
+            self._connect_locally(self._local, timeout)
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
         jumps = dict.fromkeys(jump.hop.label for host in up for jump in host.connection.chain()[:-1])
         through = f" through {', '.join(jumps)}" if jumps else ""
         return "; ".join([f"{plural(len(up), 'host')} connected{through}", *down, *self.notes])
+
+    def _connect_locally(self, host: EtcdHost, timeout: float) -> None:
+        """Check the access to this host's etcd. If it does not respond, look for the other members."""
+        from etcdtui.providers.ssh import peers, this_host
+
+        host.wait(timeout)
+        this_host.require_etcd(host, self.client_tls, may_be_free=len(self._hosts) > 1)
+        with contextlib.suppress(EtcdtuiError), contextlib.closing(self.dial(self._urls(host)[0])) as api:
+            if host.latest.pid and api.member_list(DEFAULT_TIMEOUT * self._time_factor):
+                return
+        self._peer_seeds = peers.guess_client_urls(host, has_password=bool(self.profile.etcd_user))
+        self._on_change()
+
+    def reach_hint(self) -> str:
+        return "add its host with --ssh, or use --this-host there" if self.profile.this_host else ""
+
+    def require_hosts(
+        self,
+        state: ClusterState,
+        action: str,
+        *,
+        unless_lost: bool = False,
+        former: Sequence[Sequence[str]] = (),
+    ) -> None:
+        from etcdtui.providers.ssh.peers import require_hosts
+
+        hosts = self.hosts().values()
+        if self._local is not None:
+            require_hosts(self._local, hosts, state, action, unless_lost=unless_lost, former=former)
+
+    def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
+        from etcdtui.providers.ssh.host.permissions import check_host
+
+        self.connect(CONNECT_TIMEOUT)
+        return tuple(check_host(host, read_only=read_only) for host in self.hosts().values())
 
     def connect_now(self) -> None:
         with self._lock:
@@ -220,7 +279,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         out: dict[str, None] = {}
         for host in [host for host in self._hosts.values() if not host.available]:
             out.update(dict.fromkeys(self._urls(host)))
-        return tuple(out)
+        return tuple(out | dict.fromkeys(self._peer_seeds))
 
     def dial(self, url: str) -> EtcdWriter:
         """Return a client for an endpoint, tunneled through the host that serves it."""
@@ -269,7 +328,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
             self._on_change()
 
     def discover(self, members: Sequence[Member]) -> None:
-        if self.profile.discover or len(self.profile.hosts) == 1:
+        if members:
+            self._peer_seeds = ()
+        if (self.profile.discover and self.profile.hosts) or len(self.profile.hosts) == 1:
             self._member_list = members
 
     def nodes(self) -> tuple[Node, ...]:
@@ -284,6 +345,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
         for host in hosts:
             host.start_probe()
         seen = [(host, host.wait(deadline - time.monotonic())) for host in hosts]
+        if self._local is not None:
+            from etcdtui.providers.ssh.this_host import runs_same_etcd
+
+            with self._lock:
+                self._hosts = {n: h for n, h in self._hosts.items() if not runs_same_etcd(self._local, h)}
+            seen = [(host, in_time) for host, in_time in seen if host.name in self._hosts]
         return tuple(self._node(host, late=not in_time) for host, in_time in seen if not host.available)
 
     def note(self) -> str:
@@ -365,7 +432,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
     # -- endpoints -----------------------------------------------------------------------------------
 
     def _default_url(self, host: EtcdHost) -> str:
-        scheme = "https" if self._tls or self.host_tls(host) else "http"
+        local_urls = self._local.etcd.client_urls if self._local else ()
+        has_tls = self._tls or self.host_tls(host) or any(url.startswith("https:") for url in local_urls)
+        scheme = "https" if has_tls else "http"
         name = host.connection.hop.host
         return f"{scheme}://[{name}]:{CLIENT_PORT}" if ":" in name else f"{scheme}://{name}:{CLIENT_PORT}"
 
@@ -380,6 +449,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
         serving = [host for host in hosts.values() if url in (*host.own_urls(), *host.etcd.client_urls)]
         # Trust the hostname over a host's own claim. Hosts that share an address are distinguished by port.
         for host in [host for host in named if host in serving] or named or serving:
+            if self._local not in (None, host) and (host.probe_failed or url in self._peer_seeds):
+                # etcd may still serve on a host whose sshd is down.
+                break
             if not host.probed and url in self._member_urls.get(host.name, ()):
                 # The login to a discovered host may never succeed. Until it does, the seed is the way in.
                 return next(iter(hosts.values()))
@@ -394,7 +466,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
         Raises NotYet if the probe has not finished or the guess was wrong, and ProviderError if it failed.
         """
-        host.connection.transport(1.0)
+        host.connection.wait(1.0)
         host.start_probe()
         host.wait(1.0)
         if why := host.unprobed():
@@ -405,9 +477,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
         if self._tls is not None:
             return self._tls
-        from etcdtui.providers.ssh.endpoint import tls_files
+        from etcdtui.providers.ssh.endpoint import tls_files, with_member_certificate
 
-        return host.client_tls(tls_files(host, self.host_tls(host)))
+        files = tls_files(host, configured := self.host_tls(host))
+        if files and self.profile.this_host and not configured:
+            files = with_member_certificate(host, files)
+        return host.client_tls(files)
 
     def host_tls(self, host: EtcdHost) -> HostTls | None:
         return self._host_tls.get(host.name, self.profile.host_tls)

@@ -16,9 +16,10 @@ from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
+from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import without_trials
-from etcdtui.providers.base import Provider
+from etcdtui.providers.base import Provider, reach_hint
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.worker import Worker
 from etcdtui.shared_threads import run_all
@@ -42,6 +43,7 @@ class RemedyPlanner:
     ) -> None:
         self._request = Request(state, _without_helper_pods(provider), None, {}, "diagnose", backups)
         self._actions = {action.id: action for action in actions_for(provider, read_only)}
+        self._hint = "" if read_only else reach_hint(provider)
         self._unavailable = (
             "the profile is read-only" if read_only else f"not supported for kind {provider.kind}"
         )
@@ -50,7 +52,7 @@ class RemedyPlanner:
         """Return the remedy with all required arguments. Raises EtcdtuiError if it would be refused."""
         state, action = self._request.state, self._actions.get(remedy.action)
         if action is None:
-            raise UsageError(self._unavailable)
+            raise UsageError(self._unavailable, self._hint)
         row = state.row_by_key(remedy.row) or state.row_of_node(remedy.row)
         if action.scope is Scope.NODE and (row is None or state.is_foreign(row)):
             raise UsageError("it requires a member of this cluster")
@@ -59,7 +61,7 @@ class RemedyPlanner:
             form = (prompt for prompt in prompts(action, request) if prompt.kind is not Kind.SECRET)
             options |= {prompt.name: prompt.proposal for prompt in form if prompt.name in missing}
         with without_trials():
-            plan = action.plan(replace(request, options=values(action, options)))
+            plan = plan_within_reach(action, replace(request, options=values(action, options)))
         refusals = [verdict for verdict in guards.review(plan, state) if not verdict.ok]
         for verdict in refusals:
             if not (remedy.override and verdict.overridable):

@@ -74,7 +74,9 @@ def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
     state, source, lines, members = session.state(), session.logs, list[str](), 0
     nodes = [row.node.name for row in state.rows if row.node is not None]
     if source is None or not nodes:
-        yield not_checked("clients", "this needs the members' logs: connect with --ssh or --context")
+        yield not_checked(
+            "clients", "this needs the members' logs: connect with --this-host, --ssh or --context"
+        )
         return
     for node in nodes:
         try:

@@ -28,6 +28,7 @@ KEYS = (("⏎", "open", "open"), ("/", "filter", "filter"), ("1-9", "open by num
 """Footer entries: key, label, and the action to run on a click."""
 FIRST_STEPS = (
     ("⏎ on demo", "a demo cluster on this machine"),
+    ("sudo etcdtui launch --this-host", "on a host that runs etcd"),
     ("etcdtui launch --endpoints URL", "a cluster by its client URL"),
     ("etcdtui launch --ssh HOST", "via a host in /etc/hosts or ~/.ssh/config"),
     ("etcdtui launch --context CTX", "in Kubernetes"),

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlencode
 
-from etcdtui.errors import AccessDenied, DeadlineExceeded, NodeError, ProviderError, Refused
+from etcdtui.errors import AccessDenied, ExecTimedOut, NodeError, ProviderError, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
@@ -115,20 +115,23 @@ class Container:
     name: str
 
 
-def etcdctl_endpoint(container: Container, url: str, options: Sequence[str] = ()) -> EtcdWriter:
+def etcdctl_endpoint(
+    container: Container, url: str, options: Sequence[str] = (), instead: str = "permit port-forward"
+) -> EtcdWriter:
     """Return an endpoint that runs etcdctl in a container for each call.
 
     Args:
         options: additional etcdctl flags, such as the paths of certificates in the pod.
+        instead: the hint for requests that etcdctl cannot make.
     """
 
     def run(argv: Sequence[str], stdin: str, timeout: float) -> EtcdctlResult:
         if stdin:
             # This protocol version cannot signal EOF on stdin.
-            raise Refused(f"{container.pod}: not possible with etcdctl in the pod", "permit port-forward")
+            raise Refused(f"{container.pod}: not possible with etcdctl in the pod", instead)
         return execute(container, ["etcdctl", *argv], timeout)
 
-    return CtlEndpoint(Target(url, url.split("://")[-1]), run, options)
+    return CtlEndpoint(Target(url, url.split("://")[-1]), run, options, instead=instead)
 
 
 def execute(
@@ -142,7 +145,7 @@ def execute(
     Raises:
         ProviderError: exec is forbidden, or the API server is unreachable.
         NodeError: the pod is not running, or the command does not exist in it.
-        DeadlineExceeded: the command has not finished after `timeout` seconds.
+        ExecTimedOut: the command has not finished after `timeout` seconds.
     """
     out = {STDOUT: bytearray(), STDERR: bytearray(), STATUS: bytearray()}
     label = f"{container.pod}: {command[0]}"
@@ -232,7 +235,7 @@ def _receive(remote: Any, label: str, deadline: float, timeout: float) -> Iterat
             yield data[0], data[1:]
             if data[0] == STATUS and data[1:]:
                 return
-    raise DeadlineExceeded(f"{label}: timed out after {timeout:g} s")
+    raise ExecTimedOut(f"{label}: timed out after {timeout:g} s")
 
 
 def exit_code(raw: bytes, what: str) -> int:

@@ -143,6 +143,9 @@ class Connection:
         changed: called in the connection's thread with the old and the new status.
     """
 
+    is_local = False
+    """Whether the host is this machine, reached without SSH."""
+
     def __init__(
         self,
         hop: Hop,
@@ -182,6 +185,10 @@ class Connection:
         with self._cv:
             self._hurry = True
             self._cv.notify_all()
+
+    def wait(self, timeout: float) -> None:
+        """Wait up to `timeout` seconds for the connection. Raises like `transport`."""
+        self.transport(timeout)
 
     def transport(self, timeout: float) -> Transport:
         """Wait up to `timeout` seconds for the connection and return its transport.
@@ -237,8 +244,13 @@ class Connection:
                 f"{host}:{port} cannot be reached from {self.hop.label}: {describe_error(error)}"
             ) from None
 
-    def session(self, timeout: float) -> paramiko.Channel:
-        """Open a channel for a command. Raises ProviderError."""
+    def session(self, timeout: float, *, must_finish: bool = False) -> paramiko.Channel:
+        """Open a channel for a command. Raises ProviderError.
+
+        Args:
+            must_finish: protect the command from SIGPIPE if etcdtui exits. sshd cannot do that.
+        """
+        del must_finish
         transport = self.transport(timeout)
         try:
             return transport.open_session(timeout=timeout)
@@ -408,7 +420,7 @@ class Connection:
                     verify(hop, transport.get_remote_server_key(), self._secrets)
                 login(transport, hop, self._secrets)
             except ProviderError as error:
-                raise _Refused(error.message, error.hint) from None
+                raise _Refused(error.message, "; ".join(filter(None, (error.hint, hop.hint)))) from None
         except ProviderError:
             _close_quietly(transport, sock)
             raise

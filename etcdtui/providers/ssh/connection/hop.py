@@ -87,6 +87,8 @@ class Hop:
     connect_timeout: float = CONNECT_TIMEOUT
     alive_interval: float = ALIVE_INTERVAL
     alive_count: int = ALIVE_COUNT
+    hint: str = ""
+    """Advice that is shown if the login is refused."""
 
     @property
     def account(self) -> bytes:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 from collections.abc import Iterable
 from concurrent.futures import Future
 from dataclasses import replace
@@ -28,6 +29,7 @@ from etcdtui.providers.ssh.connection.ssh_config import (
     account,
     expand,
     replace_tokens,
+    sudo_caller,
     tokens_for,
 )
 
@@ -44,6 +46,7 @@ _LOGIN_OPTIONS = (
     "hostkeyalias",
 )
 MAX_HOPS = 8
+_SUDO_HINT = "under sudo, {home}/.ssh is used; to use your SSH agent, run etcdtui without sudo"
 
 
 class Route:
@@ -58,7 +61,13 @@ class Route:
 
     def __init__(self, profile: SshProfile) -> None:
         self._profile = profile
-        self._config = SshConfig(profile.ssh_config)
+        caller = sudo_caller() if profile.this_host else None
+        # With `sudo etcdtui --this-host`, the keys for the other hosts are usually the caller's.
+        self._caller = caller if caller and not _has_own_login(profile) else None
+        self._run_as = ("sudo", "-n", "-H", "-u", self._caller.pw_name, "--") if self._caller else ()
+        self._account = (self._caller.pw_name, self._caller.pw_dir) if self._caller else account()
+        self._hint = _SUDO_HINT.format(home=self._account[1]) if caller else ""
+        self._config = SshConfig(profile.ssh_config, self._run_as)
         for texts, shared in ((profile.hosts, profile), (profile.jump, SshHost())):
             for text in texts:
                 self._options(parse_host(text), host_settings(profile, text), shared)
@@ -129,7 +138,12 @@ class Route:
             # This command always leads to the seed, so the seed has to serve as the jump host.
             return seed, login
         tokens = tokens_for(address, login.host, login.port, login.user)
-        return (replace(login, proxy_command=replace_tokens(template, tokens)),)
+        return (replace(login, proxy_command=self._proxy_command(template, tokens)),)
+
+    def _proxy_command(self, template: str, tokens: dict[str, str]) -> str:
+        """Expand a ProxyCommand. Under sudo, the caller's command does not run as root."""
+        command = replace_tokens(template, tokens)
+        return shlex.join([*self._run_as, "sh", "-c", f"exec {command}"]) if self._run_as else command
 
     def _has_own_entry(self, address: str, seed_address: str) -> bool:
         """Return whether ssh_config has login settings that are meant for this address.
@@ -178,7 +192,7 @@ class Route:
             jump = tuple(listed.split(",")) if listed and listed.lower() != "none" else ()
         if not jump:
             if command and command.lower() != "none":
-                hop = replace(hop, proxy_command=replace_tokens(command, tokens),
+                hop = replace(hop, proxy_command=self._proxy_command(command, tokens),
                               passes_socket=options.is_on("proxyusefdpass"))  # fmt: skip
             return (hop,)
         before: tuple[Hop, ...] = ()
@@ -205,12 +219,13 @@ class Route:
     ) -> tuple[Hop, dict[str, str]]:
         """Return the hop and the values of ssh's %-tokens for it."""
         profile = self._profile
-        user = last.user or own.user or shared.user or options.text("user") or account()[0]
+        user = last.user or own.user or shared.user or options.text("user") or self._account[0]
         port = last.port or own.port or shared.port or options.number("port") or 22
         host = options.text("hostname") or own.address.replace("%h", last.host) or last.host.lower()
         alias = options.text("hostkeyalias").lower()
         tokens = tokens_for(last.host, host, port, user) | {
-            "k": alias or last.host, "C": options.text("controlpath"), "j": options.text("proxyjump")
+            "k": alias or last.host, "C": options.text("controlpath"), "j": options.text("proxyjump"),
+            "u": self._account[0], "d": self._account[1],
         }  # fmt: skip
 
         def paths(texts: Iterable[str | Path]) -> tuple[str, ...]:
@@ -224,6 +239,10 @@ class Route:
             *((options.paths("userknownhostsfile") or [""]) if "userknownhostsfile" in options else _KNOWN),
             *(options.paths("globalknownhostsfile") if "globalknownhostsfile" in options else _GLOBAL_FILES),
         ]  # fmt: skip
+        if self._caller and not profile.known_hosts:
+            # New keys go to root's file, because root must not create files in the caller's home.
+            known = [_KNOWN[0], *(expand(str(file), {"d": tokens["d"]}) for file in known)]
+        keys_command = "" if profile.known_hosts else expand(options.text("knownhostscommand"), tokens)
         strict, accept_new = profile.strict_host_keys, False
         if strict is None:
             strict = options.is_on("stricthostkeychecking")
@@ -241,9 +260,7 @@ class Route:
             agent=_agent(options, tokens),
             # Every ssh version that supports tokens in these paths has already expanded them.
             known_hosts=tuple(expand(str(file), {}) for file in known),
-            known_hosts_command=""
-            if profile.known_hosts
-            else expand(options.text("knownhostscommand"), tokens),
+            known_hosts_command=keys_command and f"{shlex.join(self._run_as)} {keys_command}".lstrip(),
             revoked_keys=paths(options.paths("revokedhostkeys")),
             trusts_loopback=not alias and options.is_on("nohostauthenticationforlocalhost"),
             key_alias=alias,
@@ -257,7 +274,14 @@ class Route:
             alive_interval=profile.alive_interval
             or min(options.number("serveraliveinterval") or ALIVE_INTERVAL, ALIVE_INTERVAL),
             alive_count=options.number("serveralivecountmax") or ALIVE_COUNT,
+            hint=self._hint,
         ), tokens  # fmt: skip
+
+
+def _has_own_login(profile: SshProfile) -> bool:
+    """Return whether the profile or our own ``~/.ssh`` has a key or an ssh configuration."""
+    files = (Path(account()[1], ".ssh", name) for name in ("config", *DEFAULT_KEYS))
+    return bool(profile.ssh_config or profile.identity_file) or any(file.exists() for file in files)
 
 
 def host_settings(profile: SshProfile, text: str) -> SshHost:

@@ -146,7 +146,7 @@ class Shell:
         """
         timeout *= self.connection.time_factor
         deadline = time.monotonic() + timeout
-        channel = self.connection.session(timeout)
+        channel = self.connection.session(timeout, must_finish=True)
         try:
             return self._exchange(channel, argv, stdin, deadline, secret)
         finally:

@@ -6,10 +6,11 @@ import contextlib
 import os
 import pwd
 import re
+import shutil
 import signal
 import subprocess
 import threading
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from concurrent.futures import Future
 from pathlib import Path
 
@@ -35,6 +36,14 @@ def account() -> tuple[str, str]:
     except KeyError:
         return os.environ.get("LOGNAME") or str(os.getuid()), str(Path.home())
     return entry.pw_name, entry.pw_dir
+
+
+def sudo_caller() -> pwd.struct_passwd | None:
+    """Return the account that started etcdtui with sudo, if any."""
+    with contextlib.suppress(KeyError):
+        if os.getuid() == 0 and (entry := pwd.getpwnam(os.environ["SUDO_USER"])).pw_uid:
+            return entry
+    return None
 
 
 class Options:
@@ -94,14 +103,16 @@ class SshConfig:
 
     Args:
         file: a config file to read instead of the user and system files.
+        run_as: a command prefix that switches to the account whose configuration is read.
 
     Raises ConfigError if `file` does not exist.
     """
 
-    def __init__(self, file: Path | None = None) -> None:
+    def __init__(self, file: Path | None = None, run_as: Sequence[str] = ()) -> None:
         if file is not None and not file.exists():
             raise ConfigError(str(file), None, "", "there is no such file")
         self._file = file
+        self._ssh = [*run_as, "ssh"] if run_as and shutil.which("ssh") else ["ssh"]
         self._answers: dict[tuple[str, ...], Future[Options]] = {}
         self.note = ""
         """The reason why ssh_config is ignored. Set by the first lookup that cannot run ssh."""
@@ -151,7 +162,7 @@ class SshConfig:
             answer.set_exception(ConfigError("ssh -G", None, "", f"cannot be run: {error.strerror}"))
 
     def _options(self, given: list[str]) -> Options:
-        code, out, err = _run(["ssh", "-G", *given])
+        code, out, err = _run([*self._ssh, "-G", *given])
         if code:
             # A `Match exec` command may also write to stderr. Prefer the error that has a line number.
             errors = [line for line in err.split("\n") if line.strip()] or [f"exit code {code}"]
@@ -159,7 +170,7 @@ class SshConfig:
             raise ConfigError(f"ssh -G {given[-1]}", None, "", sanitize(why.strip(), 200))
         if "addkeystoagent" not in Options(out):
             # Before 7.8, `ssh -G` omits certificates. `ssh -v` lists them just before it logs in.
-            _, _, err = _run(["ssh", "-v", "-S", "none", "-o", "ProxyCommand=true", *given])
+            _, _, err = _run([*self._ssh, "-v", "-S", "none", "-o", "ProxyCommand=true", *given])
             out += "".join(
                 f"\ncertificatefile {path}" for path in re.findall(_CERTIFICATE, err, re.MULTILINE)
             )
@@ -209,7 +220,7 @@ def replace_tokens(text: str, tokens: Mapping[str, str]) -> str:
 def expand(path: str, tokens: Mapping[str, str]) -> str:
     """Expand a leading ``~`` or ``~USER``, ``${VARIABLES}`` and %-tokens in a path, as ssh does."""
     if path == "~" or path.startswith("~/"):
-        path = account()[1] + path[1:]
+        path = (tokens.get("d") or account()[1]) + path[1:]
     path = os.path.expanduser(path)  # noqa: PTH111  # Path would normalize strings that are not paths
     known = {f"%{token}": value for token, value in tokens.items()}
     known |= {f"${{{name}}}": value for name, value in os.environ.items()}

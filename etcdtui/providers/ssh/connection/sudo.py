@@ -147,7 +147,8 @@ class Sudo:
         with self._lock:
             if self.root is not Root.UNKNOWN:
                 return self.root
-            result = self._run(["sh", "-c", "id -u; sudo -k -n true"])
+            # root skips sudo, which can hang while DNS is down.
+            result = self._run(["sh", "-c", 'id -u; [ "$(id -u)" = 0 ] || sudo -k -n true'])
             number = result.text.strip()
             self.uid = int(number) if number.isdecimal() else -1
             if self.uid == 0:

@@ -85,7 +85,7 @@ class Provisioning:
             unseen = [f"; {h.name}: {h.connection.why()}" for h in self._hosts().values() if not h.probed]
             raise ProviderError(
                 f"{self._name}: {summary}, {count} needed{''.join(unseen)}",
-                "add hosts to `hosts`, or use --peer-urls for an etcd that you start manually",
+                "add hosts to `hosts` or --ssh, or use --peer-urls for an etcd that you start manually",
             )
         return free[:count]
 

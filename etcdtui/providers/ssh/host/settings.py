@@ -328,7 +328,7 @@ def matching_address(host: Host, sibling: Host, url: str) -> str:
     Raises NodeError if the host has no address in the same network.
     """
     url_host = urlsplit(url).hostname or ""
-    if url_host == sibling.connection.hop.host.lower():
+    if url_host == sibling.connection.hop.host.lower() and not host.connection.is_local:
         return host.connection.hop.host
     if url_host == sibling.name.lower():
         return host.name

@@ -1,0 +1,55 @@
+"""Refuses actions that need a node which the profile does not reach, and names the missing flag."""
+
+from __future__ import annotations
+
+import contextlib
+from pathlib import Path
+
+from etcdtui.errors import GuardRefused
+from etcdtui.etcd.storage.database import DAMAGED, read_file
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.action import Action, Request
+from etcdtui.ops.engine.plan import Plan
+from etcdtui.providers.base import Provider, reach_hint
+from etcdtui.providers.capabilities import MayLackHosts
+
+_NEED_OWN_HOST = ("start-node", "stop-node", "restart-node", "kill-node", "replace-member", "salvage")
+_NEED_ALL_HOSTS = (
+    "start-all", "stop-all", "rolling-restart", "settings-set", "settings-unset", "upgrade", "downgrade",
+    "scale", "change-address", "certs-renew", "certs-rotate-ca", "restore", "recover-quorum", "salvage",
+)  # fmt: skip
+
+
+def plan_within_reach(action: Action, request: Request) -> Plan:
+    """Plan an action. Raises GuardRefused if it needs a host that the profile lacks."""
+    provider, state, row = request.provider, request.state, request.row
+    if not isinstance(provider, MayLackHosts) or not (hint := reach_hint(provider)):
+        return action.plan(request)
+    name = action.id.removesuffix("-node").replace("settings-", "settings ").replace("certs-", "certs ")
+    if action.id in _NEED_OWN_HOST and row is not None and row.node is None:
+        raise GuardRefused(f"{name} needs the host of {sanitize(row.name)}", hint)
+    if action.id in _NEED_ALL_HOSTS:
+        provider.require_hosts(state, name, unless_lost=action.id == "recover-quorum")
+    plan = action.plan(request)
+    for step in plan.steps:
+        if step.verb == "snapshot.check":
+            snapshot = Path(step.args.get("copy_of") or step.args["path"])
+            provider.require_hosts(state, name, former=_peer_urls_in(snapshot))
+    return plan
+
+
+def _peer_urls_in(snapshot: Path) -> list[tuple[str, ...]]:
+    with contextlib.suppress(OSError, *DAMAGED):
+        return [urls for _, urls in read_file(snapshot).peers]
+    return []
+
+
+def require_nodes(plan: Plan, provider: Provider, state: ClusterState) -> None:
+    """Raise GuardRefused if a stored plan was made with more hosts than the profile has now."""
+    if not isinstance(provider, MayLackHosts) or not reach_hint(provider):
+        return
+    needed = {str(step.args["node"]) for step in plan.steps if step.args.get("node")}
+    if missing := sorted(needed - provider.hosts().keys()):
+        hint = "use the same --ssh as when the plan was started"
+        raise GuardRefused(f"{sanitize(state.name)}: the plan needs {sanitize(', '.join(missing))}", hint)

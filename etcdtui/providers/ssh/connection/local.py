@@ -1,0 +1,218 @@
+"""A connection to this machine that needs no sshd: commands run as child processes."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import select
+import shutil
+import socket
+import subprocess
+import tempfile
+import threading
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import IO
+
+from etcdtui.errors import NodeError, ProviderError, os_errors
+from etcdtui.providers.ssh.connection.connection import CHANNEL_TIMEOUT, ChannelException, Connection
+from etcdtui.providers.ssh.connection.hop import Hop, Status
+from etcdtui.providers.ssh.connection.secrets import Secrets
+from etcdtui.providers.ssh.connection.shell import MAX_OUTPUT
+from etcdtui.providers.ssh.connection.ssh_config import account
+
+SYSTEM_PATH = ("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin")
+_CONNECT_FAILED = 2
+"""SSH's code for a forwarded connection that could not be established."""
+_RELAY = f"cat 2>/dev/null || exec head -c {MAX_OUTPUT} >/dev/null"
+"""Passes on a command's output. Once nobody reads it, the rest is discarded instead of causing SIGPIPE."""
+_CHUNK = 65536
+
+
+def login_environment() -> dict[str, str]:
+    """Return the environment of a new login. etcd, etcdctl and kubeadm would obey our own variables."""
+    user, home = account()
+    with contextlib.suppress(KeyError, OSError):
+        # `sudo -E` keeps another account's HOME, where root must not create files.
+        if Path(os.environ["HOME"]).stat().st_uid == os.getuid():
+            home = os.environ["HOME"]
+    own_path = [folder for folder in os.get_exec_path() if folder.startswith("/")]
+    path = ":".join(dict.fromkeys((*SYSTEM_PATH, *own_path)))
+    session = {name: os.environ[name] for name in ("XDG_RUNTIME_DIR",) if name in os.environ}
+    return {"HOME": home, "USER": user, "LOGNAME": user, "PATH": path, **session}
+
+
+def _spawn(command: str, stdin: int | IO[bytes], stderr: int) -> subprocess.Popen[bytes]:
+    """Start a shell command in its own session, where the terminal's Ctrl+C and hangup do not reach it."""
+    environ = login_environment()
+    return subprocess.Popen(
+        ["/bin/sh", "-c", command], bufsize=0, stdin=stdin, stdout=subprocess.PIPE, stderr=stderr,
+        env=environ, cwd=environ["HOME"] if os.access(environ["HOME"], os.X_OK) else "/",
+        umask=0o022, start_new_session=True,
+    )  # fmt: skip
+
+
+def _pipe(stream: IO[bytes] | None) -> IO[bytes]:
+    assert stream is not None  # noqa: S101  # opened with PIPE
+    return stream
+
+
+class LocalChannel:
+    """A child process with the interface of a paramiko session. Other threads may only call `close`.
+
+    As with sshd, closing the channel closes the command's pipes and sends no signal.
+
+    Args:
+        must_finish: whether the command may still print after the channel is closed or etcdtui has exited.
+    """
+
+    def __init__(self, *, must_finish: bool) -> None:
+        self.closed = False
+        self.status_event = threading.Event()
+        self._must_finish = must_finish
+        self._timeout = CHANNEL_TIMEOUT
+        self._pipes: list[IO[bytes]] = []
+        """stdin, stdout and stderr, once the command has started."""
+        self._received = {1: bytearray(), 2: bytearray()}
+        self._code = -1
+
+    def settimeout(self, timeout: float) -> None:
+        self._timeout = timeout
+
+    def exec_command(self, command: str) -> None:
+        """Start a shell command. Raises ProviderError."""
+        with os_errors(ProviderError, "cannot start a command on this host"):
+            process = _spawn(command, subprocess.PIPE, subprocess.PIPE)
+            self._pipes = [_pipe(stream) for stream in (process.stdin, process.stdout, process.stderr)]
+        os.set_blocking(self._pipes[0].fileno(), False)
+        relays = []
+        for number in self._received if self._must_finish else ():
+            with self._pipes[number] as direct:
+                relays.append(_spawn(_RELAY, direct, subprocess.DEVNULL))
+            self._pipes[number] = _pipe(relays[-1].stdout)
+        threading.Thread(target=self._reap, args=(process, *relays), daemon=True).start()
+
+    def _reap(self, process: subprocess.Popen[bytes], *relays: subprocess.Popen[bytes]) -> None:
+        # paramiko reports -1 for a command that a signal has killed.
+        self._code = max(-1, process.wait())
+        self.status_event.set()
+        for relay in relays:
+            relay.wait()
+
+    def sendall(self, data: bytes) -> None:
+        rest, deadline = memoryview(data), time.monotonic() + self._timeout
+        # If the command exits without reading its input, its exit code reports the reason.
+        with contextlib.suppress(BrokenPipeError):
+            while rest:
+                rest = rest[self._transfer(deadline, rest[:_CHUNK]) :]
+
+    def shutdown_write(self) -> None:
+        self._pipes[0].close()
+
+    def recv(self, size: int) -> bytes:
+        return self._receive(1, size)
+
+    def recv_stderr(self, size: int) -> bytes:
+        return self._receive(2, size)
+
+    @property
+    def eof_received(self) -> bool:
+        return self.exit_status_ready()
+
+    def exit_status_ready(self) -> bool:
+        return self.status_event.is_set()
+
+    def recv_exit_status(self) -> int:
+        self.status_event.wait(self._timeout)
+        return self._code
+
+    def close(self) -> None:
+        self.closed = True
+        for pipe in self._pipes:
+            pipe.close()
+
+    def _receive(self, number: int, size: int) -> bytes:
+        buffer, deadline = self._received[number], time.monotonic() + self._timeout
+        while not buffer and not self._pipes[number].closed:
+            self._transfer(deadline)
+        if self.closed:
+            raise ConnectionAbortedError("closed")
+        data = bytes(buffer[:size])
+        del buffer[:size]
+        return data
+
+    def _transfer(self, deadline: float, data: memoryview | None = None) -> int:
+        """Serve all pipes once, so that no full pipe blocks the command. Return the number of bytes sent."""
+        poll, sent = select.poll(), 0
+        outputs = [n for n, buffer in self._received.items() if len(buffer) <= MAX_OUTPUT]
+        wanted = [*([0] if data else []), *(n for n in outputs if not self._pipes[n].closed)]
+        try:
+            numbers = {self._pipes[number].fileno(): number for number in wanted}
+            for descriptor, number in numbers.items():
+                poll.register(descriptor, select.POLLIN if number else select.POLLOUT)
+            if not (ready := poll.poll(max(0.0, deadline - time.monotonic()) * 1000)):
+                raise TimeoutError
+            for number in (numbers[descriptor] for descriptor, _ in ready):
+                pipe = self._pipes[number]
+                if not number:
+                    sent = pipe.write(data or b"") or 0
+                elif chunk := pipe.read(_CHUNK):
+                    self._received[number] += chunk
+                else:
+                    pipe.close()
+        except ValueError:
+            # Another thread has closed the pipes.
+            raise ConnectionAbortedError("closed") from None
+        return sent
+
+
+class LocalConnection(Connection):
+    """The connection to this machine. It is up until it is closed."""
+
+    is_local = True
+
+    def __init__(self, name: str, secrets: Secrets) -> None:
+        super().__init__(Hop(name, "127.0.0.1", user=account()[0]), None, secrets)
+        self.status, self.reason = Status.UP, ""
+        self._channels: list[LocalChannel] = []
+
+    def wait(self, timeout: float) -> None:
+        if not self.answers(timeout):
+            raise ProviderError(self.why())
+
+    def answers(self, timeout: float) -> bool:
+        del timeout
+        return self.status is Status.UP
+
+    def channel(self, host: str, port: int, timeout: float = CHANNEL_TIMEOUT) -> socket.socket:
+        try:
+            return socket.create_connection((host, port), timeout)
+        except TimeoutError:
+            raise ProviderError(f"{host}:{port} cannot be reached from {self.hop.name}: timed out") from None
+        except (OSError, UnicodeError) as error:
+            raise ChannelException(_CONNECT_FAILED, str(error)) from None
+
+    def session(self, timeout: float, *, must_finish: bool = False) -> LocalChannel:
+        channel = LocalChannel(must_finish=must_finish)
+        with self._cv:
+            self.wait(timeout)
+            self._channels = [*(other for other in self._channels if not other.closed), channel]
+        return channel
+
+    def upload(self, local: Path, path: str, progress: Callable[[int, int], None]) -> None:
+        size, destination = local.stat().st_size, Path(path)
+        with (
+            os_errors(NodeError, f"{self.hop.name}: {path} cannot be written ({size} bytes are needed)"),
+            tempfile.TemporaryDirectory(dir=destination.parent) as folder,
+        ):
+            part = Path(folder, destination.name)
+            part.touch(0o600)
+            shutil.copyfile(local, part)
+            part.replace(destination)
+        progress(size, size)
+
+    def close(self) -> None:
+        super().close()
+        for channel in self._channels:
+            channel.close()
