@@ -12,8 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.cli.arguments import Parser, Subparsers, add_command, add_decision, add_several, add_target
-from etcdtui.cli.target import TARGET_ARGUMENTS
-from etcdtui.config.profiles import split_user
+from etcdtui.cli.follow_up import program
 from etcdtui.errors import UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.health import Finding
@@ -111,26 +110,7 @@ def remedy_line(finding: Finding, state: ClusterState, target: Sequence[str]) ->
             flags.append(f"{_flag(field)}={given[field.name]}")
     if remedy.override:
         flags.append(f"--override={state.name}")
-    return sanitize(shlex.join(["etcdtui", *words, *target, *flags]), 4000)
-
-
-def target_arguments(args: argparse.Namespace, profile: str = "") -> list[str]:
-    """Return the arguments that select the same cluster again. A password is left out.
-
-    Args:
-        profile: the cluster, if `args` selects several.
-    """
-    words = [profile or args.profile] if profile or args.profile else []
-    for name in ("config", *TARGET_ARGUMENTS, "timeout"):
-        value = getattr(args, name, None)
-        flag = "-J" if name == "jump" else f"--{name.replace('_', '-')}"
-        if value is True:
-            words.append(flag)
-        elif isinstance(value, tuple):
-            words += [flag, ",".join(value)]
-        elif value:
-            words += [flag, split_user(value)[0] if name == "user" else str(value)]
-    return words
+    return sanitize(shlex.join([*program(), *words, *target, *flags]), 4000)
 
 
 def options(args: argparse.Namespace) -> dict[str, Any]:

@@ -18,6 +18,7 @@ from etcdtui import exit_codes
 from etcdtui.cli import bootstrap, command_signals
 from etcdtui.cli.action_arguments import options
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
+from etcdtui.cli.follow_up import with_target
 from etcdtui.cli.planning import prepared
 from etcdtui.cli.printing import confirm, print_error, table
 from etcdtui.cli.results import print_json, print_outcome
@@ -109,7 +110,7 @@ def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
         descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
         with os.fdopen(descriptor, "w") as file:
             file.write(text + "\n")
-    message = f"saved to {path}; run it with `etcdtui run {path}`"
+    message = with_target(f"saved to {path}; run it with `etcdtui run {path}`")
     if args.output == "json":
         print_outcome("saved", message, plan=plan, state=session.state(), file=str(path))
     else:
@@ -187,7 +188,11 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
             **details,
         )
     elif result.outcome is Outcome.DONE:
-        print(f"done: {sanitize(result.message)}", *(f"next: {task}" for task in result.next_steps), sep="\n")
+        print(
+            f"done: {sanitize(result.message)}",
+            *(f"next: {with_target(task)}" for task in result.next_steps),
+            sep="\n",
+        )
     if result.outcome is not Outcome.DONE:
         print_error(f"{result.outcome.value}: {sanitize(result.message)}{_hint(result)}")
     if result.outcome is Outcome.CANCELLED and stop.number:
@@ -268,7 +273,7 @@ def plans(args: argparse.Namespace) -> int:
     elif interrupted:
         rows = [(u.id, u.entry.saved[:19], sanitize(u.title, 60), sanitize(u.why, 100)) for u in interrupted]
         print(table(("ID", "started", "plan", "reason"), rows))
-        print("Continue with `etcdtui resume ID`, `etcdtui undo ID` or `etcdtui forget ID`")
+        print(with_target("Continue with `etcdtui resume ID`, `etcdtui undo ID` or `etcdtui forget ID`"))
     else:
         print("no interrupted operations")
     return 1 if interrupted else 0

@@ -8,11 +8,12 @@ from functools import partial
 from typing import NamedTuple
 
 from etcdtui import exit_codes
-from etcdtui.cli.action_arguments import remedy_line, target_arguments
+from etcdtui.cli.action_arguments import remedy_line
 from etcdtui.cli.fleet import Reply, run_on_each
+from etcdtui.cli.follow_up import with_target
 from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened
-from etcdtui.cli.target import choose_several, read_config
+from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.cli.verdict import is_out_of_service
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
@@ -52,7 +53,7 @@ def diagnose(args: argparse.Namespace) -> int:
     if result.summary:
         print(result.summary)
     for finding in result.findings:
-        print("\n".join(_lines(finding, remedy_line(finding, result.state, target))))
+        print(*map(with_target, _lines(finding, remedy_line(finding, result.state, target))), sep="\n")
     return result.exit_code
 
 

@@ -8,6 +8,7 @@ import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from etcdtui.cli.follow_up import with_target
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 
@@ -47,7 +48,7 @@ def table(titles: Sequence[str], rows: Iterable[Sequence[str]], *, max_padding: 
 def print_error(text: str) -> None:
     """Print a line to stderr; ignore a closed stream."""
     with contextlib.suppress(OSError, ValueError):
-        print(f"etcdtui: {sanitize(text)}", file=sys.stderr, flush=True)
+        print(f"etcdtui: {sanitize(with_target(text))}", file=sys.stderr, flush=True)
 
 
 def manifests(objects: Iterable[Mapping[str, Any]]) -> str:

@@ -11,7 +11,15 @@ from typing import TYPE_CHECKING
 from etcdtui.cli.printing import print_error, table
 from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened
-from etcdtui.cli.target import ask_password, choose, choose_several, read_config, settings_for
+from etcdtui.cli.target import (
+    ask_password,
+    choose,
+    choose_several,
+    read_config,
+    settings_for,
+    target_arguments,
+    terminal_prompter,
+)
 from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
@@ -90,7 +98,7 @@ def health(args: argparse.Namespace) -> int:
     elif args.output == "report":
         print_json(_report(report))
     else:
-        from etcdtui.cli.action_arguments import remedy_line, target_arguments
+        from etcdtui.cli.action_arguments import remedy_line
 
         print(table(("endpoint", "name", "health", "took", "error"), _health_rows(report)))
         for finding in report.findings:
@@ -175,7 +183,9 @@ def doctor(args: argparse.Namespace) -> int:
     """Run `etcdtui doctor`; return 1 if required permissions are missing."""
     config = read_config(args)
     profile = choose(args, config)
-    with contextlib.closing(open_provider(profile, ask=ask_password())) as provider:
+    with contextlib.closing(
+        open_provider(profile, ask=ask_password(), prompter=terminal_prompter())
+    ) as provider:
         if not isinstance(provider, PermissionChecked):
             raise NotOffered(
                 f"{profile.name}: permission checks are not available for kind {provider.kind}",

@@ -14,6 +14,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from etcdtui.cli.follow_up import FollowUp
 from etcdtui.cli.printing import print_error
 from etcdtui.config import profiles
 from etcdtui.config.etcdctl_environment import EtcdctlEnvironment, etcdctl_environment
@@ -73,6 +74,7 @@ def default_keys() -> dict[str, str]:
 def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] = os.environ) -> Profile:
     """Return the profile of the selected cluster. Raises UsageError."""
     profile = _selected(args, config, environ)
+    FollowUp.target = target_arguments(args) if args.this_host else ()
     if not args.helper_image:
         return profile
     from etcdtui.config.remote import KubeProfile
@@ -80,6 +82,25 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
     if not isinstance(profile, KubeProfile):
         raise UsageError("--helper-image requires --context or a profile of kind kube")
     return dataclasses.replace(profile, helper_image=args.helper_image)
+
+
+def target_arguments(args: argparse.Namespace, profile: str = "") -> list[str]:
+    """Return the arguments that select the same cluster again. A password is left out.
+
+    Args:
+        profile: the cluster, if `args` selects several.
+    """
+    words = [profile or args.profile] if profile or args.profile else []
+    for name in ("config", *TARGET_ARGUMENTS, "timeout"):
+        value = getattr(args, name, None)
+        flag = "-J" if name == "jump" else f"--{name.replace('_', '-')}"
+        if value is True:
+            words.append(flag)
+        elif isinstance(value, tuple):
+            words += [flag, ",".join(value)]
+        elif value:
+            words += [flag, split_user(value)[0] if name == "user" else str(value)]
+    return words
 
 
 def _selected(args: argparse.Namespace, config: Config, environ: Mapping[str, str]) -> Profile:

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import Cluster, InDoubtError, explained, reason
 from etcdtui.cli.etcdctl.lines import LineError
+from etcdtui.cli.follow_up import program
 from etcdtui.cli.printing import confirm
 from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Unreachable
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
@@ -278,7 +279,7 @@ class _SavedCopy:
 
 def _undelete_command(args: argparse.Namespace, path: Path) -> str:
     """Return the command that restores a file to the same cluster. Passwords are left out."""
-    words = ["etcdtui", "undelete", "", *([args.profile] if args.profile else []), "--from", os.fspath(path)]
+    words = [*program(), "undelete", "", *([args.profile] if args.profile else []), "--from", os.fspath(path)]
     for name in _SELECTORS:
         value = getattr(args, name, None)
         if not value:

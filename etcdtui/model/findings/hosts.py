@@ -54,3 +54,15 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
                 "process. Remove the member to free the host",
                 Remedy("remove-member", row.key),
             )
+
+
+def failed_login(host: str, reason: str) -> Finding:
+    return problem(Severity.CRITICAL, host, reason)
+
+
+def root_access(host: str, access: str, *, is_enough: bool, can_ask: bool) -> Finding:
+    """Judge an account's permissions on a host. With `can_ask`, a sudo password may still give it root."""
+    if is_enough:
+        return ok(host, access)
+    severity = Severity.WARNING if can_ask else Severity.CRITICAL
+    return problem(severity, host, f"{access}; changes need root, see `etcdtui rights`")

@@ -1,0 +1,151 @@
+"""Manages a real etcd process without SSH. A PID file selects it, because other tests run etcd too."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import shutil
+from contextlib import closing
+from dataclasses import replace
+
+import psutil
+import pytest
+
+from etcdtui.cli.follow_up import FollowUp, with_target
+from etcdtui.config.profiles import LocalProfile
+from etcdtui.config.remote import SshProfile, this_host_name
+from etcdtui.errors import NodesLocked
+from etcdtui.exit_codes import REFUSED
+from etcdtui.providers.discovery import with_this_host
+from etcdtui.providers.ssh.provider import SshProvider
+from tests.cli.command import Cli, one_line
+from tests.support.etcd import running
+from tests.support.pki import make_pki
+from tests.support.sshd import profile_of, sshds
+
+FORCED = ("here", "--yes", "--override", "here")
+
+
+@contextlib.contextmanager
+def on_host_of(member, root):
+    """Yield the command with the profile `here`, and kill the etcd that it has started."""
+    pid_file = root / "etcd.pid"
+    pid_file.write_text(f"{member.pid}\n")
+    cli = Cli(root / "cli", {"HOME": str(root)})
+    service = {"pid_file": str(pid_file), "command": member.argv, "log_file": str(member.log)}
+    cli.config(
+        json.dumps({"profiles": {"here": {"kind": "ssh", "this_host": True, "sudo": False, **service}}})
+    )
+    try:
+        yield cli
+    finally:
+        with contextlib.suppress(psutil.Error, OSError):
+            process = psutil.Process(int(pid_file.read_text()))
+            if str(member.data_dir) in process.cmdline():
+                process.kill()
+
+
+def succeed(done):
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def test_stopped_tls_member_is_restored_and_outlives_the_command(tmp_path):
+    with (
+        running(tmp_path / "etcd", 1, tls=make_pki(tmp_path / "pki")) as cluster,
+        on_host_of(cluster.procs[0], tmp_path) as cli,
+    ):
+        snapshot = str(tmp_path / "saved.db")
+        succeed(cli("put", "key", "saved", "--profile", "here"))
+        succeed(cli("snapshot", "save", snapshot, "--profile", "here"))
+        succeed(cli("put", "key", "later", "--profile", "here"))
+        cluster.procs[0].kill()
+        # etcd refuses to start if a variable repeats one of its flags.
+        succeed(cli("restore", snapshot, *FORCED, ETCD_NAME="leaked"))
+        assert succeed(cli("get", "key", "--profile", "here")) == "key\nsaved\n"
+        assert os.getsid(int((tmp_path / "etcd.pid").read_text())) != os.getsid(0)
+        assert succeed(cli("doctor", "here")).startswith(f"ok: {this_host_name()}")
+
+
+def test_cluster_is_never_split_whatever_is_left_of_the_local_member(tmp_path):
+    with running(tmp_path / "etcd", 2) as cluster:
+        own, other = cluster.procs
+        # As on kubeadm's first control plane.
+        own.argv[own.argv.index("--initial-cluster") + 1] = f"{own.name}={own.peer_url}"
+        with on_host_of(own, tmp_path) as cli:
+
+            def assert_refused(*command):
+                done = cli(*command, *FORCED)
+                assert done.returncode == REFUSED and "--ssh" in one_line(done), done.stdout + done.stderr
+
+            snapshot = str(tmp_path / "saved.db")
+            assert other.client_url in succeed(cli("status", "here"))
+            succeed(cli("snapshot", "save", snapshot, "--profile", "here"))
+            assert_refused("restart", other.name)
+            assert_refused("rolling-restart")
+            assert_refused("restore", snapshot)
+            own.kill()
+            assert_refused("recover-quorum")
+            (own.data_dir / "member/snap/db").write_bytes(b"damaged")
+            assert_refused("salvage", this_host_name())
+            shutil.rmtree(own.data_dir)
+            assert_refused("restore", snapshot)
+            own.start()
+            (tmp_path / "etcd.pid").write_text(f"{own.pid}\n")
+            replace(cluster, procs=[own]).wait_healthy()
+            assert_refused("restore", snapshot)
+
+
+def test_same_host_over_ssh_shares_the_lock_and_is_listed_once(tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    with running(tmp_path / "etcd", 1) as cluster, sshds(tmp_path, home=tmp_path) as (server,):
+        (tmp_path / "pid").write_text(f"{cluster.procs[0].pid}\n")
+        profile = profile_of(server, tmp_path, pid_file=str(tmp_path / "pid"))
+        with (
+            closing(SshProvider(profile)) as remote,
+            closing(SshProvider(replace(profile, this_host=True))) as local,
+        ):
+            for host in (*remote.hosts().values(), *local.hosts().values()):
+                host.latest = host.node()
+            assert [node.name for node in local.nodes()] == [this_host_name()]
+            local.lock_nodes("on the node")
+            with pytest.raises(NodesLocked, match="on the node"):
+                remote.lock_nodes("over SSH")
+            remote.lock_nodes("over SSH", force=True)
+            with pytest.raises(NodesLocked, match="over SSH"):
+                local.lock_nodes("on the node")
+
+
+@pytest.mark.parametrize(
+    ("path", "is_offered"),
+    [
+        ("etc/kubernetes/manifests/etcd.yaml", True),
+        ("etc/systemd/system/multi-user.target.wants/etcd.service", True),
+        ("etc/systemd/system/multi-user.target.wants/etcdtui-record.service", False),
+        ("lib/systemd/system/etcd.service", False),
+    ],
+)
+def test_installed_etcd_is_offered_first(tmp_path, monkeypatch, path, is_offered):
+    monkeypatch.setenv("ETCDTUI_HOST_ROOT", str(tmp_path))
+    (tmp_path / path).parent.mkdir(parents=True)
+    (tmp_path / path).touch()
+    first = with_this_host([LocalProfile(name="demo")], is_first=True)[0]
+    assert (first == SshProfile(name=this_host_name(), this_host=True)) == is_offered
+    assert ("--this-host" in one_line(Cli(tmp_path / "cli")("status"))) == is_offered
+
+
+@pytest.mark.parametrize("other", [("demo",), ("--local",), ("--context", "c"), ("-J", "jump")])
+def test_flag_cannot_be_combined_with_another_cluster(tmp_path, other):
+    done = Cli(tmp_path)("rights", "--this-host", *other)
+    assert done.returncode == 2 and other[0] in one_line(done)
+
+
+def test_suggested_commands_select_this_host_again(monkeypatch):
+    monkeypatch.setattr(FollowUp, "target", ["--this-host", "--ssh", "b,c"])
+    monkeypatch.setattr(os, "getuid", lambda: 0)
+    monkeypatch.setenv("SUDO_USER", "ops")
+    assert with_target("`etcdtui plans`, etcdtui resume 0123456789ab, or `etcdtui undo --help`") == (
+        "`sudo etcdtui plans --this-host --ssh b,c`, sudo etcdtui resume 0123456789ab --this-host --ssh b,c, "
+        "or `etcdtui undo --help`"
+    )
