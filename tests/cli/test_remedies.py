@@ -7,8 +7,9 @@ from dataclasses import replace
 
 import pytest
 
-from etcdtui.cli.action_arguments import remedy_line, target_arguments
+from etcdtui.cli.action_arguments import remedy_line
 from etcdtui.cli.parser import build_parser
+from etcdtui.cli.target import target_arguments
 from etcdtui.model.findings.base import warning
 from etcdtui.model.health import Remedy
 from tests.ui.scripted import healthy

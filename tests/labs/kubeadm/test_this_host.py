@@ -32,7 +32,7 @@ def fix_in(diagnosis):
 @sizes(1)
 def test_etcd_is_found_by_everyone_who_can_become_root(node):
     for user, sudo in (("root", ""), ("op", "sudo "), ("op", "")):
-        assert f"https://{node.address}:2379" in run(node, f"{sudo}etcdtui status --this-host", user=user)
+        assert "1 of 1 voter" in run(node, f"{sudo}etcdtui status --this-host", user=user)
     (line,) = run(node, "etcdtui status --this-host", user="nosudo", code=FAILED).splitlines()
     assert "nosudo needs root" in line and "with sudo" in line
     assert "--this-host" in run(node, "etcdtui status", code=2)
@@ -114,7 +114,7 @@ def test_other_members_are_watched_and_a_broken_member_is_replaced(cluster, node
     def logins():
         return cluster["n2"].run("journalctl", "-b", "-u", "ssh").count(node.address)
 
-    assert run(node, "sudo etcdtui status --this-host").count("https://") == 3
+    assert "3 of 3 voters healthy" in run(node, "sudo etcdtui status --this-host")
     run(node, "sudo etcdtui snapshot save /root/saved.db --this-host")
     restore = "sudo etcdtui restore /root/saved.db --this-host --yes --override n1"
     assert "--ssh" in run(node, "sudo etcdtui restart n2 --this-host --yes", code=REFUSED)

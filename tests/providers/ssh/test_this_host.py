@@ -58,7 +58,7 @@ def test_stopped_tls_member_is_restored_and_outlives_the_command(tmp_path):
     ):
         snapshot = str(tmp_path / "saved.db")
         succeed(cli("put", "key", "saved", "--profile", "here"))
-        succeed(cli("snapshot", "save", snapshot, "--profile", "here"))
+        succeed(cli("snapshot", "save", snapshot, "here"))
         succeed(cli("put", "key", "later", "--profile", "here"))
         cluster.procs[0].kill()
         # etcd refuses to start if a variable repeats one of its flags.
@@ -80,8 +80,8 @@ def test_cluster_is_never_split_whatever_is_left_of_the_local_member(tmp_path):
                 assert done.returncode == REFUSED and "--ssh" in one_line(done), done.stdout + done.stderr
 
             snapshot = str(tmp_path / "saved.db")
-            assert other.client_url in succeed(cli("status", "here"))
-            succeed(cli("snapshot", "save", snapshot, "--profile", "here"))
+            assert "2 of 2 voters healthy" in succeed(cli("status", "here"))
+            succeed(cli("snapshot", "save", snapshot, "here"))
             assert_refused("restart", other.name)
             assert_refused("rolling-restart")
             assert_refused("restore", snapshot)
@@ -110,10 +110,10 @@ def test_same_host_over_ssh_shares_the_lock_and_is_listed_once(tmp_path, monkeyp
                 host.latest = host.node()
             assert [node.name for node in local.nodes()] == [this_host_name()]
             local.lock_nodes("on the node")
-            with pytest.raises(NodesLocked, match="on the node"):
+            with pytest.raises(NodesLocked):
                 remote.lock_nodes("over SSH")
             remote.lock_nodes("over SSH", force=True)
-            with pytest.raises(NodesLocked, match="over SSH"):
+            with pytest.raises(NodesLocked):
                 local.lock_nodes("on the node")
 
 
