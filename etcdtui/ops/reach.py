@@ -29,6 +29,9 @@ def plan_within_reach(action: Action, request: Request) -> Plan:
     name = action.id.removesuffix("-node").replace("settings-", "settings ").replace("certs-", "certs ")
     if action.id in _NEED_OWN_HOST and row is not None and row.node is None:
         raise GuardRefused(f"{name} needs the host of {sanitize(row.name)}", hint)
+    # A diagnosis has no reader, and must not ask for a password.
+    if action.id in (*_NEED_OWN_HOST, *_NEED_ALL_HOSTS) and request.reader is not None:
+        provider.require_root()
     if action.id in _NEED_ALL_HOSTS:
         provider.require_hosts(state, name, unless_lost=action.id == "recover-quorum")
     plan = action.plan(request)

@@ -310,6 +310,9 @@ class MayLackHosts(Protocol):
     def hosts(self) -> Mapping[str, object]:
         """Return the known hosts by name."""
 
+    def require_root(self) -> None:
+        """Raise ProviderError if this account cannot change the node that etcdtui runs on. May prompt."""
+
     def require_hosts(
         self,
         state: ClusterState,

@@ -258,6 +258,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if self._local is not None:
             require_hosts(self._local, hosts, state, action, unless_lost=unless_lost, former=former)
 
+    def require_root(self) -> None:
+        from etcdtui.providers.ssh.this_host import require_root
+
+        if self._local is not None:
+            require_root(self._local)
+
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         from etcdtui.providers.ssh.host.permissions import check_host
 

@@ -51,16 +51,11 @@ def require_etcd(host: EtcdHost, read_tls: Callable[[EtcdHost], object], *, may_
     def is_hidden() -> bool:
         return host.etcd.manager is ServiceManager.UNKNOWN or not (host.etcd.client_urls or host.latest.pid)
 
-    def needs_root(purpose: str) -> ProviderError:
-        why = "sudo requires a password" if shell.root is Root.PASSWORD else "sudo is not available"
-        problem = f"{host.name}: {host.connection.hop.user} needs root to {purpose}, and {why}"
-        return ProviderError(problem, "run etcdtui with sudo or as root")
-
     if error := host.unprobed():
         raise error
     if is_hidden() and not shell.has_passwordless_root():
         if not shell.unlock():
-            raise needs_root("find etcd on this host")
+            raise _needs_root(host, "find etcd on this host")
         host.refresh()
     if host.etcd.manager is ServiceManager.UNKNOWN and not may_be_free:
         why = host.etcd.why or "its member was removed"
@@ -70,4 +65,16 @@ def require_etcd(host: EtcdHost, read_tls: Callable[[EtcdHost], object], *, may_
     except NodeError:
         # For root, the file is missing. The diagnosis reports that, and the node can still be repaired.
         if not shell.has_passwordless_root():
-            raise needs_root("read etcd's client certificate") from None
+            raise _needs_root(host, "read etcd's client certificate") from None
+
+
+def require_root(host: EtcdHost) -> None:
+    """Raise ProviderError unless the host's etcd can be changed. May ask for the sudo password."""
+    if host.files.need_root and not host.shell.unlock():
+        raise _needs_root(host, "change etcd on this host")
+
+
+def _needs_root(host: EtcdHost, purpose: str) -> ProviderError:
+    why = "sudo requires a password" if host.shell.root is Root.PASSWORD else "sudo is not available"
+    problem = f"{host.name}: {host.connection.hop.user} needs root to {purpose}, and {why}"
+    return ProviderError(problem, "run etcdtui with sudo or as root")

@@ -72,7 +72,8 @@ def test_systemd_unit_is_managed(cluster):
         run(host, "sudo etcdtui put key later --this-host")
         before = host.run("pgrep", "-x", "etcd")
         restart = "etcdtui restart jump --this-host --yes --override jump"
-        assert "root is needed" in run(host, restart, user="nosudo", code=None)
+        (line,) = run(host, restart, user="nosudo", code=FAILED).splitlines()
+        assert "nosudo needs root" in line
         run(host, restart)
         assert host.run("pgrep", "-x", "etcd") != before
         host.run("systemctl", "stop", "etcd")
@@ -97,7 +98,7 @@ def test_static_pods_name_the_flags_that_reach_the_node(cluster, node, cli):
 
     assert wait_until(lambda: through_api("status").returncode == 0, scaled_timeout(60), 1)
     for command in (("restart", "etcd-n1"), ("restore", "a.db"), ("certs", "renew"), ("snapshot", "save")):
-        refusal = through_api(*command, "--yes").stderr
+        refusal = through_api(*command).stderr
         assert "--ssh" in refusal and "--this-host" in refusal
     # Without containerd, every exec hangs while etcd is healthy.
     node.run("systemctl", "kill", "--kill-whom=main", "--signal=STOP", "containerd")

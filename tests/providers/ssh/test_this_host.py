@@ -28,14 +28,19 @@ FORCED = ("here", "--yes", "--override", "here")
 
 
 @contextlib.contextmanager
-def on_host_of(member, root):
+def on_host_of(member, root, **more):
     """Yield the command with the profile `here`, and kill the etcd that it has started."""
     pid_file = root / "etcd.pid"
     pid_file.write_text(f"{member.pid}\n")
     cli = Cli(root / "cli", {"HOME": str(root)})
-    service = {"pid_file": str(pid_file), "command": member.argv, "log_file": str(member.log)}
+    service = {"pid_file": str(pid_file), "log_file": str(member.log), **more}
     cli.config(
-        json.dumps({"profiles": {"here": {"kind": "ssh", "this_host": True, "sudo": False, **service}}})
+        json.dumps(
+            {
+                "default": "here",
+                "profiles": {"here": {"kind": "ssh", "this_host": True, "sudo": False, **service}},
+            }
+        )
     )
     try:
         yield cli
@@ -57,23 +62,24 @@ def test_stopped_tls_member_is_restored_and_outlives_the_command(tmp_path):
         on_host_of(cluster.procs[0], tmp_path) as cli,
     ):
         snapshot = str(tmp_path / "saved.db")
-        succeed(cli("put", "key", "saved", "--profile", "here"))
-        succeed(cli("snapshot", "save", snapshot, "here"))
-        succeed(cli("put", "key", "later", "--profile", "here"))
-        cluster.procs[0].kill()
+        succeed(cli("put", "key", "saved"))
+        succeed(cli("snapshot", "save", snapshot))
+        succeed(cli("put", "key", "later"))
+        succeed(cli("kill", "n1", *FORCED))
         # etcd refuses to start if a variable repeats one of its flags.
         succeed(cli("restore", snapshot, *FORCED, ETCD_NAME="leaked"))
-        assert succeed(cli("get", "key", "--profile", "here")) == "key\nsaved\n"
+        assert succeed(cli("get", "key")) == "key\nsaved\n"
         assert os.getsid(int((tmp_path / "etcd.pid").read_text())) != os.getsid(0)
         assert succeed(cli("doctor", "here")).startswith(f"ok: {this_host_name()}")
 
 
+@pytest.mark.slow
 def test_cluster_is_never_split_whatever_is_left_of_the_local_member(tmp_path):
     with running(tmp_path / "etcd", 2) as cluster:
         own, other = cluster.procs
         # As on kubeadm's first control plane.
         own.argv[own.argv.index("--initial-cluster") + 1] = f"{own.name}={own.peer_url}"
-        with on_host_of(own, tmp_path) as cli:
+        with on_host_of(own, tmp_path, command=own.argv) as cli:
 
             def assert_refused(*command):
                 done = cli(*command, *FORCED)
@@ -81,7 +87,7 @@ def test_cluster_is_never_split_whatever_is_left_of_the_local_member(tmp_path):
 
             snapshot = str(tmp_path / "saved.db")
             assert "2 of 2 voters healthy" in succeed(cli("status", "here"))
-            succeed(cli("snapshot", "save", snapshot, "here"))
+            succeed(cli("snapshot", "save", snapshot))
             assert_refused("restart", other.name)
             assert_refused("rolling-restart")
             assert_refused("restore", snapshot)

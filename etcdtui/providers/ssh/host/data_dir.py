@@ -215,8 +215,9 @@ class DataDir:
         flags = [*restore_flags(host.member_name, members, token), "--data-dir", data]
         argv = [tool.text.strip(), "snapshot", "restore", Path(snapshot).name, *flags]
         owned = f"chown -R --reference={shlex.quote(data)} {shlex.quote(f'{data}/member')}"
+        copy = "copy" if self.host.connection.is_local else "sftp put"
         return self.host.shell.describe(
-            f"sftp put {shlex.quote(snapshot)}; {shlex.join(argv)}; {owned}; set initial-cluster-token"
+            f"{copy} {shlex.quote(snapshot)}; {shlex.join(argv)}; {owned}; set initial-cluster-token"
         )
 
     def restore(
