@@ -82,7 +82,7 @@ def test_start_reports_a_crash_and_ends_the_back_off(cluster, cli):
     key = n1.root / "etc/kubernetes/pki/etcd/peer.key"
     cluster.reboot(n1, lambda _: key.rename(key.with_suffix(".lost")))
     assert wait_until(
-        lambda: "20s restarting failed container=etcd" in n1.run("journalctl", "-bu", "kubelet"), 120, 1
+        lambda: "20s restarting failed container=etcd" in n1.run("journalctl", "-b", "-u", "kubelet"), 120, 1
     )
     failed = cli("start", "n1", *YES)
     assert (

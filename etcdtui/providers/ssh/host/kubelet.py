@@ -6,9 +6,13 @@ back-off in memory, so a restart of the kubelet ends it. Running containers are 
 
 from __future__ import annotations
 
+import contextlib
+import re
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from datetime import datetime
+from typing import NamedTuple
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
@@ -29,6 +33,8 @@ START_TIMEOUT = 330.0
 """Seconds to wait for a running kubelet. This outlasts its longest back-off, and most image pulls."""
 GRACE_PERIOD = 5.0
 """Seconds between SIGTERM and SIGKILL. An API server would wait a minute for its watchers."""
+BACK_OFF_RESET = 600.0
+"""Seconds after which the kubelet forgets that it has restarted a container."""
 _COMM_LENGTH = 15
 
 # Prints processes in the format of the probe. The first line of a container's log starts with the time.
@@ -41,15 +47,16 @@ for p in $(grep -lxF "$1" /proc/[0-9]*/comm); do
 done
 shift
 for name; do for log in /var/log/pods/*_"$name"-*_????????????????????????????????/"$name"/*.log; do
-    if read -r at _ < "$log"; then printf 'run %s %s\n' "$name" "$at"; fi
+    if read -r at _ < "$log"; then printf 'run %s %s %s\n' "$name" "${log##*/}" "$at"; fi
 done; done
 """
 _UNIT = r"""
-systemctl show -pLoadState -pActiveState -pSubState -pExecMainStartTimestampMonotonic kubelet
+systemctl show -pLoadState -pActiveState -pSubState -pMainPID -pExecMainStartTimestampMonotonic kubelet
 read -r up _ < /proc/uptime; echo "Uptime=$up"; echo "Now=$(date +%s)"
 config=/var/lib/kubelet/config.yaml conf=/etc/kubernetes/kubelet.conf
+pid=$(systemctl show -pMainPID kubelet | cut -d= -f2)
 if [ -r $config ] && grep -q ^/ /proc/swaps && ! grep -q '^ *failSwapOn: *false' $config &&
-    ! grep -qa -e --fail-swap-on=false "/proc/$(systemctl show -pMainPID kubelet | cut -d= -f2)/cmdline"; then
+    ! grep -qa -e --fail-swap-on=false "/proc/$pid/cmdline"; then
     echo Swap=on
 fi
 { sed -n 's/^ *client-certificate-data: *//p' $conf | base64 -d
@@ -69,10 +76,21 @@ class Unit:
     exists: bool
     is_running: bool
     has_failed: bool
+    pid: int
+    now: float
+    """The time on the host's clock."""
     age: float
     """Seconds since the kubelet started."""
     obstacle: str
     """The reason why a running kubelet would not start again, or an empty string."""
+
+    @property
+    def is_new(self) -> bool:
+        return self.is_running and 0 <= self.age < STARTUP_TIME
+
+    @property
+    def reaction_time(self) -> float:
+        return max(REACTION_TIME, STARTUP_TIME - self.age) if self.is_new else REACTION_TIME
 
     @property
     def can_restart(self) -> bool:
@@ -94,6 +112,8 @@ def read_unit(host: Host) -> Unit:
         exists=values.get("LoadState") == "loaded",
         is_running=values.get("ActiveState") == "active",
         has_failed=values.get("SubState") in ("auto-restart", "failed"),
+        pid=int(number("MainPID")),
+        now=number("Now"),
         age=number("Uptime") - number("ExecMainStartTimestampMonotonic") / 1e6,
         obstacle=obstacle,
     )
@@ -124,19 +144,31 @@ def restart_kubelet(host: Host) -> bool:
     return True
 
 
+class Run(NamedTuple):
+    """A container that has written a log. It may have exited."""
+
+    program: str
+    is_restart: bool
+    started: float
+
+
 @dataclass(frozen=True, slots=True)
 class Pods:
     """The containers of some static pods, each named after its program."""
 
     processes: tuple[Process, ...]
-    runs: frozenset[tuple[str, ...]]
-    """The program and start time of each container that has written a log, even if it has exited."""
+    runs: frozenset[Run]
 
     def is_running(self, program: str) -> bool:
         return any(process.comm == program[:_COMM_LENGTH] for process in self.processes)
 
     def has_run_since(self, before: Pods, program: str) -> bool:
-        return any(run[0] == program for run in self.runs - before.runs)
+        return any(run.program == program for run in self.runs - before.runs)
+
+    def will_back_off(self, unit: Unit, *programs: str) -> bool:
+        """Return whether the kubelet has restarted one of the programs recently. This only saves a wait."""
+        since = unit.now - min(unit.age, BACK_OFF_RESET)
+        return any(run.program in programs and run.is_restart and run.started > since for run in self.runs)
 
     @property
     def pids(self) -> set[int]:
@@ -148,8 +180,14 @@ def read_pods(host: Host, programs: Sequence[str]) -> Pods:
     text = host.shell.run_privileged(["sh", "-c", _PODS, "sh", names, *programs]).text
     return Pods(
         tuple(process for process in parse_probe(text).processes if process.in_pod),
-        frozenset(tuple(line.split()[1:]) for line in text.split("\n") if line.startswith("run ")),
+        frozenset(_runs(text)),
     )
+
+
+def _runs(text: str) -> Iterator[Run]:
+    for program, restarts, started in re.findall(r"^run (\S+) (\d+)\.log (\S+)$", text, re.MULTILINE):
+        with contextlib.suppress(ValueError):
+            yield Run(program, restarts != "0", datetime.fromisoformat(started).timestamp())
 
 
 def send_signal(host: Host, name: str, pids: Iterable[int]) -> None:
@@ -163,7 +201,7 @@ def await_start(
     programs: Sequence[str],
     has_started: Callable[[], bool],
     *,
-    delay: float = REACTION_TIME,
+    delay: float,
     unblock: Callable[[], object] = lambda: None,
 ) -> str:
     """Wait until the kubelet has started containers, and return a note if it had to be restarted for that.
@@ -181,17 +219,14 @@ def await_start(
         report_progress(waiting)
         return has_started()
 
-    if wait_until(check, delay, POLL):
-        return ""
-    unit = read_unit(host)
-    if unit.is_running and wait_until(check, min(STARTUP_TIME, STARTUP_TIME - unit.age), POLL):
+    if delay and wait_until(check, delay, POLL):
         return ""
     unblock()
     restarted = restart_kubelet(host)
     if restarted:
         waiting = f"restarted the kubelet of {host.name}; waiting for it to start {what}"
-    elif unit.exists:
-        waiting += f", for up to 5 minutes. The kubelet is not restarted, because {unit.obstacle}"
+    elif obstacle := read_unit(host).obstacle:
+        waiting += f", for up to 5 minutes. The kubelet is not restarted, because {obstacle}"
     prefix, began = waiting, time.monotonic()
     for _ in attempts(START_TIMEOUT, 0):
         if wait_until(check, STARTUP_TIME, POLL):
@@ -211,8 +246,8 @@ def describe_restart_pods(host: Host, programs: Sequence[str]) -> str:
 
 def restart_pods(host: Host, programs: Sequence[str]) -> str:
     """Restart the containers of static pods. They may have exited again when this returns."""
-    require_working(host)
-    before = read_pods(host, programs)
+    unit, before = require_working(host), read_pods(host, programs)
+    is_prompt = all(map(before.is_running, programs)) and not before.will_back_off(unit, *programs)
 
     def old() -> set[int]:
         return read_pods(host, programs).pids & before.pids
@@ -220,14 +255,15 @@ def restart_pods(host: Host, programs: Sequence[str]) -> str:
     for name in ("TERM", "KILL"):
         send_signal(host, name, old())
         if wait_until(lambda: not old(), GRACE_PERIOD, POLL):
-            note = _await_pods(host, programs, before, REACTION_TIME if before.pids else 0)
+            note = _await_pods(host, programs, before, unit.reaction_time if is_prompt else 0)
             return f"{host.name}: restarted {', '.join(programs)}{note}"
     raise NodeError(f"{host.name}: {', '.join(programs)} did not exit after SIGKILL", "check its disk")
 
 
 def start_pods(host: Host, programs: Sequence[str]) -> str:
     """End the back-off of the static pods that are not running. They may exit again at once."""
-    note = _await_pods(host, programs, read_pods(host, programs), 0)
+    unit = read_unit(host)
+    note = _await_pods(host, programs, read_pods(host, programs), unit.reaction_time if unit.is_new else POLL)
     return f"{host.name}: started {', '.join(programs)}{note}"
 
 

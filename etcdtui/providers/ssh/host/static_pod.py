@@ -89,13 +89,15 @@ class StaticPod:
 
     def start(self) -> str:
         host = self._host
-        before = kubelet.read_pods(host, ("etcd", API_SERVER))
-        blocking = [p.pid for p in before.processes if p.comm == API_SERVER and self._is_only_etcd_of(p)]
-        # An API server that was started with the kubelet just now has never served it, and does not block it.
-        if blocking and kubelet.read_unit(host).age > kubelet.STARTUP_TIME:
-            kubelet.send_signal(host, "KILL", blocking)
+        unit, before = kubelet.read_unit(host), kubelet.read_pods(host, ("etcd", API_SERVER))
+        servers = [p.pid for p in before.processes if p.comm == API_SERVER and self._is_only_etcd_of(p)]
+        # An API server that a new kubelet has just started has never served it, and does not block it.
+        blocking = [pid for pid in servers if not (unit.is_new and pid > unit.pid)]
+        is_down = bool(blocking) or not (unit.is_new or before.is_running(API_SERVER))
+        delay = 0 if is_down and before.will_back_off(unit, API_SERVER) else unit.reaction_time
+        kubelet.send_signal(host, "KILL", blocking)
         self._move(self._aside, self._manifest)
-        return f"{host.name}: started{self._await_etcd(before, kubelet.REACTION_TIME)}"
+        return f"{host.name}: started{self._await_etcd(before, delay)}"
 
     def restart(self, timeout: float) -> str:
         """Restart only the container. The pod stays the same, so the kubelet does not need the API server."""
@@ -105,11 +107,12 @@ class StaticPod:
             raise NodeError(
                 f"{host.name}: {self._manifest} is missing, so etcd would not start again", "put it back"
             )
-        kubelet.require_working(host)
+        unit = kubelet.require_working(host)
         before, process = kubelet.read_pods(host, ("etcd",)), self._process()
         if process is not None:
             self._terminate(process, timeout)
-        return f"{host.name}: restarted{self._await_etcd(before, kubelet.REACTION_TIME if process else 0)}"
+        delay = 0 if process is None or before.will_back_off(unit, "etcd") else unit.reaction_time
+        return f"{host.name}: restarted{self._await_etcd(before, delay)}"
 
     def stop(self, timeout: float) -> str:
         """Stop etcd, and make sure that the kubelet does not start it again."""
