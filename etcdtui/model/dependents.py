@@ -35,6 +35,8 @@ class Dependent:
     """Whether it is running and reports that it cannot reach etcd."""
     files: tuple[str, ...] = ()
     """Paths of the TLS files with which it connects to etcd."""
+    endpoints: tuple[str, ...] = ()
+    """The etcd URLs that it is configured with."""
 
     @property
     def is_ready(self) -> bool:

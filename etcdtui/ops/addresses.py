@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
@@ -16,11 +16,12 @@ from etcdtui.model.settings.effective import listen_addresses
 from etcdtui.model.text import sanitize
 from etcdtui.ops import settings as settings_actions
 from etcdtui.ops.certs.actions import CA_KEY_FIELD
+from etcdtui.ops.dependents import read_dependents
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan import AFTERWARDS, Args, Check, Plan, Step, wait_step
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.peer_urls import plan_update_peer_urls
@@ -28,7 +29,7 @@ from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.actions import plan_recover_quorum
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasHosts, NewNode, has_hosts, managed, on_hosts
+from etcdtui.providers.capabilities import HasControlPlane, HasHosts, NewNode, has_hosts, managed, on_hosts
 from etcdtui.providers.node_files import FileEdit
 
 _PEER, _CLIENT = "initial-advertise-peer-urls", "advertise-client-urls"
@@ -145,6 +146,7 @@ def plan_change_address(request: Request) -> Plan:
         name: _move(hosts, name, address, current[name], _listed_urls(state, nodes[name]))
         for name, address in addresses.items()
     }
+    _require_endpoints(provider, nodes, moves)
     changes = {name: _changes(own, moves.get(name), moves) for name, own in current.items()}
     edits = {name: managed(provider).preview_settings(name, own) for name, own in changes.items() if own}
     node_changes = {
@@ -188,10 +190,45 @@ def plan_change_address(request: Request) -> Plan:
         *(["the certificates are reissued with the new names; the old names stay"] if certificates else []),
         *profile_notes,
         "update the endpoints of all clients, such as --etcd-servers of kube-apiserver",
+        *_control_plane_tasks(provider, nodes, moves),
     )
     title = f"move {sanitize(', '.join(f'{name} to {address}' for name, address in addresses.items()))}"
     steps = (*first, *certificates[len(first) :], *plan.steps, *profile_steps)
     return replace(plan, action=CHANGE_ADDRESS.id, title=title, steps=steps, consequences=consequences)
+
+
+def _require_endpoints(provider: Provider, nodes: Iterable[str], moves: Mapping[str, _Move]) -> None:
+    """Raise GuardRefused if etcd would stop listening on every endpoint of a working dependent."""
+    closed = {old: new for move in moves.values() for old, new in move.listening.items() if old != new}
+    for dependent in read_dependents(provider, nodes):
+        hosts = _hosts(dependent.endpoints)
+        moved = {
+            host: closed[ip]
+            for host in hosts
+            for ip in ((host,) if parse_ip(host) else on_hosts(provider).resolve_on(dependent.node, host))
+            if ip in closed and ip not in closed.values()
+        }
+        if dependent.is_ready and moved and len(moved) == len(hosts):
+            urls = sanitize(",".join(dependent.endpoints))
+            raise GuardRefused(
+                f"{dependent.label} would lose its connection to etcd, because it only uses {urls}",
+                f"first add {with_hosts(urls, moved)} to its --etcd-servers",
+            )
+
+
+def _control_plane_tasks(
+    provider: Provider, nodes: Iterable[str], moves: Mapping[str, _Move]
+) -> Iterator[str]:
+    """Yield the tasks that update Kubernetes' own files, starting with the moved nodes."""
+    addresses = {
+        old: new
+        for move in moves.values()
+        for old, new in {**move.advertised, **move.listening}.items()
+        if old != new and (ip := parse_ip(old)) and not ip.is_loopback and parse_ip(new)
+    }
+    if addresses and isinstance(provider, HasControlPlane):
+        for node in dict.fromkeys((*moves, *nodes)):
+            yield from (AFTERWARDS + sanitize(task) for task in provider.tasks_after_move(node, addresses))
 
 
 def _profile_changes(provider: Provider, moves: Mapping[str, _Move], token: str) -> dict[str, str]:

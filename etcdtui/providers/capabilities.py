@@ -329,6 +329,17 @@ class MayLackHosts(Protocol):
         """
 
 
+@runtime_checkable
+class HasControlPlane(Protocol):
+    """Knows the operator's tasks in Kubernetes after a member of a control plane has changed."""
+
+    def tasks_after_removal(self, node: str, removed: Sequence[str]) -> tuple[str, ...]:
+        """Return instructions for replacing removed members. `node` remains and has dependents."""
+
+    def tasks_after_move(self, node: str, addresses: Mapping[str, str]) -> tuple[str, ...]:
+        """Return instructions for updating a node's files. `addresses` has the new by the old IP address."""
+
+
 def is_managed(provider: Provider) -> bool:
     return isinstance(provider, ManagesNodes)
 

@@ -6,21 +6,23 @@ from dataclasses import replace
 from typing import Any
 
 from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.bootstrap import resized_steps
+from etcdtui.ops.dependents import read_dependents
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.guards import node_detail
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step
 from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.maintenance.steps import disarm_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode, is_managed, managed
+from etcdtui.providers.capabilities import HasControlPlane, NewNode, is_managed, managed
 from etcdtui.providers.orchestrated import Orchestrated
 
 
@@ -43,9 +45,32 @@ def plan_remove_member(request: Request) -> Plan:
         *([] if member.is_learner else [members_steps.size_sentence(remaining)]),
         *_removal_sentences(provider, request.state, row, member),
         *budget.remarks(remaining),
+        *_control_plane_tasks(provider, request.state, row, member),
     )
     title = f"remove {sanitize(row.name)}"
     return make_plan(request, REMOVE_MEMBER.id, title, tuple(steps), consequences, (row,), dangerous=True)
+
+
+def _control_plane_tasks(
+    provider: Provider, state: ClusterState, row: EndpointRow, member: Member
+) -> list[str]:
+    """Return the tasks that remove the member's node from Kubernetes and replace it."""
+    if not isinstance(provider, HasControlPlane) or not member.name:
+        return []
+    dependents = read_dependents(provider, [node.name for node in state.nodes if not node.unreachable])
+    own = [dependent for dependent in dependents if row.node and dependent.node == row.node.name]
+    others = sorted((d for d in dependents if d not in own), key=lambda dependent: not dependent.is_ready)
+    if not others or (row.node and not row.node.unreachable and not own):
+        return []
+    tasks = provider.tasks_after_removal(others[0].node, [member.name])
+    return [
+        *(
+            f"warning: {dependent.label} has no other etcd endpoint and stops working"
+            for dependent in own
+            if dependent.endpoints and all(map(is_loopback, dependent.endpoints))
+        ),
+        *(AFTERWARDS + sanitize(task) for task in tasks),
+    ]
 
 
 def plan_membership_only(request: Request) -> Plan:
@@ -130,6 +155,7 @@ def plan_replace_member(request: Request) -> Plan:
 
 def _plan_replacement(request: Request) -> Plan:
     provider, state = request.provider, request.state
+    _require_other_voter(state, request.row)
     if request.row is not None and request.row.member is None and request.row.node is not None:
         return _replace_former_member(request, request.row, request.row.node)
     row, member = members_steps.member_row(request.row, "replacing")
@@ -150,7 +176,7 @@ def _plan_replacement(request: Request) -> Plan:
     if node.run_state is RunState.UNKNOWN:
         raise UsageError(
             f"{name}: the state of {sanitize(node.name)} is unknown{node_detail(node)}",
-            "make it reachable again",
+            "make it reachable again; if it is lost, use remove-member",
         )
     new_node = NewNode(node.name, (node.peer_urls or member.peer_urls)[0], node.client_urls[0])
     if isinstance(provider, Orchestrated):
@@ -178,6 +204,17 @@ def _plan_replacement(request: Request) -> Plan:
     return make_plan(
         request, REPLACE_MEMBER.id, f"replace {name}", steps, consequences, (row,), dangerous=True
     )
+
+
+def _require_other_voter(state: ClusterState, row: EndpointRow | None) -> None:
+    """Raise GuardRefused if no other voter is known, from which a replacement could copy the data."""
+    rows = state.voters if state.members_known else state.rows
+    if row is not None and [other.key for other in rows] == [row.key]:
+        only = "voter" if state.members_known else "known member"
+        raise GuardRefused(
+            f"{sanitize(row.name)} is the only {only}, so a replacement has no member to copy the data from",
+            "if its data is damaged, use `etcdtui salvage`, or `etcdtui restore` with a snapshot",
+        )
 
 
 def _replacement_sentence(state: ClusterState, row: EndpointRow, member: Member) -> str:

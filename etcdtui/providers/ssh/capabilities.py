@@ -152,6 +152,14 @@ class NodeCapabilities:
     def tasks_after_rebuild(self, node: str, lost: Sequence[str]) -> tuple[str, ...]:
         return tuple(self._control_plane(node).tasks_after_rebuild(lost))
 
+    def tasks_after_removal(self, node: str, removed: Sequence[str]) -> tuple[str, ...]:
+        return tuple(self._control_plane(node).tasks_after_removal(removed))
+
+    def tasks_after_move(self, node: str, addresses: Mapping[str, str]) -> tuple[str, ...]:
+        from etcdtui.providers.ssh.host.old_address import tasks_after_move
+
+        return tuple(tasks_after_move(self._host(node), addresses))
+
     # -- data ------------------------------------------------------------------------------------------
 
     def scratch_etcd(self, node: str) -> ScratchEtcd:

@@ -126,6 +126,10 @@ class ControlPlane:
             yield f"restart {', '.join(COMPONENTS[1:])} and the kubelets, which may have cached the old data"
             return
         yield "restart the kubelets of worker nodes and your own controllers: they have cached the old data"
+        yield from self.tasks_after_removal(lost)
+
+    def tasks_after_removal(self, lost: Sequence[str]) -> Iterator[str]:
+        """Yield the operator's tasks; see `HasControlPlane`."""
         if lost and self._host.etcd.manifest == MANIFEST:
             # kubeadm names each member after its Kubernetes node.
             yield f"delete the lost nodes: `kubectl delete node {shlex.join(lost)}`"
@@ -179,6 +183,7 @@ class ControlPlane:
             run=str(server.pid or ""),
             can_restart=server.is_static_pod or bool(server.unit),
             files=tuple(filter(None, map(flags.get, ("etcd-cafile", "etcd-certfile", "etcd-keyfile")))),
+            endpoints=tuple(filter(None, flags.get("etcd-servers", "").split(","))),
         )
         if server.pid is None:
             reason = f" ({server.last_error})" if server.last_error else ""

@@ -19,6 +19,7 @@ from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
 from etcdtui.providers.ssh.host.manifest import command_in
+from etcdtui.providers.ssh.host.pod_probes import describe_moved_probes, with_moved_probes
 from etcdtui.providers.ssh.host.probe import stopped_manifest
 from etcdtui.providers.ssh.host.supervision import Action
 
@@ -109,10 +110,12 @@ def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileE
         except ValueError as error:
             raise NodeError(f"{host.name}: {source.config_file}: {error}", "fix the file") from None
         edits = [FileEdit(source.config_file, source.config_text, after)]
+        if source.manager is ServiceManager.STATIC_POD:
+            edits.append(_manifest_edit(host, source, source.manifest_text, changes))
     elif source.manager is ServiceManager.STATIC_POD:
         _require_plain_flags(host, source, changes)
         (after,) = settings.changed(source, changes).values()
-        edits = [FileEdit(source.manifest, source.manifest_text, after, needs_stop=True)]
+        edits = [_manifest_edit(host, source, after, changes)]
     elif source.manager is ServiceManager.SYSTEMD:
         # A drop-in cannot remove a variable of the unit, but etcd ignores an empty one.
         in_unit = parse_variables(source.environment)
@@ -131,6 +134,18 @@ def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileE
         before, argv = settings.command_of(source, {}), settings.command_of(source, changes)
         edits = [FileEdit(COMMAND_LINE, "\n".join(before), "\n".join(argv), needs_stop=True)]
     return tuple(edit for edit in edits if edit.before != edit.after)
+
+
+def _manifest_edit(host: Host, source: settings.Source, text: str, changes: Changes) -> FileEdit:
+    """Return the edit that writes `text` with updated probes. Raises GuardRefused if they would fail."""
+    try:
+        text = with_moved_probes(text, source.settings, changes)
+    except ValueError as error:
+        raise GuardRefused(
+            sanitize(f"{host.name}: {source.manifest}: {error}"),
+            "keep an http URL in listen-metrics-urls, such as http://127.0.0.1:2381",
+        ) from None
+    return FileEdit(source.manifest, source.manifest_text, text, needs_stop=True)
 
 
 def _require_editable(host: Host, source: settings.Source) -> None:
@@ -168,7 +183,7 @@ def _real_path(host: Host, path: str) -> str:
 
 
 def remarks(edits: Sequence[FileEdit]) -> tuple[str, ...]:
-    """Name the tools that may overwrite the edits, and where the change belongs."""
+    """Name the moved probes, the tools that may overwrite the edits, and where the change belongs."""
     notes = []
     for edit in edits:
         if edit.path == COMMAND_LINE:
@@ -185,4 +200,5 @@ def remarks(edits: Sequence[FileEdit]) -> tuple[str, ...]:
             )
         elif tool := _MANAGED.search(edit.before):
             notes.append(f"{tool[1].capitalize()} manages {edit.path}: also change its template or variables")
-    return tuple(f"warning: {sanitize(note)}" for note in notes)
+    probes = (line for edit in edits for line in describe_moved_probes(edit.before, edit.after))
+    return (*map(sanitize, probes), *(f"warning: {sanitize(note)}" for note in notes))
