@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kubeadm check lint bench mutants chaos soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kubeadm check lint bench bench-kubeadm mutants chaos soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -80,6 +80,10 @@ lint: $(DEV)
 # Only a run without PARTS updates docs/measurements.md. Selected parts: make bench PARTS="undelete scale"
 bench: $(DEV) tools compiled
 	$(BIN)/python -m bench $(PARTS)
+
+# The outage of the Kubernetes API during a restart and a restore. Needs root, and takes about ten minutes.
+bench-kubeadm: lab-kubeadm compiled
+	HOSTS_LAB=kadm unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m bench.kubeadm $(ROUNDS)'
 
 # Mutation testing: list the small faults in safety-critical code that no quick test detects.
 # Selected modules, or a time limit: make mutants MODULES="ops.engine.lock ops.engine.runner" MINUTES=5
