@@ -67,7 +67,7 @@ def stored_peers(host: EtcdHost) -> tuple[list[Peer], bool]:
             if data.peers:
                 return _others(host, (urls for member, urls in data.peers if member != data.member_id)), True
         with contextlib.suppress(ProviderError):
-            search = ["sh", "-c", _SEARCH, "sh", host.etcd.data_dir, settings.get("wal-dir", "")]
+            search = ["sh", "-c", _SEARCH, "sh", host.etcd.data_dir, host.etcd.wal_dir]
             found = host.files.run(search).text
     entries = (*settings.get("initial-cluster", "").split(","), *found.splitlines())
     # Without a configured peer URL, the host's own entry could not be told from the others.

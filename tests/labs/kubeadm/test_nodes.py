@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import shutil
+
 from etcdtui.polling import wait_until
 from tests.labs.kubeadm.availability import watched
 from tests.labs.kubeadm.cluster import MANIFEST
@@ -104,3 +106,25 @@ def test_etcd_is_left_running_if_the_kubelet_could_not_start_it(cluster, cli):
         assert refused.returncode and "the kubelet is not running" in refused.stderr, refused.stderr
     assert pid(n1, "etcd") == before
     cluster.assert_works()
+
+
+@sizes(1)
+def test_restore_follows_a_volume_that_was_moved_by_hand(cluster, cli, tmp_path):
+    """Kubernetes' manual restore changes the volume's host path, and leaves --data-dir as it is."""
+    n1, snapshot = cluster["n1"], str(tmp_path / "backup.db")
+
+    def move(root):
+        shutil.copytree(root / "var/lib/etcd", root / "var/lib/from-backup")
+        manifest = root / MANIFEST.lstrip("/")
+        manifest.write_text(
+            manifest.read_text().replace(" path: /var/lib/etcd", " path: /var/lib/from-backup")
+        )
+
+    cluster.reboot(n1, move)
+    cluster.wait_ready()
+    unused = n1.run("sha256sum", "/var/lib/etcd/member/snap/db")
+    cluster.etcdctl(n1, "snapshot", "save", snapshot)
+    cluster.kubectl(n1, "create", "namespace", "later")
+    assert "/var/lib/from-backup.shelf-" in cli.done("restore", snapshot, *OVERRIDE)
+    assert "later" not in cluster.kubectl(n1, "get", "namespaces")
+    assert n1.run("sha256sum", "/var/lib/etcd/member/snap/db") == unused

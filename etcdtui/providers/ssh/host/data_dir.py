@@ -121,8 +121,7 @@ class DataDir:
         if host.etcd.contained and not host.etcd.data_dir:
             raise NotOffered(f"{host.name}: its data is in a container")
         path = self._full_path()
-        wal = host.etcd.settings.get("wal-dir", "")
-        return ShellFiles(path, lambda argv: self.files.run(argv).out, wal)
+        return ShellFiles(path, lambda argv: self.files.run(argv).out, host.etcd.wal_dir)
 
     def require(self) -> str:
         """Reduce an added member's initial-cluster to itself, so that it cannot start without its data."""

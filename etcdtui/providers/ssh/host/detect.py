@@ -15,10 +15,11 @@ from etcdtui.providers.ssh.host.manifest import (
     client_urls,
     command_in,
     find_manifest,
+    mounts_in,
     read_pod,
     runs_member,
 )
-from etcdtui.providers.ssh.host.probe import ProbeResult, Process, StoppedContainer
+from etcdtui.providers.ssh.host.probe import ProbeResult, Process, StoppedContainer, host_path
 from etcdtui.providers.ssh.host.shell_command import is_server
 from etcdtui.providers.ssh.host.supervision import (
     Action,
@@ -94,6 +95,8 @@ class DetectedService:
     """The reason why stopping or starting the service would have side effects, if any."""
     contained: bool = False
     """Whether etcd runs in a container, so that its paths are not valid on the host."""
+    mounts: Mapping[str, str] = field(default_factory=dict)
+    """The host directory of each mount point of a static pod. A manual restore often changes only this."""
 
     def refusal(self, action: Action) -> tuple[str, str]:
         """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
@@ -122,7 +125,16 @@ class DetectedService:
 
     @property
     def data_dir(self) -> str:
-        return self.settings.get("data-dir", "")
+        """The data directory on the host."""
+        return self._on_host("data-dir")
+
+    @property
+    def wal_dir(self) -> str:
+        return self._on_host("wal-dir")
+
+    def _on_host(self, setting: str) -> str:
+        path = self.settings.get(setting, "")
+        return host_path(path, self.mounts) or path
 
     @property
     def client_urls(self) -> tuple[str, ...]:
@@ -283,7 +295,7 @@ def _is_other_cluster(process: Process, known: DetectedService, probe: ProbeResu
     if not known.unit or known.unit == process.unit or probe.unit.get("LoadState") == "not-found":
         return False
     data = read_settings(process.argv, process.env, read).get("data-dir", "")
-    return bool(data and known.data_dir) and data != known.data_dir
+    return bool(data and known.data_dir) and data != known.settings["data-dir"]
 
 
 def _unit(name: str) -> DetectedService:
@@ -373,7 +385,7 @@ def _member_likelihood(
     """Return a sort key for how likely a process is the host's member, strongest evidence first."""
     return (
         bool(process.argv) and process.argv == known.argv,
-        bool(process.data_dir) and process.data_dir == known.data_dir,
+        bool(process.data_dir) and process.data_dir == known.settings.get("data-dir"),
         bool(process.unit) or process.in_pod,
         USUAL_PORT in served_by(process, read),
     )
@@ -424,13 +436,15 @@ def _static(
     manifest = configured.manifest or _manifest_of(probe, process, known, read)
     if not manifest and probe.manifest in ("present", "aside", "hidden"):
         manifest = MANIFEST
+    text = read_pod(manifest, read) if manifest else ""
     if not argv:
-        argv, env, _ = command_in(read_pod(manifest, read))
+        argv, env, _ = command_in(text)
     settings = read_settings(argv or known.argv, env, read)
     return DetectedService(
         manager=ServiceManager.STATIC_POD, manifest=manifest, argv=argv or known.argv,
         binary=process.exe if process else known.binary, settings=settings or known.settings,
         uid=process.uid if process else known.uid, supervisor=supervisor_of_manifest(manifest),
+        mounts=mounts_in(text) or known.mounts,
     )  # fmt: skip
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import json
 import threading
 import time
@@ -72,7 +73,7 @@ def _belongs_to_other_cluster(
 ) -> bool:
     own = find_manifest(probe.pods, process.argv, read, process.pod)
     data = read_settings(process.argv, process.env, read).get("data-dir", "")
-    elsewhere = "" not in (data, known.data_dir) and data != known.data_dir
+    elsewhere = "" not in (data, known.data_dir) and data != known.settings["data-dir"]
     if known.manager is ServiceManager.STATIC_POD:
         return own != known.manifest and elsewhere
     if known.manager is ServiceManager.SYSTEMD:
@@ -180,7 +181,7 @@ class Host:
         usual = MANIFEST if full and not self.configured.unit else ""
         manifest = detected.manifest or self.configured.manifest or usual
         unit = detected.unit or self.configured.unit
-        data, wal = detected.data_dir, detected.settings.get("wal-dir", "")
+        data, wal = detected.data_dir, detected.wal_dir
         pid_file = self.configured.pid_file
         args = probe_arguments(unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS)
         if full:
@@ -213,7 +214,7 @@ class Host:
     def _probe_fully(self, timeout: float) -> ProbeResult:
         timeout, asked = max(timeout, FULL_PROBE_TIMEOUT), self.etcd.unit or self.configured.unit
         probe = self._run_probe(self.etcd, timeout, full=True)
-        detected = detect.detect(probe, self.configured, self.etcd, self._read)
+        detected = detect.detect(probe, self.configured, self.etcd, functools.cache(self._read))
         if detected.manager is ServiceManager.SYSTEMD:
             if detected.unit != asked:
                 probe = self._run_probe(detected, timeout, full=True)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -63,6 +64,20 @@ def command_in(text: str) -> Started:
         return command_of(etcd_container(load(text)))
     except (ValueError, TypeError, AttributeError):
         return Started((), {})
+
+
+def mounts_in(text: str) -> dict[str, str]:
+    """Return the host directory of each mount point of the etcd container in a manifest."""
+    try:
+        pod = load(text)
+        paths = {v["name"]: v["hostPath"]["path"] for v in pod["spec"]["volumes"] if "hostPath" in v}
+        return {
+            str(mount["mountPath"]): posixpath.join(paths[mount["name"]], mount.get("subPath") or "")
+            for mount in etcd_container(pod)["volumeMounts"]
+            if mount["name"] in paths
+        }
+    except (ValueError, KeyError, TypeError, AttributeError):
+        return {}
 
 
 def _name_match_length(text: str, pod: str) -> int:

@@ -136,11 +136,8 @@ class Process:
         """
         out = dict(settings)
         for key in ("data-dir", "wal-dir") if self.contained and not self.in_pod else ():
-            path = PurePosixPath(out.pop(key, "") or "/")
-            mounts = [PurePosixPath(mount) for mount in self.mounts if path.is_relative_to(mount)]
-            if mounts:
-                nearest = max(mounts, key=lambda mount: len(mount.parts))
-                out[key] = str(self.mounts[str(nearest)] / path.relative_to(nearest))
+            if path := host_path(out.pop(key, "") or "/", self.mounts):
+                out[key] = path
         return out
 
     @property
@@ -197,6 +194,13 @@ class ProbeResult:
     pods: list[str] = field(default_factory=list)
     """The manifests in the kubelet's static pod directory that mention etcd."""
     stopped: list[StoppedContainer] = field(default_factory=list)
+
+
+def host_path(path: str, mounts: Mapping[str, str]) -> str:
+    """Translate a path in a container, given the host directory of each mount point. Empty if unmounted."""
+    inside = PurePosixPath(path)
+    nearest = max(filter(inside.is_relative_to, mounts), key=len, default=None)
+    return "" if nearest is None else str(mounts[nearest] / inside.relative_to(nearest))
 
 
 def unit_of(cgroup: str) -> str:
