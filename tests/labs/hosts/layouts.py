@@ -60,7 +60,6 @@ class LayoutCluster(LabCluster):
         layout.prepare(machine)
         variables = [f'ETCD_{k.upper().replace("-", "_")}="{v}"' for k, v in settings.items()]
         for path, text in layout.files.items():
-            text = text.replace("POD_FLAGS", "\n".join(f"    - {flag}" for flag in self.flags(machine)))
             text = text.replace("FLAGS", " ".join(self.flags(machine)))
             text = text.replace("PLAIN", "\n".join(variables).replace('"', ""))
             text = text.replace("SETTINGS", "\n".join(f"{k}: {v}" for k, v in settings.items()))

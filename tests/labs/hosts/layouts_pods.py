@@ -1,11 +1,11 @@
-"""Layouts that run etcd as a static pod under a real kubelet, with kubeadm, RKE2 and OpenShift manifests."""
+"""Imitations of RKE2's and OpenShift's static pods under a real kubelet, without their API servers."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from functools import partial
 
-from tests.labs.hosts import clusters, kubelet
+from tests.labs.hosts import kubelet
 from tests.labs.hosts.layouts import Layout
 from tests.labs.kube.images import name
 from tests.support.tools import release
@@ -53,95 +53,6 @@ def _static_pod(
         end=f"{kubelet.END} rm -rf {folder} /var/lib/rancher {config_file}",
     )  # fmt: skip
 
-
-KUBEADM_IMAGE = "registry.k8s.io/etcd:3.6.8-0"
-KUBEADM = _static_pod(
-    called="kubeadm",
-    manifest=clusters.MANIFEST_FILE,
-    config_file="/var/lib/kubelet/config.yaml",
-    data="/var/lib/etcd",
-    image=KUBEADM_IMAGE,
-    refused={"upgrade": "image"},
-    text="""\
-apiVersion: v1
-kind: Pod
-metadata:
-  annotations:
-    kubeadm.kubernetes.io/etcd.advertise-client-urls: http://10.213.1.11:2379
-  labels:
-    component: etcd
-    tier: control-plane
-  name: etcd
-  namespace: kube-system
-spec:
-  containers:
-  - command:
-    - etcd
-POD_FLAGS
-    - --listen-metrics-urls=http://127.0.0.1:2381
-    image: IMAGE
-    imagePullPolicy: IfNotPresent
-    livenessProbe:
-      failureThreshold: 8
-      httpGet:
-        host: 127.0.0.1
-        path: /livez
-        port: probe-port
-        scheme: HTTP
-      initialDelaySeconds: 10
-      periodSeconds: 10
-      timeoutSeconds: 15
-    name: etcd
-    ports:
-    - containerPort: 2381
-      name: probe-port
-      protocol: TCP
-    readinessProbe:
-      failureThreshold: 3
-      httpGet:
-        host: 127.0.0.1
-        path: /readyz
-        port: probe-port
-        scheme: HTTP
-      periodSeconds: 1
-      timeoutSeconds: 15
-    resources:
-      requests:
-        cpu: 100m
-        memory: 100Mi
-    startupProbe:
-      failureThreshold: 24
-      httpGet:
-        host: 127.0.0.1
-        path: /readyz
-        port: probe-port
-        scheme: HTTP
-      initialDelaySeconds: 10
-      periodSeconds: 10
-      timeoutSeconds: 15
-    volumeMounts:
-    - mountPath: /var/lib/etcd
-      name: etcd-data
-    - mountPath: /etc/kubernetes/pki/etcd
-      name: etcd-certs
-  hostNetwork: true
-  priority: 2000001000
-  priorityClassName: system-node-critical
-  securityContext:
-    seccompProfile:
-      type: RuntimeDefault
-  volumes:
-  - hostPath:
-      path: /etc/kubernetes/pki/etcd
-      type: DirectoryOrCreate
-    name: etcd-certs
-  - hostPath:
-      path: /var/lib/etcd
-      type: DirectoryOrCreate
-    name: etcd-data
-status: {}
-""",
-)
 
 _RKE2 = "/var/lib/rancher/rke2"
 _SERVER = f"{_RKE2}/server/db/etcd"

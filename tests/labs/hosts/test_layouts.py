@@ -25,7 +25,7 @@ from tests.labs.hosts.layouts_containers import (
     PODMAN,
     PODMAN_UNIT,
 )
-from tests.labs.hosts.layouts_pods import KUBEADM, OPENSHIFT, RKE2
+from tests.labs.hosts.layouts_pods import OPENSHIFT, RKE2
 from tests.labs.hosts.layouts_services import (
     HAND,
     K0S,
@@ -43,7 +43,7 @@ from tests.support.releases import BUILT
 pytestmark = [pytest.mark.timeout(900), pytest.mark.long]
 
 LAYOUTS = (
-    UNIT, TEMPLATE, RHEL, PACKAGED, HAND, KUBEADM, RKE2, OPENSHIFT, DOCKER, KUBESPRAY, CONTAINERD, PODMAN,
+    UNIT, TEMPLATE, RHEL, PACKAGED, HAND, RKE2, OPENSHIFT, DOCKER, KUBESPRAY, CONTAINERD, PODMAN,
     PODMAN_UNIT, NERDCTL, RUNIT, SUPERVISORD, K0S,
 )  # fmt: skip
 SETTINGS_BELONG = {
