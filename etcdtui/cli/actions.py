@@ -7,6 +7,7 @@ import dataclasses
 import json
 import os
 import re
+import shlex
 import signal
 import sys
 from collections.abc import Sequence
@@ -18,12 +19,12 @@ from etcdtui import exit_codes
 from etcdtui.cli import bootstrap, command_signals
 from etcdtui.cli.action_arguments import options
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
-from etcdtui.cli.follow_up import with_target
+from etcdtui.cli.follow_up import program, with_target
 from etcdtui.cli.planning import prepared
 from etcdtui.cli.printing import confirm, print_error, table
 from etcdtui.cli.results import print_json, print_outcome
 from etcdtui.cli.session import opened
-from etcdtui.cli.target import choose_several, read_config
+from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError, os_errors
 from etcdtui.model.text import sanitize
@@ -176,6 +177,8 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
         return _stopped(args, session, plan, stop, stopped)
     if result.outcome is Outcome.DONE and plan.steps and not result.steps_done:
         raise AlreadyDone(result.message)
+    if result.can_resume:
+        result = _with_resume_command(args, result)
     if args.output == "json":
         print_outcome(
             result.outcome.value,
@@ -198,6 +201,14 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
     if result.outcome is Outcome.CANCELLED and stop.number:
         return exit_codes.after_signal(stop.number)
     return exit_codes.OF_OUTCOME[result.outcome]
+
+
+def _with_resume_command(args: argparse.Namespace, result: Result) -> Result:
+    """Name `resume` right after the cause of a failure, before the lists of completed and undo steps."""
+    words = [*program(), "resume", result.plan.id, *target_arguments(args)]
+    task = f"to finish, run `{sanitize(shlex.join(words))}`"
+    cause, *steps = result.message.partition("; done before: ")
+    return dataclasses.replace(result, message=f"{cause}; {task}{''.join(steps)}", next_steps=(task,))
 
 
 def _stopped(
@@ -256,7 +267,7 @@ def _hint(result: Result) -> str:
         return f" (override with --override {sanitize(result.plan.cluster_name)})"
     if result.loses_data:
         return " (to give up the data, add --accept-data-loss)"
-    if result.outcome is Outcome.UNKNOWN:
+    if result.outcome is Outcome.UNKNOWN and not result.can_resume:
         return " (check with `etcdtui status` before you retry)"
     return ""
 

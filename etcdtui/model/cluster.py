@@ -373,6 +373,8 @@ class EndpointRow:
 
 DEFAULT_TIMEOUT = 1.5
 """Seconds that an endpoint has to answer a request."""
+NODES_TIMEOUT = "timeout while listing the nodes"
+"""The `provider_error` while the list of nodes is overdue."""
 NO_ANSWER = "no endpoint answers"
 """The `members_error` if no endpoint responded to the member list request."""
 

@@ -147,7 +147,7 @@ class ActionService:
         plan = plan_within_reach(
             action, replace(request, state=state, reader=session.reader, scan=session.scan)
         )
-        plan = with_dependents(plan, session.provider, state)
+        plan = guards.record_timeout(with_dependents(plan, session.provider, state), state)
         if action_id not in _REBUILDING_ACTIONS:
             self._check_data(plan, state)
         public = engine_action.without_secret_values(action, values)
@@ -266,10 +266,18 @@ class ActionService:
         if result.outcome is not Outcome.REFUSED:
             # A refused plan may be run again with an override.
             snapshot_copies.release_copies(plan, self.store)
+        if result.outcome not in (Outcome.DONE, Outcome.REFUSED):
+            result = replace(result, can_resume=self._can_resume(plan))
         severity = _SEVERITY.get(result.outcome, Severity.CRITICAL)
         session.note(severity, f"{plan.title}: {result.outcome.value}: {result.message}")
         session.refresh_now()
         return result
+
+    def _can_resume(self, plan: Plan) -> bool:
+        state = self._session.state()
+        with contextlib.suppress(EtcdtuiError):
+            return any(own.id == plan.id and resume.can_finish(own, state) for own in self.interrupted())
+        return False
 
     def _gives_up_data(self, plan: Plan, *, accepted: bool) -> bool:
         """Return whether the cluster's earlier data no longer counts after this plan."""
@@ -362,7 +370,7 @@ class ActionService:
         rest = check_resumed(rest, self._session.provider, state)
         rest = with_dependents(rest, self._session.provider, state, interrupted.executed)
         self._check_data(rest, state)
-        return guard_resume(rest, interrupted, self._session.provider)
+        return guards.record_timeout(guard_resume(rest, interrupted, self._session.provider), state)
 
     def _prepare_again(self, interrupted: InterruptedPlan) -> Plan:
         old = interrupted.entry.plan
@@ -379,7 +387,7 @@ class ActionService:
         undo = nodes.stopped_first(undo, state, self._session.provider)
         undo = with_dependents(undo, self._session.provider, state)
         self._check_data(undo, state)
-        return guard_undo(undo, interrupted, state, self._session.provider, key)
+        return guards.record_timeout(guard_undo(undo, interrupted, state, self._session.provider, key), state)
 
     def dismiss(self, plan: InterruptedPlan) -> None:
         """Remove a plan from the list and change nothing else. Raises UsageError or StoreError."""

@@ -31,6 +31,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import (
     DEFAULT_TIMEOUT,
     NO_ANSWER,
+    NODES_TIMEOUT,
     BackupState,
     ClusterState,
     DataLoss,
@@ -215,28 +216,29 @@ class Poller:
             # Workers notify the condition only while this counter is positive.
             self._waiting += 1
             while True:
-                late = [
-                    n
-                    for n, worker in {**self._workers, **self._side}.items()
-                    if worker.began < asked and n not in _ON_DEMAND
-                ]
+                late = self._older(asked)
                 if not late and compare_all:
                     self._compare_all, compare_all = True, False
                 if not late and self._start_cross_checks(asked):
-                    late = ["cross"]
+                    late = {"cross"}
                 if not late or self._closed or time.monotonic() >= deadline:
                     break
                 self._cv.wait(deadline - time.monotonic())
             self._waiting -= 1
-            return self._state(set(late), timeout)
+            return self._state(late, timeout)
 
-    def settled(self, deadline: float) -> ClusterState:
-        """Return the state once nothing is pending, or at the monotonic time `deadline`."""
+    def settled(self, deadline: float, since: float | None = None) -> ClusterState:
+        """Return the state once nothing is pending, or at the monotonic time `deadline`.
+
+        Args:
+            since: polls that started before this monotonic time do not count.
+        """
         with self._cv:
             self._waiting += 1
             while True:
                 now = time.monotonic()
-                state = self._state(self._hanging(now - self.patience), self.patience)
+                late = self._hanging(now - self.patience) | (set() if since is None else self._older(since))
+                state = self._state(late, self.patience)
                 if not state.pending or self._closed or now >= deadline:
                     break
                 for name, worker in {**self._workers, **self._side}.items():
@@ -295,6 +297,11 @@ class Poller:
         if when < self._turn_at and not self._closed:
             self._turn_at = when
             SHARED.run_at(when, partial(self._turns.wake, again=True))
+
+    def _older(self, since: float) -> set[str]:
+        """Return the regular workers whose last completed poll started before `since`."""
+        workers = {**self._workers, **self._side}
+        return {name for name, worker in workers.items() if worker.began < since and name not in _ON_DEMAND}
 
     def _hanging(self, since: float) -> set[str]:
         """Return the workers whose current poll started before `since`. Their results are stale."""
@@ -630,8 +637,7 @@ class Poller:
             alarms=alarms,
             alarms_error=known.alarms_error,
             nodes=known.nodes,
-            provider_error=known.provider_error
-            or ("timeout while listing the nodes" if "nodes" in late else ""),
+            provider_error=known.provider_error or (NODES_TIMEOUT if "nodes" in late else ""),
             taken_at=time.monotonic(),
             wall_time=time.time(),
             seq=self._seq,

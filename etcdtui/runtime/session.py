@@ -216,9 +216,10 @@ class Session:
             fresh: whether all polls must have started after this call.
         """
         self.start()
+        since = time.monotonic() if fresh else None
         state = self.fresh() if fresh else self.state()
         if state.pending:
-            self._keep_latest(state := self._poller.settled(deadline))
+            self._keep_latest(state := self._poller.settled(deadline, since))
         return state
 
     def _keep_latest(self, state: ClusterState) -> ClusterState:

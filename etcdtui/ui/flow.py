@@ -292,9 +292,18 @@ class ActionFlow:
         return follow_up(result.plan) if result is not None and str(result.outcome) == "done" else None
 
     def _follow_up(self, result: Result | None) -> None:
-        if offer := self._offer_after(result):
+        if result is not None and result.can_resume:
+            self._busy = True
+            self._review_plan(result.plan.title, partial(self._resume, result.plan), self._refused)
+        elif offer := self._offer_after(result):
             action = next(action for action in self._session.actions() if action.id == offer.action)
             self.begin(action, self._session.state().row_by_key(offer.row), dict(offer.options))
+
+    def _resume(self, plan: Plan) -> Plan:
+        for interrupted in self._session.interrupted():
+            if interrupted.id == plan.id:
+                return self._session.resume(interrupted)
+        raise UsageError(f"plan {plan.id} is no longer interrupted")
 
     def leave(self) -> None:
         """Quit. If a plan is running, ask whether to quit now or after the current step."""

@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import json
 import os
+import shlex
 import signal
 import subprocess
 import sys
 import time
 from collections.abc import Callable
 from pathlib import Path
+from unittest.mock import Mock, patch
 
 import pytest
 
+from etcdtui.errors import NodeError
+from etcdtui.providers.local.provider import LocalProvider
 from tests.cli.command import Cli, one_line
 from tests.support.timeouts import scaled_timeout
 
@@ -67,6 +71,18 @@ def only(cli: Cli) -> dict[str, object]:
     entry = plans[0]
     assert isinstance(entry, dict)
     return entry
+
+
+def test_failed_plan_names_the_resume_command_that_finishes_it(demo: Cli) -> None:
+    def fail(hint: str, *args: str) -> str:
+        with patch.object(LocalProvider, "start_node", Mock(side_effect=NodeError("no start", hint))):
+            return demo.here(*args, "demo", "--yes").stderr
+
+    assert 0 < (error := fail("", "restart", "n2")).index("`etcdtui resume ") < error.index("to undo")
+    assert "etcdtui resume" not in fail("make a new plan", "resume")
+    command = shlex.split(fail("", "resume").split("`")[1])
+    assert command[-1] == "demo" and demo(*command[1:], "--yes").returncode == 0
+    assert demo("plans", "demo").returncode == 0
 
 
 def test_finished_plan_is_not_listed_as_interrupted(demo: Cli) -> None:

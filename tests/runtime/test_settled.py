@@ -5,13 +5,16 @@ import math
 import threading
 import time
 from argparse import Namespace
+from dataclasses import replace
+from functools import partial
 from unittest.mock import Mock
 
 import pytest
 
 from etcdtui.cli import status
+from etcdtui.cli.verdict import problems
 from etcdtui.errors import DeadlineExceeded, NotYet, ProviderError
-from etcdtui.model.cluster import EndpointRow, State
+from etcdtui.model.cluster import NODES_TIMEOUT, EndpointRow, State
 from etcdtui.model.findings import findings
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.base import Remote
@@ -20,9 +23,10 @@ from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.poller import Poller
 from etcdtui.runtime.session import Session
 from etcdtui.ui.render import header_lines
+from tests.ops.worlds import simple
 from tests.providers.local.support import wait_until
 from tests.support.consoles import cluster, console, ready, session_on
-from tests.support.delays import assert_delays_change_nothing
+from tests.support.delays import assert_delays_change_nothing, held
 from tests.support.sshd import profile_of, sshds
 from tests.support.timeouts import scaled_timeout
 
@@ -132,6 +136,45 @@ def test_our_timeout_is_no_verdict_and_refuses_changes(directory, tmp_path, monk
         ] == []
         result = session.execute(session.prepare("stop-node", session.state().find("n3")))
         assert result.outcome is Outcome.REFUSED and "timed out waiting" in result.message
+
+
+def test_plan_from_an_incomplete_state_stays_refused_after_discovery(directory, tmp_path, monkeypatch):
+    monkeypatch.setattr("etcdtui.runtime.pending.DISCOVERY_TIMEOUT", 0)
+    provider = Hindered(directory, failing(NotYet("logging in")))
+    with session_on(provider, tmp_path) as session:
+        wait_until(lambda: session.state().timed_out == ("the status of n3",), "only n3 is missing")
+        plan = session.prepare("stop-node", session.state().find("n3"))
+        assert sum("timed out" in verdict.reason for verdict in session.verdicts(plan)) == 1
+        provider.hinder = bool
+        wait_until(lambda: not session.fresh().timed_out, "discovery has finished")
+        result = session.execute(plan)
+        assert (result.outcome, result.overridable) == (Outcome.REFUSED, True)
+        assert "timed out waiting for the status of n3" in result.message
+
+
+@pytest.mark.parametrize(
+    ("stage", "missing"), [("nodes", "the list of nodes"), ("member list", "the member list")]
+)
+def test_older_list_is_not_settled_after_a_fresh_poll_timed_out(
+    directory, tmp_path, monkeypatch, stage, missing
+):
+    with session_on(LocalProvider(directory), tmp_path) as session:
+        session.settled()
+        # The poll is too young to count as hanging when `fresh` gives up.
+        monkeypatch.setattr(session, "fresh", partial(session.fresh, 0))
+        monkeypatch.setattr(Poller, "_hanging", lambda *_: set())
+        with held(*STAGES[stage]):
+            wait_until(
+                lambda: session.settled(time.monotonic() + 0.3, fresh=True).pending == (missing,),
+                f"only {missing} is pending",
+            )
+        assert not session.settled(fresh=True).pending
+
+
+@pytest.mark.parametrize(("error", "shown"), [("token expired", ["token expired"]), (NODES_TIMEOUT, [])])
+def test_timeout_does_not_hide_a_provider_error(error, shown):
+    state = replace(simple(3), timed_out=("the list of nodes",), provider_error=error)
+    assert problems(state) == [*shown, state.timeout_sentence()]
 
 
 @pytest.mark.parametrize(("timeout", "factor"), [(0.5, 1), (1.5, 1), (6, 4)])

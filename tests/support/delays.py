@@ -2,6 +2,7 @@
 
 import contextlib
 import re
+import threading
 import time
 from functools import partial
 from unittest import mock
@@ -38,6 +39,23 @@ def delayed(owner, method, applies=lambda *_: True, *, seconds):
     with mock.patch.object(owner, method, slow):
         yield
     assert deadlines, f"{method} was never called"
+
+
+@contextlib.contextmanager
+def held(owner, method, applies=lambda *_: True):
+    """Hold back the calls of a method until the block ends."""
+    original, released = getattr(owner, method), threading.Event()
+
+    def blocked(*args, **kwargs):
+        if applies(*args):
+            released.wait()
+        return original(*args, **kwargs)
+
+    with mock.patch.object(owner, method, blocked):
+        try:
+            yield
+        finally:
+            released.set()
 
 
 def plans(session, node):

@@ -7,6 +7,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ui.screens.action import InterruptedScreen, Review
 from etcdtui.ui.screens.main import MainScreen
@@ -43,6 +44,21 @@ async def test_interrupted_plan_is_announced_once_and_resumed_through_review() -
         await pilot.press("escape")
         await feed(pilot, session, healthy())
         assert isinstance(app.screen, MainScreen)
+
+
+async def test_failed_plan_offers_resume(monkeypatch) -> None:
+    session = left_session(RESTART)
+    monkeypatch.setattr(
+        session, "execute", lambda plan, **_: Result(plan, Outcome.FAILED, "no start", 1, can_resume=True)
+    )
+    async with console(session) as (app, pilot):
+        await opened(app, pilot, session)
+        await pilot.press("u")
+        await shows(app, pilot, "undo: stop n2", "y: run")
+        await pilot.press("y")
+        await shows(app, pilot, "Press r to review and resume", "no start", "r: resume")
+        await pilot.press("r")
+        await shows(app, pilot, "finish: stop n2", "y: run")
 
 
 async def test_interrupted_plan_is_announced_even_if_no_member_responds() -> None:

@@ -7,7 +7,7 @@ right before the step. To add a guard, write a function and decorate it with `@g
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import QuorumStatus, after_losing, is_responding, quorum_status
@@ -136,13 +136,31 @@ def review(plan: Plan, state: ClusterState) -> tuple[Verdict, ...]:
 
 def state_checks(plan: Plan, state: ClusterState) -> tuple[Check, ...]:
     """Return the checks before the first step that the state calls for: it is incomplete, or data is lost."""
-    is_blind = state.timed_out and any(step.verb not in _SAVING_VERBS for step in plan.steps)
-    return (*([Check("settled")] if is_blind else []), *data_loss_checks(plan, state))
+    return (
+        *([Check("settled")] if _needs_settled_guard(plan, state) else []),
+        *data_loss_checks(plan, state),
+    )
+
+
+def _needs_settled_guard(plan: Plan, state: ClusterState) -> bool:
+    if not state.timed_out or all(step.verb in _SAVING_VERBS for step in plan.steps):
+        return False
+    return all(check.name != "settled" for check in plan.steps[0].guards)
+
+
+def record_timeout(plan: Plan, state: ClusterState) -> Plan:
+    """Guard a plan that was made from an incomplete state. Results that arrive later do not correct it."""
+    if not _needs_settled_guard(plan, state):
+        return plan
+    first, check = plan.steps[0], Check("settled", {"timeout": state.timeout_sentence()})
+    return replace(plan, steps=(replace(first, guards=(check, *first.guards)), *plan.steps[1:]))
 
 
 @guard("settled")
-def _settled(_args: Args, state: ClusterState) -> Answer:
-    """Refuse a plan that may be based on a part of the cluster."""
+def _settled(args: Args, state: ClusterState) -> Answer:
+    """Refuse a plan that may be based on a part of the cluster. Args: ``timeout``, if planning had one."""
+    if timeout := args.get("timeout"):
+        return Answer(False, f"the plan may be incomplete: {sanitize(timeout)}", True)
     return Answer(not state.timed_out, state.timeout_sentence(), True)
 
 

@@ -211,6 +211,8 @@ class Result:
     """For REFUSED: whether the plan runs only if the operator accepts a loss of data."""
     next_steps: tuple[str, ...] = ()
     """For DONE: the tasks that are left to the operator, safe to print on a terminal."""
+    can_resume: bool = False
+    """Whether the plan has stopped midway, and resuming can finish it."""
 
 
 FORMAT = 2

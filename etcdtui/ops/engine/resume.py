@@ -7,6 +7,7 @@ is repeated. That is safe because every executor checks the cluster before it ac
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -30,6 +31,10 @@ _NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.
 """Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
 _SKIPPED_ON_REPEAT = ("node-running", "node-stopped", "no-member")
 """Guards that fail once their step has taken effect, so they are dropped when the step is repeated."""
+_FINAL_FAILURE = re.compile(
+    r"make a new plan|plan again:|run change-address again|; rolled back:| differs?\b"
+)
+"""Matches the failures that repeating the step does not solve."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -309,6 +314,16 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         # Steps that were completed earlier are not part of this plan.
         undone_before=max(0, plan.undone_before - len(plan.steps) + len(steps)),
     )
+
+
+def can_finish(interrupted: InterruptedPlan, state: ClusterState) -> bool:
+    """Return whether resuming can finish a plan, once the cause of its failure is gone."""
+    try:
+        rest = finish_plan(interrupted, state, interrupted.id)
+    except UsageError:
+        return False
+    is_same_cluster = all(guards.evaluate(check, state).ok for check in guards.cluster_checks(rest))
+    return is_same_cluster and not _FINAL_FAILURE.search(interrupted.entry.message)
 
 
 def _start_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:

@@ -314,6 +314,7 @@ class ProgressPanel(Panel[bool]):
     BINDINGS = [  # noqa: RUF012
         Binding("c", "cancel_run", "cancel", show=False),
         Binding("enter", "take", "close", show=False),
+        Binding("r", "resume", "resume", show=False),
     ]
 
     def __init__(self, plan: Plan, cancel: threading.Event) -> None:
@@ -344,7 +345,8 @@ class ProgressPanel(Panel[bool]):
         self.result = result
         word = result.outcome.value.capitalize()
         self.heading((Span(f"{sanitize(self.plan.title)}: "), Span(word, TONES[result.outcome])))
-        self.hint(f"Enter: review {offer} · Esc: close" if offer else "Esc: close")
+        keys = f"Enter: review {offer} · " if offer else "r: resume · " if result.can_resume else ""
+        self.hint(f"{keys}Esc: close")
         self._draw()
         self.guard()
 
@@ -366,6 +368,10 @@ class ProgressPanel(Panel[bool]):
             # All steps are done, and their list would push the tasks off a small screen.
             lines = [(Span(sanitize(self.result.message)),)]
             lines += [(Span("Next: ", "warn"), Span(task)) for task in self.result.next_steps]
+        elif self.result is not None and self.result.can_resume:
+            # A long list of steps would push the cause and the remedy off a small screen.
+            cause = Span(sanitize(self.result.message), TONES[self.result.outcome])
+            lines = [(Span("Press r to review and resume the remaining steps.", "warn"),), (cause,), *lines]
         elif self.result is not None:
             lines.append((Span(sanitize(self.result.message), TONES[self.result.outcome]),))
         elif self._cancel.is_set() and self.end.down:
@@ -383,9 +389,14 @@ class ProgressPanel(Panel[bool]):
     def action_take(self) -> None:
         """Close the panel and accept its offer, if it has one."""
         if self.result is not None:
-            self.dismiss(True)
+            self.dismiss(not self.result.can_resume)
         else:
             self.action_close()
+
+    def action_resume(self) -> None:
+        """Close the panel and review the remaining steps of a failed plan."""
+        if self.result is not None and self.result.can_resume:
+            self.dismiss(True)
 
     def action_close(self) -> None:
         """Close the panel, but not while the plan is running."""
