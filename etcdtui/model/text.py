@@ -89,6 +89,11 @@ def plural(count: int, noun: str) -> str:
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
 
 
+def count_are(count: int, noun: str) -> str:
+    """Return a count with its noun and verb, for example ``1 node is`` or ``2 nodes are``."""
+    return f"{plural(count, noun)} {'is' if count == 1 else 'are'}"
+
+
 def describe_v2_keys(keys: Sequence[str]) -> str:
     """Return the number of v2 keys and their first names, such as ``2 v2 keys (/a, /b)``."""
     names = [sanitize(key, 80) for key in keys[:5]] + ["..."] * (len(keys) > 5)

@@ -14,7 +14,7 @@ from etcdtui import paths
 from etcdtui.config.profiles import ClientProfile, EndpointsProfile, LocalProfile, Profile, TlsPaths
 from etcdtui.errors import NotOffered, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls, Credentials
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import Chooser, Connectable, CredentialSources, LoggedIn, Prompter, Provider
 from etcdtui.user_files import first_line, read_user_file
 
@@ -136,7 +136,9 @@ def open_for_console(
     def prepare() -> str:
         # Do not wait for nodes that exit immediately: the console monitors all nodes anyway.
         provider.launch(settle=0)
-        return "; ".join((f"{len(provider.node_names())} nodes in {provider.directory}", *provider.notes))
+        return "; ".join(
+            (f"{plural(len(provider.node_names()), 'node')} in {provider.directory}", *provider.notes)
+        )
 
     def finish() -> str:
         provider.close(stop=not provider.keep_running)

@@ -120,6 +120,8 @@ def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]
         # The hashes cover only the revisions that all members have.
         return next(revisions(state))
     (common, count), *others = Counter(hashes.values()).most_common()
+    if len(hashes) == 1:
+        return ok("data", f"there is no other voter to compare with at revision {revision}")
     if not others:
         return ok("data", f"{plural(len(hashes), 'voter')} hold the same data up to revision {revision}")
     odd = [row for row in state.voters if hashes.get(row.name, common) != common]

@@ -39,7 +39,8 @@ def settings(state: ClusterState) -> Iterator[Finding]:
     yield from problems
     yield from (not_checked(CHECK, text) for check, text in facts.unchecked_lines() if check == CHECK)
     if facts.settings and not problems:
-        yield ok(CHECK, f"the settings of {plural(len(facts.settings), 'member')} are valid and agree")
+        agree = " and agree" if len(facts.settings) > 1 else ""
+        yield ok(CHECK, f"the settings of {plural(len(facts.settings), 'member')} are valid{agree}")
 
 
 def permissions(state: ClusterState) -> Iterator[Finding]:

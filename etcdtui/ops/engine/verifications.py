@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import count_are, sanitize
 from etcdtui.ops.engine.guards import describe_node, node_detail
 from etcdtui.ops.engine.plan import Args, Check
 
@@ -168,7 +168,7 @@ def _nodes_down(_args: Args, state: ClusterState) -> CheckResult:
         return undone
     left = [describe_node(node) for node in state.nodes if not node.run_state.has_ended]
     left += [f"{sanitize(row.name)} still answers" for row in state.rows if row.reading.answered]
-    return CheckResult(not left, ", ".join(left) or f"{len(state.nodes)} nodes are down")
+    return CheckResult(not left, ", ".join(left) or f"{count_are(len(state.nodes), 'node')} down")
 
 
 @verification("quorum")

@@ -70,6 +70,8 @@ def _compare(args: Args, context: Context) -> str:
             behind, ahead = sanitize(state.label(gap.behind)), sanitize(state.label(gap.ahead))
             text = f"the data differs: {behind} is at revision {gap.revision}, {ahead} at {gap.expected}"
             raise Refused(text, "replace the member that differs")
+    if len(hashes) == 1:
+        return f"there is no other member to compare with at revision {revision}"
     return f"{plural(len(hashes), 'member')} hold the same data up to revision {revision}"
 
 
@@ -150,6 +152,8 @@ def _count(args: Args, context: Context) -> str:
         raise Refused(f"the numbers of keys differ: {listed}" + (f", expected {wanted}" if wanted else ""))
     as_saved = ", the same as the snapshot" if wanted is not None else ""
     count = plural(next(iter(counts.values())), "key")
+    if len(counts) == 1:
+        return f"the only member belongs to cluster {args['cluster_id']:x} and holds {count}{as_saved}"
     return f"all {len(counts)} members belong to cluster {args['cluster_id']:x} and hold {count}{as_saved}"
 
 

@@ -72,7 +72,7 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
         Step(
             verb="nodes.size",
             args={"size": size, "node": new_node.name},
-            title=f"scale to {size} nodes: {name} adds its own member",
+            title=f"scale to {plural(size, 'node')}: {name} adds its own member",
             call=orchestrated(provider).describe_size(size),
             guards=(Check("others-well", {"apart": []}), Check("no-member", ref)),
             verify=Check(
@@ -140,7 +140,7 @@ def _size_step(provider: Provider, size: int, node: str, guards: tuple[Check, ..
     return Step(
         verb="nodes.size",
         args={"size": size, "node": node},
-        title=f"scale to {size} nodes: remove {sanitize(node)}",
+        title=f"scale to {plural(size, 'node')}: remove {sanitize(node)}",
         call=orchestrated(provider).describe_size(size),
         guards=guards,
         verify=Check("node-retired", {"node": node}),

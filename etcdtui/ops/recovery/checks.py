@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import count_are, plural, sanitize
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult, undone_stop, verification
@@ -20,7 +20,7 @@ def _nodes_stopped(_args: Args, state: ClusterState) -> CheckResult:
     running = (node for node in state.nodes if node.run_state is not RunState.STOPPED)
     left = [f"{sanitize(node.name)} is {node.run_state}" for node in running]
     left += [f"{sanitize(row.name)} still answers" for row in state.rows if row.reading.answered]
-    return CheckResult(not left, ", ".join(left) or f"{len(state.nodes)} nodes are stopped")
+    return CheckResult(not left, ", ".join(left) or f"{count_are(len(state.nodes), 'node')} stopped")
 
 
 @verification("nodes-run")
@@ -30,7 +30,9 @@ def _nodes_run(args: Args, state: ClusterState) -> CheckResult:
     wanted = [(sanitize(name), states.get(name, RunState.UNKNOWN)) for name in args["nodes"]]
     left = [f"{name} is {run_state}" for name, run_state in wanted if run_state is not RunState.RUNNING]
     return CheckResult(
-        not left, ", ".join(left) or f"{len(wanted)} nodes run", stable_for=1.0 if not left else 0.0
+        not left,
+        ", ".join(left) or ("1 node runs" if len(wanted) == 1 else f"{len(wanted)} nodes run"),
+        stable_for=1.0 if not left else 0.0,
     )
 
 
@@ -57,7 +59,7 @@ def _alone(args: Args, state: ClusterState) -> CheckResult:
         reason = f": {sanitize(row.reading.reason)}" if row is not None and row.reading.reason else ""
         return CheckResult(False, f"{sanitize(args['node'])} does not answer yet{reason}")
     if len(state.members) != 1:
-        return CheckResult(False, f"the member list still has {len(state.members)} members")
+        return CheckResult(False, f"the member list still has {plural(len(state.members), 'member')}")
     return CheckResult(
         is_healthy_voter(state, row), f"{sanitize(row.name)} is the only member and serves clients"
     )

@@ -9,6 +9,7 @@ from pathlib import Path
 from etcdtui import paths
 from etcdtui.config.profiles import MAX_NODES
 from etcdtui.errors import ProviderError, UsageError, os_errors
+from etcdtui.model.text import plural
 from etcdtui.providers.local.cluster_file import ClusterSpec, SpecFile, bootstrap_spec, locked, save_spec
 from etcdtui.providers.local.ports import free_ports
 from etcdtui.providers.local.provider import STARTUP_FAILURE_WINDOW, LocalProvider
@@ -53,7 +54,7 @@ def open_demo(
             spec = _create(where, nodes or DEFAULT_NODES, name, options)
     if nodes is not None and nodes != len(spec.nodes):
         raise UsageError(
-            f"--nodes {nodes}: the demo in {where} has {len(spec.nodes)} nodes",
+            f"--nodes {nodes}: the demo in {where} has {plural(len(spec.nodes), 'node')}",
             f"omit --nodes, or move {where} aside to create a new demo",
         )
     provider = LocalProvider(where, binary=binary)

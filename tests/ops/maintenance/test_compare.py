@@ -121,3 +121,9 @@ def test_key_count_errors_fail_or_skip_the_check() -> None:
     assert "keys not counted" in do(ALL, step, *[holds(r90=gone, r9=gone)] * 3)
     # After a permission error, no other revision is tried.
     assert "keys not counted: permission denied" in do(ALL, step, holds(r90=DENIED, r9=5), holds(), holds())
+
+
+def test_single_member_is_described_in_the_singular() -> None:
+    counted = do(simple(1), count_step(CLUSTER, 5, [9]), holds(r9=5))
+    assert counted.startswith("the only member belongs to cluster c1 and holds 5 keys")
+    assert do(simple(1), compare_step(), Member((7, 1))).startswith("there is no other member to compare")

@@ -454,3 +454,9 @@ def test_next_member_joins_at_once_only_if_the_proven_voters_are_a_quorum(voters
     plan = make("scale", world(voters, version="3.6.17"), voters=wanted)
     checks = [step.verify for step in plan.steps if step.verify and step.verify.name == "joined"]
     assert [check.args["hold"] for check in checks] == holds
+
+
+def test_replacing_the_only_member_names_salvage_and_restore() -> None:
+    for state in (world(1), world(1, 1, leader=0)):
+        with pytest.raises(GuardRefused, match=r"n1 is the only .*etcdtui salvage.*etcdtui restore"):
+            make("replace-member", state, "n1")
