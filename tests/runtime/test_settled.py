@@ -186,5 +186,5 @@ def test_timeouts_grow_with_the_profile(tmp_path, timeout, factor):
             provider.connect(scaled_timeout(20))
             host.connection.session = Mock(wraps=host.connection.session)
             assert host.shell.run(["true"], timeout=77).code == 0
-            host.connection.session.assert_any_call(77 * factor)
+            host.connection.session.assert_any_call(77 * factor, must_finish=True)
             assert session.state().scaled(5) == 5 * factor
