@@ -26,7 +26,16 @@ from etcdtui.user_files import first_line, read_user_file
 
 CONFIRMATION_FIELD = "again"
 """Name of a field in which a secret is repeated."""
-OWN_COMMAND = frozenset({"settings-set", "settings-unset", "snapshot-save", "certs-renew", "certs-rotate-ca"})
+OWN_COMMAND = frozenset(
+    {
+        "settings-set",
+        "settings-unset",
+        "snapshot-save",
+        "certs-renew",
+        "certs-renew-kubeadm",
+        "certs-rotate-ca",
+    }
+)
 """Actions that have a command of another name: ``snapshot save``."""
 WORD_LISTS = {"settings-set": "NAME=VALUE", "settings-unset": "NAME", "change-address": "NODE=ADDRESS"}
 """Actions whose required field takes several words, with the name of one word."""

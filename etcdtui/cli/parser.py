@@ -191,12 +191,12 @@ def _actions(commands: Subparsers) -> None:
 
 def _certs(commands: Subparsers) -> None:
     from etcdtui.cli.action_arguments import add_action
-    from etcdtui.ops.certs.actions import RENEW, ROTATE_CA
+    from etcdtui.ops.certs.actions import RENEW, RENEW_KUBEADM, ROTATE_CA
 
     certs = add_command(commands, "certs", "list or renew the certificates, or rotate their CA")
     certs.examples = ("certs prod",)
     certs.default_verb = "list"
-    verbs = certs.add_subparsers(dest="verb", metavar="list|renew|rotate-ca", required=True)
+    verbs = certs.add_subparsers(dest="verb", metavar="list|renew|renew-kubeadm|rotate-ca", required=True)
     listed = add_command(verbs, "list", "list all certificates and their problems (the default)")
     listed.examples = ("certs list --all -o json",)
     listed.set_defaults(command="certs list")
@@ -205,6 +205,7 @@ def _certs(commands: Subparsers) -> None:
     add_output(listed, "table", "json")
     renew = add_action(verbs, RENEW, "renew")
     renew.examples = ("certs renew prod --ca-key ca-key.pem", "certs renew prod --from new-certs/")
+    add_action(verbs, RENEW_KUBEADM, "renew-kubeadm").examples = ("certs renew-kubeadm prod",)
     rotate = add_action(verbs, ROTATE_CA, "rotate-ca")
     rotate.examples = ("certs rotate-ca prod", "certs rotate-ca prod --clients-have-bundle")
 

@@ -36,6 +36,17 @@ class Role(StrEnum):
     PEER_CRL = "peer CRL"
     DISCOVERY = "discovery certificate"
     DISCOVERY_CA = "discovery CA"
+    API_CLIENT = "API server client certificate"
+    """The certificate with which kube-apiserver connects to etcd."""
+    KUBERNETES = "Kubernetes certificate"
+    """Any other certificate of the control plane on a member's host, also in a kubeconfig."""
+    KUBELET = "kubelet certificate"
+    KUBERNETES_CA = "Kubernetes CA"
+
+    @property
+    def is_kubernetes(self) -> bool:
+        """Whether the control plane on a member's host uses the file, and etcd itself does not."""
+        return self in (Role.API_CLIENT, Role.KUBERNETES, Role.KUBELET, Role.KUBERNETES_CA)
 
     @property
     def is_peer(self) -> bool:
@@ -118,6 +129,10 @@ class CertificateFact:
         certificate = self.certificate
         if certificate is None or not certificate.needs_renewal(now):
             return
+        lifetime = certificate.not_after - certificate.not_before
+        if self.role is Role.KUBELET and certificate.not_after - now > lifetime / 12:
+            # The kubelet rotates it while at least a tenth of its lifetime is left, however short that is.
+            return
         is_fatal = not certificate.is_auto_tls and self.role is not Role.GATEWAY
         if now < certificate.not_before:
             yield Problem(f"is not valid for another {duration(certificate.not_before - now)}", is_fatal)
@@ -134,6 +149,7 @@ class SharedProblem(NamedTuple):
     is_fatal: bool
     facts: list[CertificateFact]
     is_renewable: bool
+    is_expiry: bool = False
 
 
 def shared_problems(facts: Iterable[CertificateFact], now: float) -> Iterator[SharedProblem]:
@@ -150,7 +166,9 @@ def shared_problems(facts: Iterable[CertificateFact], now: float) -> Iterator[Sh
             subject = f"an intermediate CA in {subject}"
         place = file or (f"presented at {group[0].url}" if len(group) == 1 and group[0].url else "")
         where = f" ({sanitize(place, 200)})" if place else ""
-        yield SharedProblem(f"{subject}{where} {problem.text}", problem.is_fatal, group, problem.is_renewable)
+        is_expiry = problem.is_renewable and not (problem.name or problem.usage)
+        message = f"{subject}{where} {problem.text}"
+        yield SharedProblem(message, problem.is_fatal, group, problem.is_renewable, is_expiry)
 
 
 @dataclass(frozen=True, slots=True)

@@ -51,6 +51,7 @@ ACTIONS: tuple[Action, ...] = (
     maintenance_actions.DISARM_ALARM,
     harden.HARDEN,
     certs_actions.RENEW,
+    certs_actions.RENEW_KUBEADM,
     certs_actions.ROTATE_CA,
     purge_actions.PURGE,
     recovery_actions.RESTORE,

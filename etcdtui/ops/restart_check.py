@@ -91,9 +91,14 @@ def check_restart(
         )
     lines = facts.unchecked_lines(names | peers)
     checked = "settings and certificates" if facts.certificate_count else "settings"
-    return tuple(f"warning: not checked: {check} of {text}" for check, text in lines) or (
-        f"the {checked} allow a restart",
+    warnings = [f"warning: not checked: {check} of {text}" for check, text in lines]
+    clients = (fact for fact in facts.certificates if fact.role is Role.API_CLIENT and fact.member in names)
+    warnings += (
+        f"warning: the API server cannot reconnect after the restart: {problem.message}"
+        for problem in shared_problems(clients, state.wall_time)
+        if problem.is_fatal
     )
+    return tuple(warnings) or (f"the {checked} allow a restart",)
 
 
 def _ask_etcd(
@@ -126,6 +131,8 @@ def check_resumed(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
 
 def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:
     """Return whether the restarted members depend on a certificate."""
+    if fact.role.is_kubernetes:
+        return False
     if fact.role.is_peer and members == 1:
         # Without peers, etcd only has to be able to load the files.
         return fact.certificate is None or any("key" in problem.text for problem in fact.problems)

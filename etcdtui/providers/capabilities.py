@@ -260,9 +260,6 @@ class HasHosts(Protocol):
     def unstage_restore(self, node: str) -> str:
         """Delete the temporary directory of `stage_restore`. Idempotent."""
 
-    def kubeadm_renew(self, node: str, name: str) -> None:
-        """Run ``kubeadm certs renew NAME``."""
-
 
 @runtime_checkable
 class HasDependents(Protocol):

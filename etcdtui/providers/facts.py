@@ -181,3 +181,7 @@ def _unchecked(member: _Member) -> Iterable[Unchecked]:
     files = member.tls.config.files.values() if member.tls.config else ()
     for reason in dict.fromkeys(file.unchecked for file in files if file.unchecked):
         yield Unchecked("certificates", name, sanitize(reason, 200))
+    if (pki := member.tls.config.kubeadm if member.tls.config else None) and pki.unreadable:
+        yield Unchecked(
+            "certificates", name, f"{sanitize(pki.unreadable[0], 200)} is not readable without sudo"
+        )

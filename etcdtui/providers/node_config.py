@@ -11,6 +11,7 @@ from etcdtui.model.facts import MemberSettings
 from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import FILE_KINDS
+from etcdtui.providers.certs.kubeadm import KubeadmPki
 
 _FLAG_ERROR = re.compile(
     r"flag provided but not defined: .*|invalid .*value .* for .*|'.*' is not a valid flag"
@@ -36,6 +37,8 @@ class NodeConfig:
     settings: MemberSettings
     files: Mapping[str, TlsFile] = field(default_factory=dict)
     """By the name of the setting, such as ``peer-cert-file``."""
+    kubeadm: KubeadmPki | None = None
+    """The certificates of the control plane on the same host, if kubeadm created one."""
 
 
 @runtime_checkable

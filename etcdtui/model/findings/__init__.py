@@ -49,6 +49,7 @@ def combine(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, .
     linked = link_causes(dict.fromkeys(_without_planned(state, results)))
     if state.data_loss is not None:
         return tuple(data_loss.subordinate(linked))
+    linked = certificates.link_kubeadm_expiry(state, linked)
     silent = {row.key for row in state.rows if not row.reading.answered}
     down = (finding for finding in linked if finding.check == "members" and finding.row in silent)
     broken = {finding.row: finding.follows for finding in down if finding.follows not in ("", "members")}
@@ -56,7 +57,7 @@ def combine(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, .
         return linked
 
     def avoid_broken(finding: Finding) -> Finding:
-        if finding.check == "quorum" and finding.severity is Severity.CRITICAL:
+        if finding.check == "quorum" and finding.severity is Severity.CRITICAL and not finding.follows:
             return finding.offering(*availability.quorum_remedies(state, broken))
         if finding.check == "members":
             return finding.offering(*(remedy for remedy in finding.remedies if remedy.action != "start-all"))

@@ -2,17 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import posixpath
+from collections.abc import Iterator, Sequence
 
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import DAY, CertificateFact, Role, SharedProblem, shared_problems
 from etcdtui.model.findings.base import not_checked, ok, problem
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import duration, plural, sanitize
 
 CHECK = "certificates"
 _GATEWAY_FIX = "replace it, set client-cert-file to a trusted one, or set enable-grpc-gateway to false"
+_KUBEADM_ETCD = ("/etcd/server.crt", "/etcd/peer.crt", "/etcd/healthcheck-client.crt")
+_KUBERNETES_CAUSE = (
+    "kubeadm's certificates last one year. Once they have expired, kubectl and the control plane fail."
+)
+_MAX_NAMED = 4
 
 
 def certificates(state: ClusterState) -> Iterator[Finding]:
@@ -21,10 +27,75 @@ def certificates(state: ClusterState) -> Iterator[Finding]:
     if facts is None:
         return
     problems = sorted(shared_problems(facts.certificates, state.wall_time), key=lambda p: not p.is_fatal)
-    yield from (_finding(state, shared) for shared in problems)
+    expiring = [shared for shared in problems if _is_renewed_by_kubeadm(shared)]
+    if any(shared.facts[0].role.is_kubernetes for shared in expiring):
+        yield _kubeadm_finding(expiring, state.wall_time)
+    else:
+        expiring = []
+    yield from (_finding(state, shared) for shared in problems if shared not in expiring)
     yield from (not_checked(CHECK, text) for check, text in facts.unchecked_lines() if check == CHECK)
     if facts.certificate_count and not problems:
         yield ok(CHECK, f"{plural(facts.certificate_count, 'certificate')} valid")
+
+
+def invalid_on(state: ClusterState, row: EndpointRow) -> list[CertificateFact]:
+    """Return the certificates on a member's node that have a fatal problem."""
+    facts = (fact for fact in (state.facts.certificates if state.facts else ()) if fact.member == row.name)
+    return [fact for fact in facts if any(own.is_fatal for own in fact.problems_at(state.wall_time))]
+
+
+def link_kubeadm_expiry(state: ClusterState, findings: tuple[Finding, ...]) -> tuple[Finding, ...]:
+    """Mark an outage as a consequence of kubeadm's expired certificates, so that it has one fix."""
+    if not any(finding.cause == _KUBERNETES_CAUSE for finding in findings):
+        return findings
+    silent, needed = (
+        [row for row in state.rows if not row.reading.answered],
+        (Role.SERVER, Role.PEER, Role.KUBELET),
+    )
+    rows = {row.key for row in silent if any(fact.role in needed for fact in invalid_on(state, row))}
+
+    def is_explained(finding: Finding) -> bool:
+        if finding.check in ("quorum", "leader agreement") or (
+            finding.check == "members" and not finding.row
+        ):
+            return bool(rows) and len(rows) == len(silent)
+        return finding.check == "members" and finding.row in rows and finding.follows in ("", "members")
+
+    # `startup.explain` reports the same expiry from the error of the handshake.
+    kept = (f for f in findings if not (f.check == CHECK and f.row in rows and "has expired" in f.message))
+    return tuple(f.caused_by(CHECK) if f.is_problem and is_explained(f) else f for f in kept)
+
+
+def _is_renewed_by_kubeadm(shared: SharedProblem) -> bool:
+    fact = shared.facts[0]
+    is_leaf = fact.certificate is not None and not fact.certificate.is_ca
+    return is_leaf and shared.is_expiry and (fact.role.is_kubernetes or fact.file.endswith(_KUBEADM_ETCD))
+
+
+def _kubeadm_finding(problems: Sequence[SharedProblem], now: float) -> Finding:
+    """Report kubeadm's certificates together: it issues them on the same day, and one command renews them."""
+    facts = [fact for shared in problems for fact in shared.facts]
+    remedies = [Remedy("certs-renew-kubeadm")]
+    if not all(fact.role in (Role.KUBERNETES, Role.KUBELET) for fact in facts):
+        remedies.append(Remedy("certs-renew"))
+    urgent = [fact for shared in problems if shared.is_fatal for fact in shared.facts] or facts
+    left = min(fact.certificate.not_after for fact in urgent if fact.certificate) - now
+    members = ", ".join(
+        sorted({fact.member for fact in urgent} - {""} or {fact.member for fact in facts} - {""})
+    )
+    files = sorted({posixpath.basename(fact.file) for fact in urgent})
+    more = f" and {len(files) - _MAX_NAMED} more" if files[_MAX_NAMED:] else ""
+    when = f"expire in {duration(left)}" if left > 0 else f"expired {duration(-left)} ago"
+    return problem(
+        Severity.CRITICAL if left < DAY else Severity.WARNING,
+        CHECK,
+        sanitize(f"kubeadm's certificates on {members} {when}: {', '.join(files[:_MAX_NAMED])}{more}", 400),
+        *remedies,
+        cause=_KUBERNETES_CAUSE,
+        manual="on each control plane, run `kubeadm certs renew all` or get new certificates from your "
+        "external CA; then restart kube-apiserver, kube-controller-manager and kube-scheduler",
+        details=(shared.message for shared in problems),
+    )
 
 
 def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
@@ -33,9 +104,10 @@ def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
     is_imminent, remedies = False, []
     if certificate is not None and not certificate.is_auto_tls and not first.role.is_discovery:
         is_imminent = certificate.not_after - state.wall_time < DAY
-        if shared.is_renewable:
+        if shared.is_renewable and first.role is not Role.KUBERNETES_CA:
             remedies.append(Remedy("certs-rotate-ca" if certificate.is_ca else "certs-renew"))
-    rows = [row.key for row in state.rows if shared.is_fatal and members == {row.name}]
+    stops_etcd = shared.is_fatal and not first.role.is_kubernetes
+    rows = [row.key for row in state.rows if stops_etcd and members == {row.name}]
     return problem(
         Severity.CRITICAL if shared.is_fatal or is_imminent else Severity.WARNING,
         CHECK,
@@ -50,6 +122,12 @@ def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
 def _instruction(fact: CertificateFact) -> str:
     if fact.certificate is not None and fact.certificate.is_auto_tls:
         return "delete the directory fixtures in the member's data directory, then restart the member"
+    if fact.role is Role.KUBERNETES_CA:
+        return 'kubeadm does not renew a CA: see "Manual Rotation of CA Certificates" on kubernetes.io'
+    if fact.role.is_kubernetes:
+        return (
+            "replace the file, for example with `kubeadm init phase`, and restart the component that uses it"
+        )
     if fact.role.is_discovery:
         return "replace the file, or remove the discovery settings: etcd uses them only at its first start"
     if fact.role in (Role.CRL, Role.PEER_CRL):

@@ -6,6 +6,7 @@ from etcdtui.ops.certs import checks, executors  # noqa: F401  # they register t
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
+from etcdtui.providers.certs.kubeadm import HasKubeadm
 from etcdtui.providers.certs.layout import HasTlsFiles
 
 
@@ -19,6 +20,12 @@ def _plan_rotation(request: Request) -> Plan:
     from etcdtui.ops.certs.rotate import plan_rotation
 
     return plan_rotation(request)
+
+
+def _plan_kubeadm_renewal(request: Request) -> Plan:
+    from etcdtui.ops.certs.kubeadm import plan_kubeadm_renewal
+
+    return plan_kubeadm_renewal(request)
 
 
 def _is_offered(provider: Provider) -> bool:
@@ -41,6 +48,17 @@ RENEW = Action(
         _DAYS_FIELD,
         Field("only", "Only this node", Kind.TEXT, "default: all"),
     ),
+    group="maintenance",
+    resumable=True,
+)
+
+RENEW_KUBEADM = Action(
+    id="certs-renew-kubeadm",
+    title="Renew kubeadm's certificates",
+    help="Run `kubeadm certs renew all` on the members' hosts and restart the control plane",
+    scope=Scope.CLUSTER,
+    offered=lambda provider: isinstance(provider, HasKubeadm),
+    plan=_plan_kubeadm_renewal,
     group="maintenance",
     resumable=True,
 )

@@ -1,4 +1,4 @@
-"""Registers the handshake check, and the guard for supplied certificates."""
+"""Registers the checks of new certificates, and the guard for supplied certificates."""
 
 from __future__ import annotations
 
@@ -14,6 +14,13 @@ def _served(node: str, args: Args, context: Context) -> CheckResult:
     from etcdtui.ops.certs.files import is_served
 
     return is_served(node, args, context)
+
+
+@verifier("kubeadm.valid")
+def _kubeadm_valid(node: str, args: Args, context: Context) -> CheckResult:
+    from etcdtui.ops.certs.files import are_kubeadm_files_valid
+
+    return are_kubeadm_files_valid(node, args, context)
 
 
 @guard("certs-differ")

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from etcdtui.ops.engine.executors import Context, Lock, executor
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.reconfigure import producer
+from etcdtui.providers.certs.kubeadm import kubeadm_on
 
 
 @producer("certs.files")
@@ -31,3 +32,23 @@ def _round(args: Args, context: Context) -> str:
     from etcdtui.ops.certs.files import record_round
 
     return record_round(args, context)
+
+
+@executor("kubeadm.restart-kubelet")
+def _restart_kubelet(args: Args, context: Context) -> str:
+    return kubeadm_on(context.provider, args["node"]).restart_kubelet()
+
+
+@executor("kubeadm.start-etcd")
+def _start_etcd(args: Args, context: Context) -> str:
+    return kubeadm_on(context.provider, args["node"]).start_etcd()
+
+
+@executor("kubeadm.restart-pods")
+def _restart_pods(args: Args, context: Context) -> str:
+    return kubeadm_on(context.provider, args["node"]).restart(args["pods"])
+
+
+@executor("kubeadm.kubectl")
+def _kubectl(args: Args, context: Context) -> str:
+    return kubeadm_on(context.provider, args["node"]).check_kubectl()

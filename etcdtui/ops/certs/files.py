@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 
 from etcdtui import paths
-from etcdtui.errors import EtcdtuiError, NodeError, UsageError, os_errors
+from etcdtui.errors import NodeError, UsageError, os_errors
 from etcdtui.model.formats import newer
 from etcdtui.model.text import sanitize
 from etcdtui.ops.certs.inventory import HERE, File, store_directory, tls_provider
@@ -20,9 +20,10 @@ from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.providers.base import Credentialed, Provider
-from etcdtui.providers.capabilities import managed, on_hosts
+from etcdtui.providers.capabilities import managed
 from etcdtui.providers.certs.client import clean_pem
 from etcdtui.providers.certs.issue import Pair, make_ca, reissue, sign_with, utc_now
+from etcdtui.providers.certs.kubeadm import kubeadm_on
 from etcdtui.providers.certs.parse import describe, load, pem, public_key_of, public_pem, trust_anchor
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.node_files import HasNodeFiles
@@ -94,19 +95,18 @@ def _supplied(provider: Provider, leaf: Args) -> Pair:
 
 def renew_with_kubeadm(node: str, args: Args, context: Context) -> dict[str, bytes]:
     """Let kubeadm replace the files, after a backup. Args: ``kubeadm`` (names), ``paths``, ``backup``."""
-    provider, files = context.provider, managed(context.provider)
-    before = {path: content for path in args["paths"] if (content := files.read_file(node, path))}
-    files.replace_files(node, before, args["backup"])
-    try:
-        for name in args["kubeadm"]:
-            on_hosts(provider).kubeadm_renew(node, name)
-        # kubeadm skips a certificate without an error, for example if it considers the CA external.
-        if same := [path for path in args["certs"] if files.read_file(node, path) == before[path]]:
-            raise NodeError(f"{node}: kubeadm did not renew {sanitize(same[0], 200)}")
-    except EtcdtuiError:
-        files.restore_files(node, args["paths"], args["backup"])
-        raise
-    return {path: content for path in before if (content := files.read_file(node, path))}
+    kubeadm_on(context.provider, node).renew(args["kubeadm"], args["paths"], args["backup"])
+    if isinstance(context.provider, Credentialed):
+        context.provider.renew_credentials()
+    return {}
+
+
+def are_kubeadm_files_valid(node: str, args: Args, context: Context) -> CheckResult:
+    """Check that the renewed certificates have not expired, as with a wrong clock. Args: ``paths``."""
+    pki = kubeadm_on(context.provider, node).read()
+    files = [file for file in (pki.files.values() if pki else ()) if file.path in args["paths"]]
+    until = min((leaf.not_valid_after_utc for file in files for leaf in load(file.pem)), default=utc_now())
+    return CheckResult(until > utc_now(), f"{len(files)} new certificates on {node} last until {until:%F}")
 
 
 def handshake(provider: Provider, url: str) -> bytes:
@@ -201,7 +201,8 @@ def new_bundles(node: str, args: Args, context: Context) -> dict[str, bytes]:
     """Return CA files that have the new CAs.
 
     Args: ``bundles`` (paths), ``drop`` (whether to remove the old CAs), ``keys`` (for each CA to create, the
-    old certificate and the path for the new key), ``old`` (with ``keys``: all CAs that are replaced).
+    old certificate and the path for the new key), ``old`` (with ``keys``: all CAs that are replaced),
+    ``copies`` (optional: the node and path of each new key that this node gets at the same path).
     """
     provider, rotation, files = context.provider, Rotation.load(context.provider), {}
     if args["keys"]:
@@ -217,6 +218,7 @@ def new_bundles(node: str, args: Args, context: Context) -> dict[str, bytes]:
             ca = make_ca(f"{provider.name[:32]} etcd CA {now:%Y-%m-%d} {secrets.token_hex(2)}", now, until)
             rotation.cas[old], files[path] = ca.cert.decode(), ca.key
             rotation.save(provider)
+    files |= {path: _read(provider, source, path) for source, path in args.get("copies", ())}
     successors = {load(old.encode())[0]: load(new.encode())[0] for old, new in rotation.cas.items()}
     if not successors:
         raise NodeError(f"{store_directory(provider)}: the state of the rotation is gone", "make a new plan")

@@ -17,7 +17,7 @@ from etcdtui import exit_codes, paths
 from etcdtui.errors import GuardRefused, NotOffered, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.facts import Problem, Role
+from etcdtui.model.facts import CertificateFact, Problem, Role
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import KEY_OF
 from etcdtui.ops.engine.action import Request
@@ -26,7 +26,7 @@ from etcdtui.providers.certs.client import clean_pem
 from etcdtui.providers.certs.layout import HasTlsFiles, PublicFile, TlsLayout
 from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
 from etcdtui.providers.certs.parse import Chain, describe, load, pem, public_key_of, public_pem, trust_anchor
-from etcdtui.providers.certs.validate import judge
+from etcdtui.providers.certs.validate import judge, kubernetes_facts
 from etcdtui.providers.facts import read_tls
 from etcdtui.providers.node_config import TlsFile
 from etcdtui.user_files import read_user_file
@@ -189,6 +189,11 @@ class Inventory:
         for node, role in leaf.uses:
             problems += judge(self._members.get(node, members[0]), role, chain, members, now)
         return list(dict.fromkeys(problems))
+
+    def control_plane_certificates(self) -> list[CertificateFact]:
+        """Return the certificates of Kubernetes on the members' hosts that etcd's CA did not issue."""
+        facts = (fact for member in self._members.values() for fact in kubernetes_facts(member))
+        return [fact for fact in facts if fact.role in (Role.KUBERNETES, Role.KUBELET)]
 
     def issuer_of(self, leaf: Leaf) -> x509.Certificate | None:
         """Return the CA that signed a certificate, if any file has it."""

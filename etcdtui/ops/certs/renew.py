@@ -11,14 +11,14 @@ from typing import Any
 from cryptography import x509
 
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
-from etcdtui.model.facts import Role
+from etcdtui.model.facts import Role, shared_problems
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.certs.files import files_of, handshake
 from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, Leaf
 from etcdtui.ops.certs.supplied import supplied_files
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan import AFTERWARDS, Args, Check, Plan, Step, wait_step
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.providers.certs.issue import general_names, renewed_until, utc_now
 from etcdtui.providers.certs.parse import describe, is_named, load, pem, trust_anchor, trust_path
@@ -62,6 +62,7 @@ def plan_renewal(request: Request) -> Plan:
         "no member is restarted, and open connections stay open; the old files are kept as *.before-ID",
         *notes,
         *unproven,
+        *_control_plane_notes(inventory),
         *others,
         *(
             ["an installer such as Ansible or Helm may put its own copies back: renew those too"]
@@ -71,6 +72,20 @@ def plan_renewal(request: Request) -> Plan:
     )
     title = f"renew {plural(len(sources), 'certificate')}"
     return make_plan(request, "certs-renew", title, tuple(steps), consequences, ())
+
+
+def _control_plane_notes(inventory: Inventory) -> list[str]:
+    facts = inventory.control_plane_certificates()
+    problems = sorted(shared_problems(facts, utc_now().timestamp()), key=lambda problem: not problem.is_fatal)
+    if not problems:
+        return (
+            ["not renewed: Kubernetes' own certificates; see `etcdtui certs renew-kubeadm`"] if facts else []
+        )
+    effect = "stays broken" if problems[0].is_fatal else "will fail"
+    return [
+        f"warning: this renews only etcd's certificates, but {problems[0].message}",
+        f"{AFTERWARDS}run `etcdtui certs renew-kubeadm`: Kubernetes {effect} without it",
+    ]
 
 
 def read_inventory(request: Request) -> Inventory:

@@ -48,7 +48,22 @@ def inspect(members: Members) -> tuple[CertificateFact, ...]:
                 facts += _ca_facts(fact, file, peers if role.is_peer else own)
         facts += _crl_facts(member, Role.CRL, "client")
         facts += _crl_facts(member, Role.PEER_CRL, "peer") if member.peer_hosts and members[1:] else ()
+        facts += kubernetes_facts(member)
     return tuple(dict.fromkeys(facts))
+
+
+def kubernetes_facts(member: MemberTls) -> Iterator[CertificateFact]:
+    """Yield the certificates of the control plane. Unless etcd verifies one, only its dates are judged."""
+    for file in member.config.kubeadm.files.values() if member.config and member.config.kubeadm else ():
+        if file.role is None:
+            continue
+        fact, chain = CertificateFact(file.role, member.name, None, file.path), load(file.pem)
+        if not chain or file.role is Role.KUBERNETES_CA:
+            yield from _ca_facts(fact, TlsFile(file.pem), ())
+        elif file.role is Role.API_CLIENT:
+            yield from _Check(member, Role.CLIENT, chain, [member]).facts(fact)
+        else:
+            yield replace(fact, certificate=describe(chain[0]))
 
 
 def judge(member: MemberTls, role: Role, chain: Chain, members: Members, now: float | None) -> list[Problem]:

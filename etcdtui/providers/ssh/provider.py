@@ -32,6 +32,7 @@ from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, Status, p
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
 if TYPE_CHECKING:
+    from etcdtui.providers.certs.kubeadm import Kubeadm
     from etcdtui.providers.certs.layout import TlsLayout
     from etcdtui.providers.ssh.connection.connection import Connection
     from etcdtui.providers.ssh.connection.route import Route
@@ -509,10 +510,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
         return sign(self._host(node), key_path, data)
 
-    def kubeadm_renew(self, node: str, name: str) -> None:
-        from etcdtui.providers.ssh.host.tls_files import kubeadm_renew
+    def kubeadm(self, node: str) -> Kubeadm:
+        from etcdtui.providers.ssh.host.kubeadm_certs import KubeadmCerts
 
-        kubeadm_renew(self._host(node), name)
+        return KubeadmCerts(self._host(node).files)
 
     def renew_credentials(self) -> None:
         """See `etcdtui.providers.base.Credentialed`. TLS files on the hosts are reread on next use."""

@@ -55,6 +55,7 @@ SYNONYMS: Mapping[str, str] = {
     "action.harden": "initial-cluster-state existing",
     "action.change-address": "address ip dns move",
     "action.certs-renew": "certs tls ssl expired",
+    "action.certs-renew-kubeadm": "certs tls expired kubernetes kubectl",
     "action.certs-rotate-ca": "certs tls ssl authority",
     "settings": "show flags config",
     "certificates": "show certs tls ssl",

@@ -19,6 +19,7 @@ from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host import detect
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.kubeadm_files import KUBEADM_FILES, parse_pki
 from etcdtui.providers.ssh.host.manifest import command_in, read_pod
 from etcdtui.providers.ssh.host.probe import ProbeResult, Process, stopped_manifest
 from etcdtui.providers.ssh.host.settings import closest_address
@@ -59,6 +60,7 @@ while [ $# -gt 1 ]; do
         elif ! own=$(PATH=$PATH:/sbin ip -o addr show to "$value" 2>/dev/null); then echo '@ hidden'
         elif [ -n "$own" ]; then echo '@ ok'; else echo '@ missing'; fi
         continue;;
+    kubeadm) echo '@ ok'; (kubeadm_files "$value") </dev/null; continue;;
     binary)
         if [ ! -e "$value" ]; then absent "$value"; continue; fi
         echo '@ ok'
@@ -112,12 +114,14 @@ def read_config(host: Host) -> NodeConfig:
     unit_files = f"{probe.unit.get('FragmentPath', '')} {probe.unit.get('DropInPaths', '')}".split()
     sources = [*texts, *(unit_files if is_unit else ()), *paths.values()]
     items += [("mode", path) for path in dict.fromkeys(sources) if path]
+    if ca := paths.get("trusted-ca-file"):
+        items.append(("kubeadm", ca))
     if not items:
         return NodeConfig(settings)
     arguments = [str(process.pid) if process else "", cwd, *(word for item in items for word in item)]
     flags = "".join(f"{word}\n" for word in argv[1:]).encode()
     result = host.shell.run_privileged(
-        ["sh", "-c", SAFELY + TLS_CONTENT + _INSPECT, "sh", *arguments], stdin=flags
+        ["sh", "-c", SAFELY + TLS_CONTENT + KUBEADM_FILES + _INSPECT, "sh", *arguments], stdin=flags
     )
     sections = [text.partition("\n") for text in f"\n{checked(result, host.name).text}".split("\n@ ")[1:]]
     if len(sections) != len(items):
@@ -147,7 +151,7 @@ def read_config(host: Host) -> NodeConfig:
         status != "hidden" for status, *_ in sections
     )
     settings = replace(settings, problems=tuple(problems), is_verified=is_verified, writable=writable)
-    return NodeConfig(settings, files)
+    return NodeConfig(settings, files, parse_pki(sections[-1][2]) if ca else None)
 
 
 def _moved(host: Host, old: str) -> tuple[str, ...]:

@@ -16,8 +16,6 @@ from etcdtui.providers.ssh.host.node_config import read_config
 from etcdtui.providers.ssh.host.tls_content import TLS_CONTENT
 
 KUBEADM = "/etc/kubernetes/pki/etcd"
-KUBEADM_TIMEOUT = 120.0
-"""kubeadm first tries to read its configuration from the API server, which may be down."""
 _OWNERS = {
     "k3s": "on each server run `systemctl stop k3s && k3s certificate rotate --service etcd && "
     "systemctl start k3s`; for the CA, `k3s certificate rotate-ca`",
@@ -94,9 +92,3 @@ def sign(host: EtcdHost, key_path: str, data: bytes) -> bytes:
     argv = ["openssl", "dgst", "-sha256", "-passin", "pass:", "-sign", key_path]
     what = f"{host.name}: cannot sign with {sanitize(key_path, 200)}"
     return checked(host.shell.run_privileged(argv, stdin=data), what).out
-
-
-def kubeadm_renew(host: EtcdHost, name: str) -> None:
-    """See `HasHosts`."""
-    result = host.shell.sudo(["kubeadm", "certs", "renew", name], timeout=KUBEADM_TIMEOUT)
-    checked(result, f"{host.name}: kubeadm certs renew {name}")

@@ -1,0 +1,187 @@
+"""Plans the renewal of all of kubeadm's certificates. It needs neither etcd's API nor an API server."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+
+from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.model.cluster import RunState
+from etcdtui.model.facts import CertificateFact, Problem, Role
+from etcdtui.model.quorum import quorum_status
+from etcdtui.model.text import sanitize
+from etcdtui.ops import dependents
+from etcdtui.ops.certs.files import Rotation
+from etcdtui.ops.certs.inventory import File, tls_provider
+from etcdtui.ops.certs.renew import RECOVERY_WAIT, file_steps
+from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step, wait_step
+from etcdtui.ops.reconfigure import NodeChange
+from etcdtui.providers.certs.kubeadm import ETCD_CA, KUBELET, LEAVES, KubeadmFile, KubeadmPki, kubeadm_on
+from etcdtui.providers.certs.parse import describe, load, public_pem
+
+
+def plan_kubeadm_renewal(request: Request) -> Plan:
+    """Renew the files of all nodes before the first restart, because an API server needs etcd's quorum."""
+    if Rotation.load(request.provider).rounds == 1:
+        problem = "kubeadm would sign with the new etcd CA, which clients may not trust yet"
+        raise GuardRefused(problem, "run round 2 of `etcdtui certs rotate-ca` first")
+    (pkis, left_out), notes = _read_hosts(request), list[str]()
+    can_recover = quorum_status(request.state).has_quorum or len(pkis) > len(left_out)
+    renewed = {node: _renewable(node, pki, notes) for node, pki in pkis.items()}
+    steps = [_renew_step(request, node, pkis[node], files) for node, files in renewed.items()]
+    steps += _start_steps(request, renewed)
+    if can_recover:
+        steps += _recovery_steps(request, pkis)
+    else:
+        steps += (_restart_step(request, node, pki) for node, pki in pkis.items() if pki.pods)
+    if left_out:
+        names = sanitize(", ".join(left_out), 200)
+        until = "" if can_recover else "kubectl fails until most control planes are renewed: "
+        notes.append(f"{AFTERWARDS}{until}run this for {names} too, unless you already have")
+    outage = "one node at a time" if len(pkis) > 1 else "so its API server is down for a moment"
+    copies = ", ".join(str(File(node, path)) for node, pki in pkis.items() for path in pki.admin_copies)
+    consequences = [
+        f"the control plane is restarted, {outage}; etcd and the workloads keep running",
+        "the old files are kept as *.before-ID; the CAs stay the same",
+        *([f"these copies of admin.conf get its new certificate: {copies}"] if copies else []),
+        *notes,
+        f"{AFTERWARDS}replace your {'other ' if copies else ''}copies of /etc/kubernetes/admin.conf, such as "
+        "~/.kube/config: they still have the old certificate",
+    ]
+    if any(KUBELET in files for files in renewed.values()):
+        consequences.append(
+            f"{AFTERWARDS}if `kubectl get nodes` shows a worker as NotReady, its kubelet's certificate "
+            "may have expired too: join it again"
+        )
+    title = f"renew kubeadm's certificates on {sanitize(', '.join(pkis), 200)}"
+    return make_plan(request, "certs-renew-kubeadm", title, tuple(steps), tuple(consequences), ())
+
+
+def _read_hosts(request: Request) -> tuple[dict[str, KubeadmPki], list[str]]:
+    """Return the files of each control plane, and the members whose hosts are out of reach."""
+    state = request.state
+    rows = [
+        row for row in state.rows if (row.member or not state.members_known) and not state.is_foreign(row)
+    ]
+    nodes = sorted({row.node.name for row in rows if row.node and row.node.run_state is not RunState.UNKNOWN})
+    if not nodes:
+        raise GuardRefused(f"{sanitize(state.name)}: no member's host is reachable", "run `etcdtui diagnose`")
+    with ThreadPoolExecutor(len(nodes)) as pool:
+        read = pool.map(lambda node: kubeadm_on(request.provider, node).read(), nodes)
+        pkis = {node: pki for node, pki in zip(nodes, read, strict=True) if pki and "apiserver" in pki.files}
+    if not pkis:
+        problem = f"{sanitize(request.state.name)}: no member's host has a kubeadm control plane"
+        raise UsageError(problem, "`etcdtui certs renew` renews etcd's certificates")
+    for node, pki in pkis.items():
+        if pki.unreadable:
+            raise GuardRefused(f"{File(node, pki.unreadable[0])} is not readable", "use an account with sudo")
+        if not pki.has_kubeadm:
+            raise GuardRefused(f"{sanitize(node)}: kubeadm is not in root's PATH", "install it there")
+    return pkis, [row.name for row in rows if row.node is None or row.node.name not in nodes]
+
+
+def _date_problems(file: KubeadmFile) -> tuple[Problem, ...]:
+    chain = load(file.pem)
+    fact = CertificateFact(file.role or Role.SERVER, "", describe(chain[0]) if chain else None)
+    return fact.problems_at(time.time())
+
+
+def _why_cannot_sign(pki: KubeadmPki, name: str) -> str:
+    path, ca = sanitize(f"{pki.directory}/{name}", 200), pki.files.get(name)
+    if ca is None or not (chain := load(ca.pem)):
+        return f"{path}.crt is missing or damaged"
+    if fatal := [problem.text for problem in _date_problems(ca) if problem.is_fatal]:
+        return f"{path}.crt {fatal[0]}"
+    if name not in pki.ca_keys:
+        return f"{path}.key is missing (external CA)"
+    return (
+        "" if pki.ca_keys[name] in (b"", public_pem(chain[0]).strip()) else f"{path}.key is another CA's key"
+    )
+
+
+def _renewable(node: str, pki: KubeadmPki, notes: list[str]) -> dict[str, KubeadmFile]:
+    """Return the files to renew, and add to `notes`. Refuses if kubeadm cannot renew a file that is due."""
+    files, skipped = {}, dict[str, list[str]]()
+    for name, file in pki.leaves.items():
+        ca, problems, place = LEAVES.get(name, "ca"), _date_problems(file), File(node, file.path)
+        if not load(file.pem):
+            raise GuardRefused(f"{place} is damaged", "restore it, or recreate it with `kubeadm init phase`")
+        if name == KUBELET and not problems:
+            continue
+        if not (reason := _why_cannot_sign(pki, ca)):
+            files[name] = file
+        elif problems or name == "apiserver":
+            hint = (
+                "run `etcdtui certs renew` first"
+                if ca == ETCD_CA
+                else "get a new certificate from a valid CA"
+            )
+            raise GuardRefused(f"kubeadm cannot renew {place}: {reason}", hint)
+        else:
+            skipped.setdefault(reason, []).append(name)
+    notes += (
+        f"not renewed on {sanitize(node)}: {', '.join(own)}: {reason}" for reason, own in skipped.items()
+    )
+    return files
+
+
+def _renew_step(request: Request, node: str, pki: KubeadmPki, files: Mapping[str, KubeadmFile]) -> Step:
+    is_complete = pki.leaves.keys() <= {*files, KUBELET}
+    names = ["all"] if is_complete else [name.replace("/", "-") for name in files if name != KUBELET]
+    calls = [f"kubeadm certs renew {name}" for name in names]
+    if KUBELET in files:
+        names.append(KUBELET)
+        calls.append(f"kubeadm kubeconfig user --org system:nodes, for {files[KUBELET].path}")
+    paths = (*(path for file in files.values() for path in file.paths), *pki.admin_copies)
+    args = {"kubeadm": names, "paths": list(paths), "backup": request.plan_id}
+    title = f"renew the certificates of {sanitize(node)}"
+    (step,) = file_steps(request, [NodeChange(node, title, paths, "certs.files", "kubeadm.valid", args=args)])
+    return replace(step, call=sanitize(f"{node}: back up {len(paths)} files; {'; '.join(calls)}", 1000))
+
+
+def _start_steps(request: Request, renewed: Mapping[str, Mapping[str, KubeadmFile]]) -> Iterator[Step]:
+    """Bring etcd back. After a reboot with expired certificates, it backs off or has no kubelet."""
+    for node, files in renewed.items():
+        row, name = request.state.row_of_node(node), sanitize(node)
+        if KUBELET in files:
+            call = f"{name}: systemctl restart kubelet"
+            yield Step(
+                "kubeadm.restart-kubelet", {"node": node}, f"restart the kubelet of {name}", call, again=True
+            )
+        if row is not None and not row.reading.answered:
+            call = f"{name}: end the kubelet's back-off if etcd's static pod is not running"
+            yield Step(
+                "kubeadm.start-etcd", {"node": node}, f"make sure that etcd runs on {name}", call, again=True
+            )
+
+
+def _restart_step(request: Request, node: str, pki: KubeadmPki) -> Step:
+    title = f"restart the control plane of {sanitize(node)}"
+    call = kubeadm_on(request.provider, node).describe_restart(pki.pods)
+    return Step("kubeadm.restart-pods", {"node": node, "pods": list(pki.pods)}, title, call, again=True)
+
+
+def _recovery_steps(request: Request, pkis: Mapping[str, KubeadmPki]) -> Iterator[Step]:
+    """Restart the broken control planes first, so that they serve while the working ones restart."""
+    # kubeadm does not renew a client certificate on this machine, so etcd may still reject etcdtui.
+    own = tls_provider(request.provider).local_tls()
+    if not quorum_status(request.state).has_quorum and not (own and own.cert):
+        yield wait_step("wait until etcd responds", Check("quorum"), RECOVERY_WAIT)
+    servers = dependents.read_dependents(request.provider, list(pkis))
+    ready = {server.node for server in servers if server.is_ready}
+    for node in sorted(pkis, key=lambda node: node in ready):
+        if pkis[node].pods:
+            yield _restart_step(request, node, pkis[node])
+        if of_node := [server for server in servers if server.node == node]:
+            yield dependents.wait_step(of_node, required=len(servers) == 1)
+    # An API server with another defect fails the plan only after the others are repaired.
+    if servers[1:] and (broken := [server for server in servers if not server.is_ready]):
+        yield replace(
+            dependents.wait_step(broken, required=True), title="check that all API servers are ready"
+        )
+    for node in pkis:
+        call = f"{sanitize(node)}: kubectl --kubeconfig admin.conf get --raw /api/v1/namespaces/kube-system"
+        yield Step("kubeadm.kubectl", {"node": node}, f"try kubectl on {sanitize(node)}", call, again=True)
