@@ -22,12 +22,14 @@ from etcdtui.ops.certs.renew import (
     read_inventory,
     verified_steps,
 )
+from etcdtui.ops.dependents import labels, read_dependents, restart_steps
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step, wait_step
 from etcdtui.ops.reconfigure import VERB, NodeChange, Restart, change_steps
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling.steps import order_sentences, plan_order
 from etcdtui.providers.certs.issue import CA_LIFETIME, utc_now
+from etcdtui.providers.certs.kubeadm import ETCD_CA
 from etcdtui.providers.certs.parse import describe, load, pem, public_pem, trust_anchor
 
 _AGAIN = "run `etcdtui certs rotate-ca` with"
@@ -83,24 +85,20 @@ class _Planner:
         if damaged := [leaf.file for leaf in inventory.leaves.values() if not leaf.chain]:
             raise GuardRefused(f"{damaged[0]} is damaged", "run `etcdtui certs renew --from DIR` first")
         keys, notes = dict[str, list[list[str]]](), []
+        new_keys = {old: key for old, new in self.new.items() if (key := inventory.key_of(new))}
         for number, old in enumerate(ca for ca in self.old if ca not in self.new):
             # Installers keep working if the new key takes the place of the old one.
             own = store_directory(request.provider) / f"ca-{request.plan_id}-{number}-key.pem"
-            key = inventory.key_of(old) or File(HERE, str(own))
+            key = new_keys[old] = inventory.key_of(old) or File(HERE, str(own))
             keys.setdefault(key.node, []).append([pem(old).decode(), key.path])
             until = max(utc_now() + CA_LIFETIME, old.not_valid_after_utc)
             subject = sanitize(describe(old).subject, 120)
             notes.append(
                 f"a new CA replaces {subject} and lasts until {until:%F}; its key is written to {key}"
             )
-            copies = (
-                file for file, content in inventory.files.items() if content.public_key == public_pem(old)
-            )
-            if stale := ", ".join(str(file) for file in copies if file != key):
-                notes.append(
-                    f"warning: the new key is not copied to {stale}: installers cannot sign with those"
-                )
         creations = [self._bundle_change(node, keys=own_keys) for node, own_keys in keys.items()]
+        for old, key in new_keys.items():
+            creations += self._key_copies(old, key, notes)
         steps = file_steps(request, creations, "-ca")
         if self.is_offline:
             steps += file_steps(request, self._bundle_changes([*inventory.rows, HERE]))
@@ -111,17 +109,51 @@ class _Planner:
             steps += [*file_steps(request, self._bundle_changes([HERE])), *restarts]
             # If the first restart would be refused, refuse before anything is written.
             steps[0] = replace(steps[0], guards=next(step.guards for step in restarts if step.verb == VERB))
+            steps += self._restart_clients(notes, "before round 2, or they lose access to etcd")
         needs = "the new CA and a certificate from it" if self.is_expired else "both CAs"
         bundle = bundle_file(request.provider)
         after = f"give all clients {needs} ({bundle}), then {_AGAIN} --clients-have-bundle"
         return self._plan("trust the old and the new CA", steps, notes, after)
+
+    def _key_copies(self, old: x509.Certificate, key: File, notes: list[str]) -> list[NodeChange]:
+        """Replace kubeadm's copies of a CA key: `kubeadm upgrade` signs with it on every control plane."""
+        inventory, changes, stale = self.inventory, [], []
+        for file, content in inventory.files.items():
+            if content.public_key != public_pem(old) or file == key:
+                continue
+            pki = inventory.layouts[file.node].config.kubeadm if file.node else None
+            if pki and file.path == key.path == f"{pki.directory}/{ETCD_CA}.key":
+                change, title = (
+                    self._bundle_change(file.node),
+                    f"copy the new CA and its key to {sanitize(file.node)}",
+                )
+                args = {**change.args, "copies": [list(key)]}
+                changes.append(replace(change, title=title, paths=(key.path, *change.paths), args=args))
+            else:
+                stale.append(str(file))
+        if stale:
+            notes.append(
+                f"warning: the new key is not copied to {', '.join(stale)}: installers cannot sign with those"
+            )
+        return changes
+
+    def _restart_clients(self, notes: list[str], when: str) -> Sequence[Step]:
+        """Return the steps that make the API servers read the CA file again. Adds the others to `notes`."""
+        servers = read_dependents(self.request.provider, list(self.inventory.rows))
+        if restarted := labels(server for server in servers if server.can_restart):
+            notes.append(f"restarted one at a time, to read the CA file again: {restarted}")
+        manual = "".join(f"{server.label} and " for server in servers if not server.can_restart)
+        others = f"all {'other ' if servers else ''}clients that read the CA only at startup"
+        notes.append(f"{AFTERWARDS}restart {manual}{others}, such as Kubernetes API servers, {when}")
+        return restart_steps(self.request.provider, servers)
 
     def _replace_leaves(self) -> Plan:
         request, inventory = self.request, self.inventory
         if not request.options.get("clients_have_bundle"):
             raise InputRefused(
                 "round 2 of 3 gives the members certificates of the new CA, which clients must trust first",
-                f"give them {bundle_file(request.provider)}, then add --clients-have-bundle",
+                f"give them {bundle_file(request.provider)}, restart clients that read it only at "
+                "startup (such as kube-apiserver), then add --clients-have-bundle",
             )
         sources = {}
         for leaf in self.leaves:
@@ -142,6 +174,7 @@ class _Planner:
             steps += change_steps(request, restarts, Restart.OFFLINE, tag="-drop")
             healthy = Check("cluster-healthy")
             steps.append(wait_step("wait until all members are healthy", healthy, RECOVERY_WAIT))
+            steps += self._restart_clients(notes, "with the new CA")
             notes.insert(0, "warning: all members are restarted, and writes fail until most of them are back")
         else:
             notes.insert(0, "no member is restarted")
@@ -173,6 +206,7 @@ class _Planner:
         steps = [
             *self._rolling(notes, drop=True),
             *file_steps(self.request, self._bundle_changes([HERE], drop=True)),
+            *self._restart_clients(notes, "with only the new CA, so that they stop trusting the old one"),
         ]
         return self._plan("drop the old CA", steps, notes, "")
 
