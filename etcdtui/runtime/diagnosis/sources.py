@@ -11,14 +11,24 @@ from typing import NamedTuple
 
 from etcdtui import paths
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
-from etcdtui.model.cluster import ClusterState, EndpointRow, State
-from etcdtui.model.findings import availability, combine, consistency, data_loss, environment, startup, stuck
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
+from etcdtui.model.findings import (
+    api_servers,
+    availability,
+    combine,
+    consistency,
+    data_loss,
+    environment,
+    startup,
+    stuck,
+)
 from etcdtui.model.findings.base import failed_check, not_checked
 from etcdtui.model.findings.logs import LINES, log_findings, slow_requests
 from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.quorum import cut_off
 from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
+from etcdtui.providers.capabilities import HasDependents
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.alerts import failed_deliveries
 from etcdtui.runtime.diagnosis import slow_clients
@@ -26,10 +36,12 @@ from etcdtui.runtime.diagnosis.floods import find_flood
 from etcdtui.runtime.diagnosis.logs import last_hour, read_log
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.readings import is_proxy_list
-from etcdtui.shared_threads import run_all
+from etcdtui.shared_threads import spawn
 
 DIAGNOSIS_TIMEOUT = 5.0
-"""Seconds for all sources together. A source that takes longer is reported as not checked."""
+"""Default seconds for a source. A source that takes longer is reported as not checked."""
+_API_SERVER_TIMEOUT = 15.0
+"""Longer than the readiness check's own timeout, so that an API server that hangs counts as not ready."""
 _CONNECT_TIMEOUT = 2.0
 _MEMBER_CHANGE_TIMEOUT = 1.0
 _MAX_STEP_DOWN_WAIT = 4.0
@@ -46,6 +58,7 @@ class Source(NamedTuple):
     read: Callable[..., Iterable[Finding]]
     """Takes the session, the state and, with `per_row`, a row. May block and raise EtcdtuiError."""
     per_row: bool = True
+    timeout: float = DIAGNOSIS_TIMEOUT
 
 
 def complete(
@@ -55,7 +68,10 @@ def complete(
     findings = startup.without_repetitions([*report.findings, *gather(session, state)])
     if with_hashes or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
         findings = consistency.add_hashes(findings, compare_data(session), is_requested=with_hashes)
-    return combine(state, (*availability.failed_reads(state, report, findings), *findings))
+    of_etcd = [finding for finding in findings if finding.check != api_servers.CHECK]
+    combined = combine(state, (*availability.failed_reads(state, report, of_etcd), *of_etcd))
+    servers = (finding for finding in findings if finding.check == api_servers.CHECK)
+    return (*combined, *(api_servers.with_cause(state, server, combined) for server in servers))
 
 
 def compare_data(session: OpenCluster) -> Finding:
@@ -91,7 +107,7 @@ def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
 
 
 def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
-    """Run all sources in parallel, for at most `DIAGNOSIS_TIMEOUT` seconds."""
+    """Run all sources in parallel, each for at most its timeout."""
     jobs = [(source, row) for source in SOURCES for row in (state.rows if source.per_row else (None,))]
     results: dict[int, list[Finding]] = {}
     errors: dict[int, str] = {}
@@ -103,10 +119,13 @@ def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
         except (EtcdtuiError, OSError) as error:
             errors[index] = str(error)
 
-    run_all((partial(run, index) for index in range(len(jobs))), "diagnose", state.scaled(DIAGNOSIS_TIMEOUT))
+    began = time.monotonic()
+    threads = [spawn(partial(run, index), "diagnose") for index in range(len(jobs))]
+    for thread, (source, _) in zip(threads, jobs, strict=True):
+        thread.join(max(0.0, began + state.scaled(source.timeout) - time.monotonic()))
     findings = []
     for index, (source, row) in enumerate(jobs):
-        error = errors.get(index, f"no result within {state.scaled(DIAGNOSIS_TIMEOUT):g} s")
+        error = errors.get(index, f"no result within {state.scaled(source.timeout):g} s")
         skipped = not_checked(source.check, f"{row.name}: {error}" if row else error, row.key if row else "")
         findings += results.get(index, [skipped])
     return tuple(dict.fromkeys(findings))
@@ -186,6 +205,14 @@ def _log(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterabl
         yield from log_findings(state, row, read_log(state, row, source.log_tail(row.node.name, LINES)))
 
 
+def _api_servers(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
+    node, provider = row.node, session.provider
+    if node is None or node.run_state is RunState.UNKNOWN or state.is_foreign(row):
+        return
+    if isinstance(provider, HasDependents):
+        yield from (api_servers.readiness(row, server) for server in provider.dependents(node.name))
+
+
 def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:
     """Compare the revision with the highest one of the last day, and store it for the next run."""
     leader = state.leader_row
@@ -213,6 +240,7 @@ SOURCES = (
     Source("stuck member", _hanging),
     Source("stuck member", _stale_term),
     Source("membership", _member_lists, per_row=False),
+    Source(api_servers.CHECK, _api_servers, timeout=_API_SERVER_TIMEOUT),
     Source("flood", find_flood, per_row=False),
     Source("restored data", _earlier_revision, per_row=False),
 )

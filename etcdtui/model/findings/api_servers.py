@@ -1,0 +1,64 @@
+"""Reports the readiness of the Kubernetes API servers on the members' hosts."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.dependents import Dependent, Readiness
+from etcdtui.model.events import Severity
+from etcdtui.model.facts import Role
+from etcdtui.model.findings import certificates
+from etcdtui.model.findings.base import critical, not_checked, ok
+from etcdtui.model.health import Finding
+from etcdtui.model.text import sanitize
+
+CHECK = "API server"
+_LOG = "its log (with kubeadm: /var/log/pods/kube-system_kube-apiserver-*)"
+_CLUSTER_CAUSES = ("data loss", "alarms", "quorum")
+
+
+def readiness(row: EndpointRow, server: Dependent) -> Finding:
+    if server.is_ready:
+        return ok(CHECK, server.sentence())
+    if server.readiness is Readiness.UNKNOWN:
+        return not_checked(CHECK, server.sentence(), row.key)
+    return critical(
+        CHECK, server.sentence(), row=row.key, manual=f"on {sanitize(server.node)}, {_instruction(server)}"
+    )
+
+
+def _instruction(server: Dependent) -> str:
+    if not server.run:
+        return (
+            f"read {_LOG} and `journalctl -u kubelet`, and fix the error in its manifest or its files. "
+            "`systemctl restart kubelet` then starts it without a back-off"
+        )
+    restart = f"restart it (pid {server.run})"
+    if server.needs_repair:
+        return f"renew its certificate, then {restart}"
+    if server.is_disconnected:
+        return f"check its --etcd-* flags, then {restart}: it reads etcd's CA file only at startup"
+    return f"read {_LOG}. Unless it is still starting, {restart}"
+
+
+def with_cause(state: ClusterState, finding: Finding, others: Sequence[Finding]) -> Finding:
+    """Return the finding as a consequence if a problem of etcd or of a certificate explains it."""
+    row = state.row_by_key(finding.row)
+    if row is None or not finding.is_problem:
+        return finding
+    if any(
+        fact.role in (Role.API_CLIENT, Role.SERVER) or fact.file.endswith("/apiserver.crt")
+        for fact in certificates.invalid_on(state, row)
+    ):
+        return finding.caused_by(certificates.CHECK)
+    status = row.reading.answer
+    checks = (*_CLUSTER_CAUSES, *(["leader agreement"] if status and not status.leader else []))
+    causes = [other for other in others if other.severity is Severity.CRITICAL and other.check in checks]
+    if status is None:
+        causes[:0] = (
+            other
+            for other in others
+            if other.is_problem and other.row == row.key and other.check == "members"
+        )
+    return finding.caused_by(causes[0].follows or causes[0].check) if causes else finding
