@@ -111,10 +111,14 @@ def _with_reset(
     """Restart the dependents before etcd starts on other data, so that no stale cache can cause a write."""
     steps = (*done, *plan.steps)
     restartable = [dependent for dependent in dependents if dependent.can_restart]
-    if not restartable or any(step.verb == RESET for step in steps):
-        return plan
     replaced = next(at for at, step in enumerate(steps) if step.verb in _REPLACES_DATA)
     start = next((at for at in range(replaced, len(steps)) if _starts(steps[at])), len(steps))
+    # If a plan was interrupted before the start, the old data may have been served again since its reset.
+    if not restartable or any(step.verb == RESET for step in (steps if start < len(done) else plan.steps)):
+        return plan
+    if start == replaced + 1 and steps[replaced].args.get("staged"):
+        # Moving the data into place takes about as long as the restart, so let them overlap.
+        start = replaced
     return _insert(plan, max(0, start - len(done)), reset_step(provider, restartable))
 
 

@@ -29,7 +29,7 @@ from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import ClusterRebuild, Pair
 from etcdtui.ops.recovery.v2_keys import plan_transfer
-from etcdtui.providers.capabilities import HasOfflineTools, is_managed, offline_tools
+from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, offline_tools
 from etcdtui.providers.data_dir import StoredData, find_gap
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 from etcdtui.providers.sole_member import SoleMember
@@ -98,8 +98,7 @@ def plan_restore(request: Request) -> Plan:
     steps = (
         check,
         *dry_run,
-        *rebuild.staging,
-        *rebuild.steps,
+        *(recovery_steps.staged(rebuild.steps) if has_hosts(request.provider) else rebuild.steps),
         *compare_steps(rebuild.founds, source, bump),
         *forget_steps(path),
     )

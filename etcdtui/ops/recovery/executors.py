@@ -63,8 +63,8 @@ def _restore(args: Args, context: Context) -> str:
     )
     if "v2" in args:
         add_saved_keys(provider, node, args["v2"])
-    if isinstance(provider, Orchestrated):
-        # Skip reading the initial revision, because inspecting a pod's data takes several seconds.
+    if isinstance(provider, Orchestrated) or args.get("staged"):
+        # Reading the initial revision would prolong the outage. The step that counts the keys has it too.
         return result
     return _with_initial_revision(result, stored_data(provider, node))
 

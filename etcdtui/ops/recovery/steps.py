@@ -18,7 +18,7 @@ from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.plan import Check, Step, wait_step
 from etcdtui.ops.recovery.checks import NEW_CLUSTER
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, managed
+from etcdtui.providers.capabilities import HasOfflineTools, is_managed, managed
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.orchestrated import Orchestrated
@@ -222,8 +222,6 @@ class ClusterRebuild:
     steps: tuple[Step, ...]
     founds: int
     """ID of the new cluster."""
-    staging: tuple[Step, ...] = ()
-    """Optional steps that shorten the outage if they run before `steps`."""
 
 
 def rebuild(
@@ -251,16 +249,22 @@ def rebuild(
     founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
     members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
     healthy = Check(NEW_CLUSTER, {"cluster_id": founds, "members": len(pairs)})
-    restores = [_restore_step(request, node, path, members, token, bump) for _, node in pairs]
     steps = (
         *stop_steps(provider, pairs),
         *stopped,
         *(archive_step(provider, node, request.plan_id) for _, node in pairs),
-        *restores,
+        *(_restore_step(request, node, path, members, token, bump) for _, node in pairs),
         *start_steps(provider, pairs, token),
         wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, HEALTHY_TIMEOUT),
     )
-    return ClusterRebuild(steps, founds, tuple(map(_stage_step, restores)) if has_hosts(provider) else ())
+    return ClusterRebuild(steps, founds)
+
+
+def staged(steps: Sequence[Step]) -> tuple[Step, ...]:
+    """Return the steps of a rebuild on hosts, with the slow part of each restore before the first stop."""
+    restores = [step for step in steps if step.verb == "node.restore"]
+    rest = (replace(step, args={**step.args, "staged": True}) if step in restores else step for step in steps)
+    return (*map(_stage_step, restores), *rest)
 
 
 def _stage_step(restore: Step) -> Step:

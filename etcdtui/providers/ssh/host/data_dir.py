@@ -94,7 +94,7 @@ echo "$tool" > "$part/$token"
 """
 _USE_STAGED = r"""
 set -e
-[ -s "$part/$2" ] && [ -d "$part/member" ] && [ -O "$part" ] && [ ! -L "$part" ] || exit 0
+[ -d "$data" ] && [ -s "$part/$2" ] && [ -d "$part/member" ] && [ -O "$part" ] && [ ! -L "$part" ] || exit 0
 chown -R --reference="$data" -- "$part/member"; mv -nT -- "$part/member" "$data/member"
 cat -- "$part/$2"; rm -rf -- "$part"
 """
@@ -153,8 +153,7 @@ class DataDir:
     def archive(self, archive_id: str) -> str:
         """Move the data to ``DATA_DIR.shelf-ID``, and record the node's initial-cluster settings there."""
         host, name = self.host, f"shelf-{archive_id}"
-        host.require_stopped("archived")
-        before = read(host)
+        before = read(host, host.require_stopped("archived"))
         changes = hardening_changes(before.settings)
         note = json.dumps({key: before.settings.get(key) for key in MEMBERSHIP_SETTINGS}).encode()
         self._run(TAKE + _NOTE, self.path(), name, NOTE, str(len(note)), stdin=note)
@@ -233,13 +232,11 @@ class DataDir:
         an earlier attempt completed the restore, and the data is kept.
         """
         host = self.host
-        host.require_stopped("restored")
-        before, data = read(host), self.path()
+        before, data = read(host, host.require_stopped("restored")), self.path()
         if self.holds_member():
             if before.settings.get("initial-cluster-token") == token:
                 return f"{host.name}: was already restored"
             raise NodeError(f"{host.name}: {data} holds the data of a member", "archive it first")
-        self.create(data, owner(self.files, before))
         changes = {
             # List only this member, so that it cannot start without its data.
             "initial-cluster": initial_cluster_flag({host.member_name: members[host.member_name]}),

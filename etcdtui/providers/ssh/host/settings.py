@@ -167,12 +167,12 @@ class Source:
         return f"{ADMIN_UNIT_DIR}/{self.unit}.d/etcdtui.conf"
 
 
-def read(host: Host) -> Source:
-    """Read the sources of etcd's settings on a host.
+def read(host: Host, probe: ProbeResult | None = None) -> Source:
+    """Read the sources of etcd's settings on a host. `probe` is a full probe that was just made.
 
     Raises ProviderError, or NodeError if none are detected.
     """
-    probe, detected = host.probe(full=True), host.etcd
+    probe, detected = probe or host.probe(full=True), host.etcd
     if detected.manager is ServiceManager.SYSTEMD:
         source = _of_unit(host, probe)
     elif detected.manager is ServiceManager.STATIC_POD:
