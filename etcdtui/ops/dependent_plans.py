@@ -90,7 +90,8 @@ def _with_waits(
             # A broken dependent may need its own restart, which comes later.
             due = pending & ready if step.verb == RESTART else set(pending)
             if due and index >= 0:
-                waits[index] = due
+                # Another dependent may have failed since the review, and the next one may be the last.
+                waits[index] = due | (ready - down - affected)
                 pending -= due
             if step.verb != RESTART:
                 down |= affected

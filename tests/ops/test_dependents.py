@@ -72,9 +72,9 @@ def outline(plan):
     "expected",
     [
         "node.stop n1",
-        "node.restart n2, WAIT n2, node.restart n1, WAIT n1",
-        "node.stop n2, release.switch n2, node.start n2, WAIT n2, node.stop n1, node.start n1, WAIT n1",
-        "node.reconfigure n2 rolling, member.update n2, WAIT n2, node.reconfigure n1 rolling, WAIT n1",
+        "node.restart n2, WAIT n2 n3, node.restart n1, WAIT n1",
+        "node.stop n2, release.switch n2, node.start n2, WAIT n2 n3, node.stop n1, node.start n1, WAIT n1",
+        "node.reconfigure n2 rolling, member.update n2, WAIT n2 n3, node.reconfigure n1 rolling, WAIT n1",
         "node.reconfigure n1 offline, node.reconfigure n2 offline, WAIT n1 n2",
         "node.reconfigure n1 none",
         "member.remove n2, node.stop n2, node.start n2, member.promote n2, WAIT n2",
@@ -97,11 +97,12 @@ def test_start_that_restores_the_quorum_waits_for_all_running_nodes():
 @pytest.mark.parametrize(
     ("done", "rest", "expected"),
     [
-        ("node.stop n2, node.start n2", "node.restart n1", "WAIT n2, node.restart n1, WAIT n1"),
+        ("node.stop n2, node.start n2", "node.restart n1", "WAIT n2 n3, node.restart n1, WAIT n1"),
         ("node.restore n1, node.start n1", "node.start n2", "RESET, node.start n2, WAIT n1 n2"),
+        ("node.restore n1, dependents.reset n1", "node.start n1", "RESET, node.start n1, WAIT n1"),
     ],
 )
-def test_resumed_plan_of_an_earlier_release_gets_the_missing_steps(done, rest, expected):
+def test_resumed_plan_gets_the_missing_steps(done, rest, expected):
     guards = (Check("quorum-after-loss"),)
     plan = replace(plan_of(rest), steps=(replace(steps_of(rest)[0], guards=guards),))
     plan = with_dependents(plan, Provider(), simple(), steps_of(done))

@@ -207,6 +207,17 @@ async def test_cancel_shows_the_remaining_steps_and_the_reason() -> None:
         await shows(app, pilot, "If you quit now, n2 stays stopped", "runs again after step 2 of 3")
 
 
+async def test_remaining_tasks_stay_on_the_screen(monkeypatch) -> None:
+    session = ScriptedSession(healthy())
+    execute, tasks = session.execute, ("run `kubectl delete node [b]n3`",)
+    monkeypatch.setattr(session, "execute", lambda *a, **k: replace(execute(*a, **k), next_steps=tasks))
+    async with console(session) as (app, pilot):
+        await pilot.press("x")
+        await shows(app, pilot, "y: run")
+        await pilot.press("y")
+        await shows(app, pilot, f"Next: {tasks[0]}", "Esc: close")
+
+
 async def test_quit_after_step_shows_the_failure_if_the_step_fails() -> None:
     session = ScriptedSession(healthy(), outcome=Outcome.FAILED)
     session.run_gate.clear()

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import json
 import re
+import signal
+import subprocess
+import sys
 
 from etcdtui.polling import wait_until
 from tests.labs.kubeadm.availability import READ, watched
@@ -57,6 +60,33 @@ def test_api_servers_serve_the_restored_state(cluster, cli, tmp_path):
     assert not old & processes(cluster)
     assert_archived(cluster, output, [node.name for node in cluster.nodes])
     assert_controllers_work(cluster, first)
+
+
+@sizes(1)
+def test_undo_of_a_cancelled_restore_with_anonymous_auth_disabled(cluster, cli, tmp_path):
+    """The revision goes back, which an API server's cache cannot follow."""
+    node, file = cluster["n1"], str(tmp_path / "saved.db")
+    cluster.etcdctl(node, "snapshot", "save", file)
+    cluster.kubectl(node, "create", "configmap", "after")
+
+    def disable_anonymous_auth(root):
+        manifest, command = root / "etc/kubernetes/manifests/kube-apiserver.yaml", "    - kube-apiserver\n"
+        manifest.write_text(manifest.read_text().replace(command, f"{command}    - --anonymous-auth=false\n"))
+
+    cluster.reboot(node, disable_anonymous_auth)
+    cluster.wait_ready()
+    assert "--anonymous-auth=false" in node.run("pgrep", "-ax", "kube-apiserver")
+    with subprocess.Popen(
+        [sys.executable, "-m", "etcdtui", "restore", file, *YES], env=cli.environ(), text=True,
+        stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+    ) as restore:  # fmt: skip
+        plan_id = next(match[1] for line in restore.stdout if (match := re.search(r"shelf-(\w+)", line)))
+        restore.send_signal(signal.SIGINT)
+        assert "cancelled" in restore.stdout.read()
+    cluster.wait_ready()
+    assert_serves(cluster, set())
+    assert "kube-apiserver on n1 is ready" in cli.done("undo", plan_id, *YES, "--accept-data-loss")
+    assert_serves(cluster, {"after"})
 
 
 @sizes(1, 3)
