@@ -115,6 +115,7 @@ def test_kubeadm_manages_a_member_that_was_replaced_after_a_power_cut(cluster, c
     cluster.wait_ready()
     as_root(node, "kubeadm reset")
     assert voters(cluster) == ["n1", "n3"]
+    cluster.kubectl(cluster["n1"], "delete", "node", "n2")
     cluster.join(node, cluster["n1"])
     cluster.wait_ready()
     assert_serves(cluster, {"kept"})
