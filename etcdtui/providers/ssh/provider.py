@@ -79,6 +79,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._hosts: dict[str, EtcdHost] = {}
         self._local: EtcdHost | None = None
         """With `this_host`, the host that is reached without SSH."""
+        self._is_local_denied = False
         self._peer_seeds: tuple[str, ...] = ()
         """The other members' likely client URLs, while this host's etcd cannot list the members."""
         self._connections: dict[tuple[Hop, ...], Connection] = {}
@@ -235,7 +236,11 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.providers.ssh import peers, this_host
 
         host.wait(timeout)
-        this_host.require_etcd(host, self.client_tls, may_be_free=len(self._hosts) > 1)
+        try:
+            this_host.require_etcd(host, self.client_tls, may_be_free=len(self._hosts) > 1)
+        except ProviderError:
+            self._is_local_denied = True
+            raise
         with contextlib.suppress(EtcdtuiError), contextlib.closing(self.dial(self._urls(host)[0])) as api:
             if host.latest.pid and api.member_list(DEFAULT_TIMEOUT * self._time_factor):
                 return
@@ -280,6 +285,16 @@ class SshProvider(NodeCapabilities, LoggedIn):
             host.shell.forget_root()
         for connection in connections:
             connection.hurry()
+        if self._is_local_denied:
+            # In the list of clusters, the sudo password is asked for only once the cluster is opened.
+            self._is_local_denied = False
+            threading.Thread(target=self._retry_locally, daemon=True).start()
+
+    def _retry_locally(self) -> None:
+        try:
+            self.connect(CONNECT_TIMEOUT)
+        except ProviderError as error:
+            self.add_event(Severity.CRITICAL, str(error))
 
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs that etcd advertises on each host, or the host's default URL."""

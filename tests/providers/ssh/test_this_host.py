@@ -8,6 +8,7 @@ import os
 import shutil
 from contextlib import closing
 from dataclasses import replace
+from types import SimpleNamespace
 
 import psutil
 import pytest
@@ -15,8 +16,10 @@ import pytest
 from etcdtui.cli.follow_up import FollowUp, with_target
 from etcdtui.config.profiles import LocalProfile
 from etcdtui.config.remote import SshProfile, this_host_name
-from etcdtui.errors import NodesLocked
+from etcdtui.errors import GuardRefused, NodesLocked
 from etcdtui.exit_codes import REFUSED
+from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.reach import require_nodes
 from etcdtui.providers.discovery import with_this_host
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.cli.command import Cli, one_line
@@ -56,7 +59,25 @@ def succeed(done):
     return done.stdout
 
 
-def test_stopped_tls_member_is_restored_and_outlives_the_command(tmp_path):
+def test_restarted_etcd_has_neither_our_terminal_nor_our_environment(tmp_path):
+    with running(tmp_path / "etcd", 1) as cluster, on_host_of(cluster.procs[0], tmp_path) as cli:
+        succeed(cli("restart", "n1", *FORCED, SSL_CERT_FILE="/leaked"))
+        pid = int((tmp_path / "etcd.pid").read_text())
+        assert pid != cluster.procs[0].pid and os.getsid(pid) != os.getsid(0)
+        assert "SSL_CERT_FILE" not in psutil.Process(pid).environ()
+
+
+def test_plan_is_not_resumed_without_its_other_hosts():
+    steps = [Step("node.start", {"node": node}, "", "") for node in (this_host_name(), "second")]
+    with (
+        closing(SshProvider(SshProfile(name="here", this_host=True))) as provider,
+        pytest.raises(GuardRefused, match=r"needs second \(use the same --ssh"),
+    ):
+        require_nodes(SimpleNamespace(steps=steps), provider, SimpleNamespace(name="here"))
+
+
+@pytest.mark.slow
+def test_stopped_tls_member_is_restored(tmp_path):
     with (
         running(tmp_path / "etcd", 1, tls=make_pki(tmp_path / "pki")) as cluster,
         on_host_of(cluster.procs[0], tmp_path) as cli,
@@ -69,7 +90,6 @@ def test_stopped_tls_member_is_restored_and_outlives_the_command(tmp_path):
         # etcd refuses to start if a variable repeats one of its flags.
         succeed(cli("restore", snapshot, *FORCED, ETCD_NAME="leaked"))
         assert succeed(cli("get", "key")) == "key\nsaved\n"
-        assert os.getsid(int((tmp_path / "etcd.pid").read_text())) != os.getsid(0)
         assert succeed(cli("doctor", "here")).startswith(f"ok: {this_host_name()}")
 
 
