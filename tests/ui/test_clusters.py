@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui.config.profiles import EndpointsProfile, LocalProfile, Profile, UiSettings
 from etcdtui.errors import UsageError
-from etcdtui.model.views.fleet import Condition
+from etcdtui.model.views.fleet import Condition, Summary
 from etcdtui.runtime.fleet import Fleet, NoCluster
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
@@ -153,6 +153,17 @@ async def test_list_without_config_shows_searched_places_and_first_steps() -> No
         # Esc does nothing, because no cluster is open behind the list.
         await pilot.press("escape")
         assert "1 not running" in screen_text(app)
+
+
+async def test_enter_opens_the_first_offer_wherever_it_is_sorted(monkeypatch: pytest.MonkeyPatch) -> None:
+    fleet = Fleet([], lambda _: UiSettings(), configured=False)
+    offers = (Summary("here", Condition.HEALTHY), Summary("other", Condition.NO_QUORUM))
+    monkeypatch.setattr(fleet, "summaries", lambda: offers)
+    app = EtcdtuiApp(Session(NoCluster(), profile=""), fleet=lambda: fleet, from_list=True)
+    async with app.run_test(size=(80, 24)) as pilot:
+        await shows(app, pilot, "2 clusters")
+        await pilot.press("enter")
+        await shows(app, pilot, "here: choose one")
 
 
 def test_discovered_clusters_are_not_added_twice(fleet: Fleet, profiles: list[Profile]) -> None:

@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable
 from functools import partial
 
-from etcdtui.errors import DeadlineExceeded, EtcdError, EtcdtuiError, Unreachable
+from etcdtui.errors import DeadlineExceeded, EtcdError, EtcdtuiError, ExecTimedOut, ProviderError, Unreachable
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_permission_denied, is_transient
 from etcdtui.model.cluster import Alarm, ClusterState, EndpointRow, Route, State
@@ -56,15 +56,23 @@ def check(
     """
     rows = [row for row in state.rows if row.endpoint]
     results: dict[str, EndpointHealth] = {}
+    unreached: list[Finding] = []
 
     def run(row: EndpointRow) -> None:
-        results[row.endpoint] = result = _check_row(row, state, reader_of, dial_timeout, timeout)
+        try:
+            result = _check_row(row, state, reader_of, dial_timeout, timeout)
+        except (ProviderError, ExecTimedOut) as error:
+            # The way to the member has failed, which says nothing about the member.
+            reason = sanitize(error.message)
+            unreached.append(not_checked("members", f"{row.name}: {reason}"))
+            result = EndpointHealth(row.endpoint, row.name, None, note=f"not checked: {reason}")
+        results[row.endpoint] = result
         on_result(result)
 
     run_all((partial(run, row) for row in rows), "health", dial_timeout + timeout + 0.5)
     endpoints = tuple(results.get(row.endpoint) or _unfinished(row) for row in rows)
     late = (not_checked("members", f"{e.name}: {_UNFINISHED}") for e in endpoints if _UNFINISHED in e.note)
-    return HealthReport(endpoints, (*findings(state), *late), wall_time)
+    return HealthReport(endpoints, (*findings(state), *late, *unreached), wall_time)
 
 
 def _unfinished(row: EndpointRow) -> EndpointHealth:
@@ -126,6 +134,8 @@ def _with_retries(
         left = began + timeout - time.monotonic()
         try:
             read(max(left, 0.001))
+        except ExecTimedOut:
+            raise
         except EtcdError as exc:
             took = time.monotonic() - began
             if isinstance(exc, Unreachable):

@@ -109,7 +109,9 @@ class ClustersScreen(ModalScreen[None]):
         shown = [summary for summary in everything if summary.matches(self._words)]
         full = sheet(shown, numbers)
         slots = fit(COLUMNS, full.texts(), self.size.width - 1, 1)
-        follow = self._current if self._grid.selected_key is None else None
+        # Without profiles, Enter opens the first offer, wherever its condition has sorted it.
+        offered = "" if self._fleet.configured else next(iter(numbers), "")
+        follow = (self._current or offered) if self._grid.selected_key is None else None
         self._grid.show(slots, full.only([slot.key for slot in slots]), follow)
         self._title.show([spread(self._heading(everything), [self._state(len(shown))], self.size.width)])
         self._start.show(start := self._first_steps())

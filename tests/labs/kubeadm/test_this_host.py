@@ -94,6 +94,7 @@ def test_static_pods_name_the_flags_that_reach_the_node(cluster, node, cli):
         environ = cli.environ(KUBECONFIG=f"{node.root}{ADMIN}")
         done = subprocess.run(argv, env=environ, capture_output=True, text=True, timeout=300, check=False)
         print(args, done.returncode, done.stdout, done.stderr)
+        assert "Traceback" not in done.stderr
         return done
 
     assert wait_until(lambda: through_api("status").returncode == 0, scaled_timeout(60), 1)

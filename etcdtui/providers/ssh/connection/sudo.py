@@ -181,6 +181,7 @@ class Sudo:
                 return password
             self._secrets.refused(purpose, password)
             if any(text in result.err for text in _FORBIDDEN):
+                self.root = Root.NEVER
                 raise NodeError(f"{self._name}: {self._hop.user} may not use sudo there")
             if _PROMPT not in result.err:
                 raise NodeError(f"{self._name}: {sanitize(result.last_error or 'sudo failed', 160)}")
