@@ -184,7 +184,7 @@ class HasLimitedReach(Protocol):
     """A provider that may watch members whose nodes it cannot manage."""
 
     def reach_hint(self) -> str:
-        """Return how to reach those nodes; empty if there is no such limit. Must not block."""
+        """Return a hint with the flags that reach those nodes; empty if none are needed. Must not block."""
 
 
 def reach_hint(provider: Provider) -> str:

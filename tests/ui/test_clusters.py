@@ -160,7 +160,7 @@ async def test_enter_opens_the_first_offer_wherever_it_is_sorted(monkeypatch: py
     offers = (Summary("here", Condition.HEALTHY), Summary("other", Condition.NO_QUORUM))
     monkeypatch.setattr(fleet, "summaries", lambda: offers)
     app = EtcdtuiApp(Session(NoCluster(), profile=""), fleet=lambda: fleet, from_list=True)
-    async with app.run_test(size=(80, 24)) as pilot:
+    async with app.run_test(size=(80, 24), notifications=True) as pilot:
         await shows(app, pilot, "2 clusters")
         await pilot.press("enter")
         await shows(app, pilot, "here: choose one")

@@ -26,7 +26,7 @@ SYSTEM_PATH = ("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/s
 _CONNECT_FAILED = 2
 """SSH's code for a forwarded connection that could not be established."""
 _RELAY = f"cat 2>/dev/null || exec head -c {MAX_OUTPUT} >/dev/null"
-"""Passes on a command's output. Once nobody reads it, the rest is discarded instead of causing SIGPIPE."""
+"""Passes on a command's output. Once etcdtui stops reading, the rest is discarded to prevent SIGPIPE."""
 _CHUNK = 65536
 
 
