@@ -346,7 +346,7 @@ def _without_quorum(
         f"there is no quorum: all members are stopped, and {name} continues alone with {keys}",
         *v2_lines[len(v2_losses) :],
         f"{name} has the newest data (raft index {indexes[survivor]}); this is checked again after the stop",
-        "the other members' data is archived, and they join again with new member IDs",
+        *["the other members' data is archived, and they join again with new member IDs"] * (len(urls) > 1),
         "restart all clients with watches",
     )
     return replace(

@@ -14,6 +14,7 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.polling import wait_until
+from tests.labs.hosts.opened import opened
 from tests.labs.kubeadm.build import COMPONENTS, VERSION
 from tests.labs.kubeadm.cluster import ADMIN, IGNORED, MANIFEST
 from tests.labs.kubeadm.commands import sizes
@@ -95,6 +96,14 @@ def test_only_member_cannot_be_replaced(cluster, cli):
     cluster.reboot(cluster["n1"], damage_database)
     refused = cli("replace-member", "n1", *YES)
     assert refused.returncode == 3 and "etcdtui salvage" in refused.stderr, refused.stderr
+
+
+@sizes(1)
+def test_trial_start_of_a_stopped_pod_uses_its_image(cluster, cli, tmp_path):
+    cli.done("stop-node", "n1", *YES)
+    with opened(cluster.lab, tmp_path, hosts=("n1",)) as seen:
+        assert seen.provider.try_settings("n1", {"max-wals": "6"}) == ""
+        assert "unexpected TLS cipher" in seen.provider.try_settings("n1", {"cipher-suites": "TLS_NOPE"})
 
 
 @sizes(3)
