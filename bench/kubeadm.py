@@ -24,10 +24,19 @@ from tests.support.releases import FOLDER
 
 GOAL = 1.2
 SIGNAL = "pid=$(pidof etcd); kill -{} $pid; while [ -e /proc/$pid ]; do sleep 0.05; done"
-# The new data is ready before the outage. The manifests stay in place, and no process gets time to shut down.
-RESTORE = """
+# Both restores prepare the new data before the outage.
+PREPARE = """
 /root/etcdutl snapshot restore /root/backup.db --data-dir /var/lib/restored --bump-revision 1000000000 \
     --mark-compacted --name n1 --initial-cluster n1=$0 --initial-advertise-peer-urls $0
+"""
+MOVE = """
+cd /etc/kubernetes; mkdir -p stopped; mv manifests/* stopped
+pkill -KILL -x 'kube-apiserver|kube-controller|kube-scheduler'
+while pidof -q etcd; do sleep 0.02; done
+mv /var/lib/etcd /var/lib/etcd.$$; mv /var/lib/restored /var/lib/etcd
+mv stopped/* manifests; systemctl restart kubelet
+"""
+KILL = """
 systemctl stop kubelet
 pkill -KILL -x 'etcd|kube-apiserver|kube-controller|kube-scheduler'
 while pidof -q etcd; do sleep 0.02; done
@@ -78,7 +87,8 @@ def measure(cluster: Kubeadm, root: Path, rounds: int) -> Iterator[Row]:
         # Start without state: the script has replaced the cluster that etcdtui saw last.
         Operator.of(cluster, Path(tempfile.mkdtemp(dir=root))).done("restore", str(snapshot), *yes)
 
-    yield from _compare(cluster, "restore", restore, {"etcdutl, SIGKILL to all, `mv`": RESTORE}, rounds)
+    scripts = {"move the manifests": PREPARE + MOVE, "stop the kubelet, SIGKILL to all": PREPARE + KILL}
+    yield from _compare(cluster, "restore", restore, scripts, rounds)
 
 
 def main(rounds: int = 5) -> int | str:

@@ -28,7 +28,7 @@ from etcdtui.etcd.storage.database import (
     read_database,
     read_root,
 )
-from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_wal
+from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_ids, read_wal
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.raft_log import FIRST_WAL, LogStart, count_writes, read_start
 
@@ -260,6 +260,15 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         database.members, database.peers, len(database.removed),
         unapplied < 0, committed, commit=commit, unapplied_writes=writes, start=start, absent=absent,
     )  # fmt: skip
+
+
+def stored_cluster_id(files: DataFiles) -> int:
+    """Return only the cluster ID, in two round trips; 0 if the WAL is missing or damaged."""
+    listing = files.list()
+    with contextlib.suppress(*DAMAGED):
+        last = max(name for name in listing if name.endswith(".wal"))
+        return read_ids(_open(files, last, listing[last][0]))[0]
+    return 0
 
 
 def _absent_members(database: File) -> tuple[int, ...]:

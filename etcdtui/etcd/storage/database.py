@@ -30,6 +30,7 @@ class File:
         self.size = size
         self._read, self._name = read, name
         self._chunks: dict[int, bytes] = {}
+        self._filled: int | None = None
 
     def read(self, at: int, length: int) -> bytes:
         """Return a byte range. Raises ValueError if the file is shorter."""
@@ -47,6 +48,8 @@ class File:
 
     def filled(self) -> int:
         """Return an offset shortly before the end of the data; the rest of the file is preallocated zeros."""
+        if self._filled is not None:
+            return self._filled
         start, span = 0, self.size
         while span > CHUNK:
             step = max(BLOCK, span // 64 // BLOCK * BLOCK)
@@ -56,6 +59,7 @@ class File:
                 (offset for offset, data in zip(offsets, read, strict=True) if any(data)), default=start
             )
             span = step
+        self._filled = start
         return start
 
 

@@ -47,10 +47,16 @@ class CommitRecord(NamedTuple):
     """The raft index of the last entry that it commits."""
 
 
-def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
-    """Return (cluster ID, member ID, last term, last index) and the last committed index."""
+def read_ids(file: File) -> tuple[int, int]:
+    """Return the cluster ID and the member ID at the start of a file; 0 for a missing ID."""
     head = {kind: data for kind, data, *_ in islice(read_frames(file, 0), 3) if kind == METADATA}
     ids = integer_fields(head[METADATA]) if METADATA in head else {}
+    return ids.get(2, 0), ids.get(1, 0)
+
+
+def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
+    """Return (cluster ID, member ID, last term, last index) and the last committed index."""
+    cluster, member = read_ids(file)
     # The file name contains the index of the first entry.
     term, index, committed = 0, int(name.rpartition("-")[2].removesuffix(".wal"), 16) - 1, 0
     filled = file.filled()
@@ -71,9 +77,9 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
         start = _find_frame_before(file, 2 * start - filled)
         states = (integer_fields(data) for kind, data, *_ in read_frames(file, start) if kind == STATE)
         committed = max((state.get(3, 0) for state in states), default=0)
-    if not ids.get(1):
+    if not member:
         raise ValueError(f"{name} has no member ID")
-    return (ids.get(2, 0), ids[1], term, max(index, 0)), committed
+    return (cluster, member, term, max(index, 0)), committed
 
 
 def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:

@@ -20,8 +20,8 @@ from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.last_seen import LastSeen, last_seen
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import DataInspectable, HasHosts
-from etcdtui.providers.data_dir import StoredData, find_gap, newest
+from etcdtui.providers.capabilities import DataInspectable, HasHosts, has_hosts, managed
+from etcdtui.providers.data_dir import StoredData, find_gap, newest, stored_cluster_id
 from etcdtui.providers.node_config import HasNodeConfig
 
 _CLUSTER_DATA_VERBS = ("data.shelve", "data.copy", "node.force-new")
@@ -59,6 +59,13 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState
         return ""
     name = step.args["node"]
     try:
+        # The cluster is down now, and a full inspection of a host takes a dozen round trips.
+        if (
+            clusters
+            and has_hosts(provider)
+            and stored_cluster_id(managed(provider).data_files(name)) in clusters
+        ):
+            return ""
         data = provider.inspect_data(name)
     except ProviderError:
         # Do not block the step: damaged data is a reason to restore, and unreadable data proves nothing.

@@ -5,6 +5,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from typing import Any
 
 from etcdtui.model.bootstrap import CLIENT_PORT
@@ -19,6 +20,8 @@ MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
 USUAL_PORT = f":{CLIENT_PORT}"
 _OTHER_MODES = ("grpc-proxy", "gateway")
 """etcd subcommands that do not run a member. OpenShift, for example, runs one as a sidecar."""
+_load = lru_cache(maxsize=32)(load)
+"""Each full probe parses the same manifest several times. Do not modify the result."""
 
 
 def runs_member(argv: Iterable[str]) -> bool:
@@ -61,7 +64,7 @@ def etcd_container(pod: Any) -> dict[str, Any]:
 def command_in(text: str) -> Started:
     """Return the etcd command in a manifest, or an empty command if the pod does not run etcd."""
     try:
-        return command_of(etcd_container(load(text)))
+        return command_of(etcd_container(_load(text)))
     except (ValueError, TypeError, AttributeError):
         return Started((), {})
 
@@ -69,7 +72,7 @@ def command_in(text: str) -> Started:
 def mounts_in(text: str) -> dict[str, str]:
     """Return the host directory of each mount point of the etcd container in a manifest."""
     try:
-        pod = load(text)
+        pod = _load(text)
         paths = {v["name"]: v["hostPath"]["path"] for v in pod["spec"]["volumes"] if "hostPath" in v}
         return {
             str(mount["mountPath"]): posixpath.join(paths[mount["name"]], mount.get("subPath") or "")
@@ -82,7 +85,7 @@ def mounts_in(text: str) -> dict[str, str]:
 
 def _name_match_length(text: str, pod: str) -> int:
     """Return the length of the pod name prefix that matches the manifest's name, or 0."""
-    about = load(text)["metadata"]
+    about = _load(text)["metadata"]
     name = f"{about.get('namespace') or 'default'}_{about['name']}-"
     return len(name) if pod.startswith(name) else 0
 
@@ -114,7 +117,8 @@ def find_manifest(paths: Iterable[str], argv: Iterable[str], read: ReadFile, pod
     given = parse_flags(tuple(argv))
     best, most = "", (-1, -1, False)
     for path in dict.fromkeys(paths):
-        text = read_pod(path, read)
+        # kubeadm's API server only mentions etcd, so save the round trip.
+        text = "" if path.endswith("/kube-apiserver.yaml") else read_pod(path, read)
         if command_in(text).argv:
             there = settings_in(text, read)
             alike = sum(there.get(name) == value for name, value in given.items())

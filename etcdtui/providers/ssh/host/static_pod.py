@@ -46,7 +46,7 @@ else mv -n -- "$from" "$to"; fi && [ -e "$to" ] && [ ! -e "$from" ]
 _TERMINATE = r"""
 pid=$1; shift
 kill -TERM "$pid" && kill -CONT "$pid" || exit 0
-sleep 0.2
+sleep 0.1
 for filter; do ss -K -t state established "$filter"; done >/dev/null 2>&1
 :
 """
