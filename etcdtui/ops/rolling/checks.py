@@ -153,10 +153,8 @@ def _healthy_again(args: Args, state: ClusterState) -> CheckResult:
         return CheckResult(False, f"{name} is healthy; {', '.join(unhealthy)}")
     stable_for = float(args["hold"])
     version = f" with etcd {sanitize(status.version)}" if status is not None else ""
-    text = (
-        f"{name} is healthy{version} for {stable_for:g} s, and so are the others: "
-        f"{quorum_status(state).sentence()}"
-    )
+    others = ", and so are the others" if len(state.members) > 1 else ""
+    text = f"{name} is healthy{version} for {stable_for:g} s{others}: {quorum_status(state).sentence()}"
     return CheckResult(True, text, stable_for=stable_for)
 
 

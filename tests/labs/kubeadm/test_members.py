@@ -82,8 +82,9 @@ def test_probes_follow_and_kubeadm_upgrades_after_settings_harden_and_restore(cl
         cli.done("harden", "--restart", *YES)
         cluster.etcdctl(node, "snapshot", "save", file)
         cli.done("restore", file, *YES)
-    # The lab has no pod network for the job of the health check.
-    as_root(node, f"kubeadm upgrade apply v{VERSION} --yes --certificate-renewal=false {IGNORED},CreateJob")
+    # The lab has no pod network and no CoreDNS.
+    ignored = f"{IGNORED},CreateJob,CoreDNSUnsupportedPlugins,CoreDNSMigration"
+    as_root(node, f"kubeadm upgrade apply v{VERSION} --yes --certificate-renewal=false {ignored}")
     assert "2391" not in node.run("cat", MANIFEST)
     cluster.wait_ready()
     assert_serves(cluster, {"kept"})
@@ -100,7 +101,7 @@ def test_only_member_cannot_be_replaced(cluster, cli):
 
 @sizes(1)
 def test_trial_start_of_a_stopped_pod_uses_its_image(cluster, cli, tmp_path):
-    cli.done("stop-node", "n1", *YES)
+    cli.done("stop", "n1", *YES)
     with opened(cluster.lab, tmp_path, hosts=("n1",)) as seen:
         assert seen.provider.try_settings("n1", {"max-wals": "6"}) == ""
         assert "unexpected TLS cipher" in seen.provider.try_settings("n1", {"cipher-suites": "TLS_NOPE"})
