@@ -127,7 +127,7 @@ def _outage_warnings(plan: Plan, dependents: Sequence[Dependent]) -> Iterator[st
     """Warn if the plan interrupts the last working one of several dependents."""
     working = [dependent for dependent in dependents if dependent.readiness is not Readiness.NOT_READY]
     if len(dependents) > len(working) == 1 and any(_stops(s) and _affected(s, working) for s in plan.steps):
-        yield f"warning: {working[0].label} is the last one that is ready, and this plan interrupts it"
+        yield f"warning: only {working[0].label} is ready, and this plan interrupts it"
 
 
 def _after_rebuild(

@@ -26,6 +26,8 @@ IDLE_TIMEOUT = 180.0
 """Seconds without progress after which a dependent that must become ready fails the plan."""
 BROKEN_IDLE_TIMEOUT = 60.0
 """Like `IDLE_TIMEOUT`, for a dependent that was not ready before. The plan then continues with a warning."""
+UNKNOWN_TIMEOUT = 20.0
+"""Seconds to retry a check that cannot be made. A starting server denies it until its roles are loaded."""
 START_DELAY = 3.0
 """Seconds that a service manager gets to start a dependent, before its back-off is ended."""
 RECONNECT_DELAY = 20.0
@@ -149,8 +151,10 @@ class _Watch:
             self.seen.add(stage)
             self.last_progress = now
         duration = now - self.since
-        if current.is_ready or (current.readiness is Readiness.UNKNOWN and not self.required):
-            return duration >= STABLE_PERIOD
+        if current.is_ready and duration >= STABLE_PERIOD:
+            return True
+        if current.readiness is Readiness.UNKNOWN and not self.required and duration >= UNKNOWN_TIMEOUT:
+            return True
         is_down = current.readiness is Readiness.NOT_READY and not current.run and duration >= START_DELAY
         is_stuck = current.is_disconnected and duration >= RECONNECT_DELAY
         if (is_down or is_stuck) and current.can_restart and isinstance(provider, ControlsDependents):
@@ -160,7 +164,7 @@ class _Watch:
             if not self.required:
                 return True
         timeout = IDLE_TIMEOUT if self.required else BROKEN_IDLE_TIMEOUT
-        return current.needs_repair or now - self.last_progress >= timeout
+        return not current.is_ready and (current.needs_repair or now - self.last_progress >= timeout)
 
     def _read(self, provider: HasDependents) -> Dependent:
         gone = Dependent(self.latest.name, self.latest.node, Readiness.NOT_READY, "it is not running")

@@ -148,6 +148,12 @@ def test_stale_ready_answer_does_not_end_the_wait(clock):
     assert not provider.calls
 
 
+def test_check_that_is_denied_during_startup_is_retried(clock):
+    unknown, step = replace(READY, readiness=Readiness.UNKNOWN), dependents.wait_step([CRASHED])
+    assert run(step, Provider(lambda _: unknown if clock.now < 8 else READY)) == "api on n1 is ready"
+    assert run(step, Provider(lambda _: unknown)) == "warning: api on n1 could not be checked"
+
+
 def test_wait_continues_while_there_is_progress(clock):
     stages = [*(replace(STARTING, detail=detail) for detail in "abcd"), READY]
     provider = Provider(lambda _: stages[int(clock.now / (dependents.IDLE_TIMEOUT - 1))])

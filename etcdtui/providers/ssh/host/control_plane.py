@@ -71,7 +71,7 @@ class ControlPlane:
         self._client_urls = tuple(client_urls)
 
     def dependents(self) -> tuple[Dependent, ...]:
-        """Return the API server with its readiness, if the host has one that uses this cluster."""
+        """Return the host's API server with its readiness, if it uses this cluster."""
         server = self._find()
         return () if server is None else (self._check(server),)
 
