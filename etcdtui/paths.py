@@ -64,7 +64,8 @@ def find_binaries(name: str, search_path: str | None = None) -> Iterator[Path]:
         candidates.append(Path(next(iter(spec.submodule_search_locations))) / "etcdbin" / name)
     seen: set[Path] = set()
     for path in candidates:
-        if not path.is_file() or not os.access(path, os.X_OK):
+        # `is_file` would raise in a directory that we may not enter, such as root's PATH after `su`.
+        if not os.access(path, os.X_OK) or not path.is_file():
             continue
         real = path.resolve()
         if real not in seen and not _is_script(real):

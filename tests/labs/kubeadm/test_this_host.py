@@ -7,6 +7,7 @@ import subprocess
 import sys
 
 import pytest
+import yaml
 
 from etcdtui.exit_codes import FAILED, REFUSED
 from etcdtui.polling import wait_until
@@ -62,9 +63,20 @@ def test_restart_and_restore_work_without_sshd(cluster, node):
 
 
 @sizes(1)
+def test_expired_certificates_are_renewed_on_the_node(cluster, node):
+    node.write("/root/short.yaml", yaml.safe_dump(cluster.configuration(certificateValidityPeriod="1s")))
+    node.run("kubeadm", "certs", "renew", "all", "--config", "/root/short.yaml", timeout=120)
+    fix = fix_in(run(node, "sudo etcdtui diagnose --this-host", code=None))
+    assert "renew-kubeadm" in fix
+    run(node, f"{fix} --yes")
+    cluster.assert_works()
+
+
+@sizes(1)
 def test_systemd_unit_is_managed(cluster):
     host = cluster.lab.jump
     install(host)
+    defaults = host.run("cat", "/etc/default/etcd")
     host.run("systemctl", "start", "etcd")
     try:
         run(host, "sudo etcdtui put key saved --this-host")
@@ -81,7 +93,8 @@ def test_systemd_unit_is_managed(cluster):
         run(host, "sudo etcdtui restore /var/lib/etcd/saved.db --this-host --yes --override jump")
         assert host.run("etcdctl", "get", "key", "--print-value-only") == "saved\n"
     finally:
-        states = "/root/.local/*/etcdtui /home/*/.local/*/etcdtui"
+        host.write("/etc/default/etcd", defaults)
+        states = "/etc/default/etcd.before-* /root/.local/*/etcdtui /home/*/.local/*/etcdtui"
         host.run("sh", "-c", f"systemctl stop etcd; rm -rf /var/lib/etcd/* {states}")
 
 

@@ -37,7 +37,9 @@ def login_environment() -> dict[str, str]:
         # `sudo -E` keeps another account's HOME, where root must not create files.
         if Path(os.environ["HOME"]).stat().st_uid == os.getuid():
             home = os.environ["HOME"]
-    own_path = [folder for folder in os.get_exec_path() if folder.startswith("/")]
+    own_path = [
+        folder for folder in os.get_exec_path() if folder.startswith("/") and os.access(folder, os.X_OK)
+    ]
     path = ":".join(dict.fromkeys((*SYSTEM_PATH, *own_path)))
     session = {name: os.environ[name] for name in ("XDG_RUNTIME_DIR",) if name in os.environ}
     return {"HOME": home, "USER": user, "LOGNAME": user, "PATH": path, **session}
