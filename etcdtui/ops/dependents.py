@@ -71,6 +71,7 @@ def wait_step(dependents: Sequence[Dependent], *, required: bool = False) -> Ste
         {
             "name": dependent.name,
             "node": dependent.node,
+            "unknown": dependent.readiness is Readiness.UNKNOWN,
             "required": dependent.is_ready or (required and dependent.readiness is Readiness.NOT_READY),
         }
         for dependent in dependents
@@ -134,6 +135,8 @@ class _Watch:
 
     latest: Dependent
     required: bool
+    was_unknown: bool
+    """Whether the check was already impossible when the plan was made."""
     since: float = 0.0
     """The time since which the checks have returned `latest`."""
     last_progress: float = field(default_factory=lambda: time.monotonic())
@@ -153,8 +156,8 @@ class _Watch:
         duration = now - self.since
         if current.is_ready and duration >= STABLE_PERIOD:
             return True
-        if current.readiness is Readiness.UNKNOWN and not self.required and duration >= UNKNOWN_TIMEOUT:
-            return True
+        if current.readiness is Readiness.UNKNOWN and not self.required:
+            return self.was_unknown or duration >= UNKNOWN_TIMEOUT
         is_down = current.readiness is Readiness.NOT_READY and not current.run and duration >= START_DELAY
         is_stuck = current.is_disconnected and duration >= RECONNECT_DELAY
         if (is_down or is_stuck) and current.can_restart and isinstance(provider, ControlsDependents):
@@ -193,13 +196,17 @@ def _can_serve(state: ClusterState, name: str) -> bool:
 
 @executor(WAIT, Lock.CLUSTER)
 def _wait(args: Args, context: Context) -> str:
-    """Wait until dependents are ready. Args: ``dependents``, each with ``name``, ``node``, ``required``."""
+    """Wait until dependents are ready. Args: see `wait_step`."""
     provider, state = context.provider, context.state()
     if not isinstance(provider, HasDependents):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot check etcd's clients")
     no_etcd = "its etcd is stopped or has no quorum"
     watches = [
-        _Watch(Dependent(entry["name"], entry["node"], Readiness.NOT_READY, no_etcd), entry["required"])
+        _Watch(
+            Dependent(entry["name"], entry["node"], Readiness.NOT_READY, no_etcd),
+            entry["required"],
+            entry["unknown"],
+        )
         for entry in args["dependents"]
     ]
     waiting = [watch for watch in watches if watch.required or _can_serve(state, watch.latest.node)]
@@ -215,5 +222,10 @@ def _wait(args: Args, context: Context) -> str:
     broken = [watch.latest for watch in watches if not watch.latest.is_ready]
     results = [f"{labels(ready)} is ready"] if ready else []
     results += [f"warning: {dependent.sentence()}" for dependent in broken]
-    next_steps = [f"run `etcdtui diagnose`, because {dependent.sentence()}" for dependent in broken]
+    next_steps = [
+        f"check that {dependent.label} works"
+        if dependent.readiness is Readiness.UNKNOWN
+        else f"run `etcdtui diagnose`, because {dependent.sentence()}"
+        for dependent in broken
+    ]
     return Changed("; ".join(results), {NEXT_STEPS: next_steps})

@@ -152,6 +152,8 @@ def test_check_that_is_denied_during_startup_is_retried(clock):
     unknown, step = replace(READY, readiness=Readiness.UNKNOWN), dependents.wait_step([CRASHED])
     assert run(step, Provider(lambda _: unknown if clock.now < 8 else READY)) == "api on n1 is ready"
     assert run(step, Provider(lambda _: unknown)) == "warning: api on n1 could not be checked"
+    began, result = clock.now, run(dependents.wait_step([unknown]), Provider(lambda _: unknown))
+    assert (clock.now, result.args["next_steps"]) == (began, ["check that api on n1 works"])
 
 
 def test_wait_continues_while_there_is_progress(clock):
