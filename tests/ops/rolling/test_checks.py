@@ -12,6 +12,7 @@ import pytest
 from etcdtui.errors import DeadlineExceeded, NotOffered, Refused, Unreachable
 from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState, State
 from etcdtui.model.quorum import TRANSFER_LAG
+from etcdtui.ops import registry  # noqa: F401  # registers the executors
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
