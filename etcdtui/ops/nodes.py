@@ -10,13 +10,12 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, Sta
 from etcdtui.model.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan, target
-from etcdtui.ops.engine.data_checks import StartCheck, check_start, check_votes
+from etcdtui.ops.engine.data_checks import StartCheck, awaits_kubelet, check_start, check_votes
 from etcdtui.ops.engine.executors import killable, startable
 from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, RestartsInPlace, StartStop
-from etcdtui.providers.capabilities import has_hosts
 from etcdtui.providers.orchestrated import Orchestrated
 
 DOWN_TIMEOUT = 15.0
@@ -268,9 +267,7 @@ def start_sentence(state: ClusterState, starting: list[Node]) -> str:
 
 def plan_start_node(request: Request) -> Plan:
     row, node = target(request, "start")
-    # A static pod without a process waits for the kubelet, whose back-off a start ends.
-    is_waiting = node.run_state is RunState.STARTING and node.pid is None and has_hosts(request.provider)
-    is_waiting = is_waiting and restarts_in_place(request.provider, node)
+    is_waiting = awaits_kubelet(request.provider, node)
     if node.run_state.has_process and not is_waiting:
         raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
     check = check_start(request.provider, request.state, node.name)

@@ -10,7 +10,13 @@ from etcdtui.model.cluster import Node
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
-from etcdtui.ops.engine.data_checks import StartCheck, check_start, data_without_leader, quorum_to_elect
+from etcdtui.ops.engine.data_checks import (
+    StartCheck,
+    awaits_kubelet,
+    check_start,
+    data_without_leader,
+    quorum_to_elect,
+)
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.nodes import START_TIMEOUT, can_start, start_all_step, start_sentence, start_step, with_data
 from etcdtui.providers.data_dir import Gap, StoredData, find_gap, newest
@@ -24,7 +30,8 @@ def plan_start_all(request: Request) -> Plan:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
     # The nodes of removed members stay stopped.
     removed = {r.node.name for r in state.rows if r.node and not r.member} if state.members_known else ()
-    down = [node for node in state.nodes if not node.run_state.has_process and node.name not in removed]
+    wanted = [node for node in state.nodes if node.name not in removed]
+    down = [n for n in wanted if not n.run_state.has_process or awaits_kubelet(request.provider, n)]
     if not down:
         raise AlreadyDone(f"{sanitize(state.name)}: all nodes are already running")
     if isinstance(request.provider, Orchestrated):

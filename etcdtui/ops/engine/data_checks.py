@@ -19,7 +19,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.last_seen import LastSeen, last_seen
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
-from etcdtui.providers.base import Provider
+from etcdtui.providers.base import Provider, RestartsInPlace
 from etcdtui.providers.capabilities import DataInspectable, HasHosts, has_hosts, managed
 from etcdtui.providers.data_dir import StoredData, find_gap, newest, stored_cluster_id
 from etcdtui.providers.node_config import HasNodeConfig
@@ -161,6 +161,13 @@ def check_removal(state: ClusterState, row: EndpointRow) -> tuple[Check, ...]:
     return (Check("data-is-newer", {**args, "loses_data": is_lost}),)
 
 
+def awaits_kubelet(provider: Provider, node: Node) -> bool:
+    """Return whether a static pod has its manifest but no process. A start ends the kubelet's back-off."""
+    if node.run_state is not RunState.STARTING or node.pid is not None or not has_hosts(provider):
+        return False
+    return isinstance(provider, RestartsInPlace) and bool(provider.describe_restart(node.name))
+
+
 def check_start(provider: Provider, state: ClusterState, name: str) -> StartCheck:
     """Check whether a node can safely start as its previous member. Raises ProviderError.
 
@@ -170,7 +177,7 @@ def check_start(provider: Provider, state: ClusterState, name: str) -> StartChec
     if not isinstance(provider, DataInspectable) or node is None:
         return StartCheck(name)
     unknown = node.run_state is RunState.UNKNOWN
-    if not unknown and not node.run_state.has_ended:
+    if not (unknown or node.run_state.has_ended or awaits_kubelet(provider, node)):
         return StartCheck(name)
     try:
         held = provider.inspect_data(name)

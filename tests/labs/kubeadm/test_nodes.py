@@ -109,6 +109,24 @@ def test_etcd_is_left_running_if_the_kubelet_could_not_start_it(cluster, cli):
 
 
 @sizes(1)
+def test_pod_is_not_started_without_its_data(cluster, cli):
+    """With kubeadm's flags, etcd would found an empty cluster."""
+    n1 = cluster["n1"]
+    cli.done("status", "prod")
+    n1.run("mv", "/var/lib/etcd/member", "/root")
+    assert "has no member data" in cli("restart", "n1", *OVERRIDE).stderr
+    n1.run("sh", "-c", "systemctl stop kubelet; pkill -KILL -x etcd")
+    for command in ("start", "restart"):
+        refused = cli(command, "n1", *OVERRIDE)
+        assert refused.returncode and "data" in refused.stderr.splitlines()[-1], refused.stderr
+    assert not pid(n1, "etcd") and not n1.run("ls", "/var/lib/etcd")
+
+    n1.run("mv", "/root/member", "/var/lib/etcd")
+    cli.done("start-all", *YES)
+    cluster.assert_works()
+
+
+@sizes(1)
 def test_restore_follows_a_volume_that_was_moved_by_hand(cluster, cli, tmp_path):
     """Kubernetes' manual restore changes the volume's host path, and leaves --data-dir as it is."""
     n1, snapshot = cluster["n1"], str(tmp_path / "backup.db")

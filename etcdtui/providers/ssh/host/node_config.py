@@ -109,7 +109,14 @@ def read_config(host: Host) -> NodeConfig:
     items += [("address", address) for address in addresses]
     if argv and argv[0].startswith("/"):
         items.append(("binary", argv[0]))
-    if not is_contained and process is not None and (data_dir := settings.get("data-dir")):
+    # Without a process, the paths of a container cannot be resolved on the host.
+    paths_are_known = not is_contained or (process is not None and host.shell.has_passwordless_root())
+    if (
+        paths_are_known
+        and not service.contained
+        and process is not None
+        and (data_dir := settings.get("data-dir"))
+    ):
         items.append(("data", posixpath.join(data_dir, "member")))
     unit_files = f"{probe.unit.get('FragmentPath', '')} {probe.unit.get('DropInPaths', '')}".split()
     sources = [*texts, *(unit_files if is_unit else ()), *paths.values()]
@@ -126,8 +133,6 @@ def read_config(host: Host) -> NodeConfig:
     sections = [text.partition("\n") for text in f"\n{checked(result, host.name).text}".split("\n@ ")[1:]]
     if len(sections) != len(items):
         raise NodeError(f"{host.name}: unexpected output while reading etcd's files")
-    # Without a process, the paths of a container cannot be resolved on the host.
-    paths_are_known = not is_contained or (process is not None and host.shell.has_passwordless_root())
     files = {
         name: tls_file(path, status, text, paths_are_known)
         for (name, path), (status, _, text) in zip(paths.items(), sections, strict=False)

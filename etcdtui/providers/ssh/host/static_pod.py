@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 from etcdtui.errors import NodeError
 from etcdtui.model.advertised import parse_ip
 from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host import kubelet
@@ -106,6 +107,12 @@ class StaticPod:
         if host.probe(full=True).manifest != "present":
             raise NodeError(
                 f"{host.name}: {self._manifest} is missing, so etcd would not start again", "put it back"
+            )
+        wal = host.etcd.wal_dir or f"{host.etcd.data_dir}/member/wal"
+        if host.etcd.data_dir.startswith("/") and host.shell.sudo(["test", "-d", wal]).code:
+            problem = f"{host.name}: {sanitize(wal, 200)} is missing, so etcd would start without its data"
+            raise NodeError(
+                problem, "save a snapshot if it still responds; then replace the member or restore"
             )
         unit = kubelet.require_working(host)
         before, process = kubelet.read_pods(host, ("etcd",)), self._process()
