@@ -118,8 +118,8 @@ def _with_reset(
     if not restartable or any(step.verb == RESET for step in (steps if start < len(done) else plan.steps)):
         return plan
     if start == replaced + 1 and steps[replaced].args.get("staged"):
-        # Moving the data into place takes about as long as the restart, so let them overlap.
-        start = replaced
+        # On a single node, swapping the data takes about as long as the restart, so let them overlap.
+        start = next((at for at in range(replaced) if steps[at].verb == "data.shelve"), replaced)
     return _insert(plan, max(0, start - len(done)), reset_step(provider, restartable))
 
 

@@ -196,8 +196,6 @@ class _Run:
     def __post_init__(self) -> None:
         self.state = self.context.state()
         self.idle = stopped_nodes(self.state)
-        self.identified: set[str] = set()
-        """Nodes whose etcd reported one of the plan's clusters right before this run stopped it."""
 
     def all(self, lock: ChangeLock | None) -> Result:
         """Execute the steps in order until all are done or one stops the plan."""
@@ -301,22 +299,12 @@ class _Run:
                 self._refuse(step, verdict.reason)
         if self.lock is not None and (lost := self.lock.check(self.state)):
             self._refuse(step, lost)
-        if foreign := self._foreign_data(step):
+        if foreign := foreign_data(self.context.provider, self.plan, step, self.state):
             self._refuse(step, foreign)
         checks = guards.step_checks(self.plan, self.index)
         if not self.index:
             checks = (*guards.state_checks(self.plan, self.state), *checks)
         return [v for c in checks if not (v := guards.evaluate(c, self.state)).ok]
-
-    def _foreign_data(self, step: Step) -> str:
-        """Call `foreign_data`, unless etcd has just identified the data. Reading it prolongs the outage."""
-        name = step.args.get("node", "")
-        row = self.state.row_of_node(name) if step.verb == "node.stop" else None
-        if row and (status := row.reading.answer) and status.cluster_id in self.plan.clusters:
-            self.identified.add(name)
-        if step.verb == "data.shelve" and name in self.identified:
-            return ""
-        return foreign_data(self.context.provider, self.plan, step, self.state)
 
     def _refuse_or_override(self, step: Step, refused: list[guards.Verdict]) -> None:
         """Stop the plan, unless the operator has overridden these guards or accepted the loss of data."""

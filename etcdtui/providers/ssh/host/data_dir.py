@@ -6,6 +6,7 @@ import json
 import posixpath
 import shlex
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -90,7 +91,7 @@ if [ "$bump" != 0 ] && "$tool" snapshot restore --help 2>&1 | grep -q -- --bump-
     set -- "$@" --bump-revision "$bump" --mark-compacted
 fi
 "$tool" snapshot restore "$file" --data-dir "$part" "$@" >&2 || { rm -rf -- "$part"; exit 1; }
-echo "$tool" > "$part/$token"
+echo "$tool" > "$part/$token" && echo "$part"
 """
 _USE_STAGED = r"""
 set -e
@@ -108,10 +109,16 @@ class DataDir:
 
     def __init__(self, files: Files) -> None:
         self.host, self.files = files.host, files
+        self._staged: tuple[Mapping[str, tuple[int, int]], StoredData] | None = None
+        """The files and the description of the staged data, read before the outage."""
 
     def inspect(self) -> StoredData:
         """Describe the contents of a stopped etcd's data directory. Read-only."""
-        return inspect(self.host.name, self.data_files())
+        files = self.data_files()
+        if (staged := self._staged) is not None and files.list() == staged[0]:
+            self._staged = None
+            return replace(staged[1], path=files.path)
+        return inspect(self.host.name, files)
 
     def data_files(self) -> ShellFiles:
         """Return read-only access to the database and the WAL."""
@@ -262,8 +269,10 @@ class DataDir:
         path = self.files.upload(Path(snapshot), f"{RECORDS}/snapshot-{digest[:16]}.db", digest, report)
         flags = restore_flags(host.member_name, members, token)
         given = (*tool_arguments(host), data, token, path, str(bump), *flags)
-        self._run(f"{_TOOL}shift 2{_PART}{_STAGE}", *given, timeout=RESTORE_TIMEOUT)
+        part = self._run(f"{_TOOL}shift 2{_PART}{_STAGE}", *given, timeout=RESTORE_TIMEOUT)
         host.shell.run(["rm", "-f", "--", path])
+        staged = ShellFiles(part, lambda argv: self.files.run(argv).out)
+        self._staged = staged.list(), inspect(host.name, staged)
         return f"{host.name}: the restored data is ready"
 
     def unstage(self) -> str:

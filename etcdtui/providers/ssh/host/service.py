@@ -154,7 +154,9 @@ class Service:
         # A static pod without a process may be waiting for the kubelet's back-off.
         if state.has_process and (pid is not None or not self.is_static_pod):
             return f"{host.name}: already running ({detail})"
-        if host.probe(full=True).data == "absent" and not is_configured(host.configured):
+        # A static pod's start command depends on nothing that a full probe reads, and the API is down now.
+        is_known = self.is_static_pod and host.probe(PROBE_WAIT).data == "present"
+        if not is_known and host.probe(full=True).data == "absent" and not is_configured(host.configured):
             raise NodeError(
                 f"{host.name}: {host.etcd.data_dir} is missing: the member would start without its data",
                 "if that is intended, set `unit`, `manifest` or `pid_file` in the profile",

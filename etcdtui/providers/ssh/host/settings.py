@@ -388,6 +388,8 @@ def change_settings(files: Files, before: Source, changes: Changes) -> None:
     """Change the settings of a stopped node for its next start. Raises NodeError or GuardRefused."""
     host = files.host
     host.require(Action.CONFIGURE)
+    merged: dict[str, str | None] = {**host.etcd.settings, **changes}
+    settings = {name: value for name, value in merged.items() if value is not None}
     if before.manager is ServiceManager.PROCESS and not before.config_file:
         if host.configured.command:
             raise NodeError(f"{host.name}: its command line is set in the profile", "change it there")
@@ -395,8 +397,6 @@ def change_settings(files: Files, before: Source, changes: Changes) -> None:
         # The ETCD_* variables are now flags, and etcd refuses to start if both are set.
         env = {key: value for key, value in host.etcd.env.items() if not key.startswith("ETCD_")}
         host.keep_command(argv, host.etcd.log_file, host.etcd.uid, env=env)
-        merged: dict[str, str | None] = {**host.etcd.settings, **changes}
-        settings = {name: value for name, value in merged.items() if value is not None}
         host.forget(replace(host.etcd, argv=tuple(argv), settings=settings, env=env))
     else:
         if FORCE_NEW_CLUSTER in before.manifest_text:
@@ -406,7 +406,11 @@ def change_settings(files: Files, before: Source, changes: Changes) -> None:
             files.write(path, text)
         if before.manager is ServiceManager.SYSTEMD:
             files.run(["systemctl", "daemon-reload"])
-        host.refresh(host.etcd)
+        # A restore changes these during an outage. They do not affect the detection of a static pod.
+        if before.manifest_text and all(name.startswith("initial-cluster") for name in changes):
+            host.etcd = replace(host.etcd, settings=settings)
+        else:
+            host.refresh(host.etcd)
 
 
 def owner(files: Files, source: Source) -> str:
