@@ -4,6 +4,7 @@ import base64
 import json
 import re
 import shlex
+import signal
 import subprocess
 import sys
 
@@ -34,6 +35,7 @@ def renew_for(cluster, period):
         )
         node.run("kubeadm", "certs", "renew", "all", "--config", "/root/short.yaml", timeout=120)
         node.run("install", "-D", "-m600", ADMIN, "/root/.kube/config")
+        node.run("sh", "-c", f"install -D -m600 -o op {ADMIN} ~op/.kube/config")
 
     cluster.on_all(renew)
 
@@ -89,6 +91,7 @@ def test_fix_of_the_diagnosis_ends_the_outage_after_one_year(cluster, cli, state
     assert "~/.kube/config" in follow_the_only_fix(cli)
     cluster.assert_works()
     cluster.on_all(lambda node: node.run("kubectl", "--kubeconfig=/root/.kube/config", "get", "nodes"))
+    cluster.on_all(lambda node: node.run("su", "-l", "op", "-c", "kubectl --cache-dir= get nodes"))
     assert_components_work(cluster)
     assert not problems(cli)
 
@@ -135,8 +138,9 @@ def test_interrupted_renewal_can_be_undone(cluster, cli):
     with subprocess.Popen(
         argv, env=cli.environ(), text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT
     ) as process:
-        assert any("restart the control plane" in line for line in process.stdout)
-        process.kill()
+        assert any("kill -TERM" in line for line in process.stdout)
+        process.send_signal(signal.SIGINT)
+        print(process.stdout.read())
     assert node.run("sha1sum", ADMIN) not in before
     (plan,) = json.loads(cli("plans", "prod", "-o", "json").stdout)
     cli.done("undo", plan["id"], "prod", "--yes")
