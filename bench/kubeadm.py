@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import random
 import shutil
 import sys
 import tempfile
@@ -49,7 +50,8 @@ def _outage(cluster: Kubeadm, procedure: Callable[[], object]) -> float:
     """Return the seconds during which reads fail."""
     # A new kubelet has no back-off from the previous round, like one whose pods have run for ten minutes.
     cluster["n1"].run("systemctl", "restart", "kubelet")
-    time.sleep(10)
+    # The kubelet lists its containers once a second, so vary the phase.
+    time.sleep(8 + random.random())
     with watched(cluster, READ, interval=0.05, timeout=1) as api:
         time.sleep(0.5)
         procedure()

@@ -29,6 +29,16 @@ from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
 _FAMILIES = {"inet": socket.AF_INET, "inet6": socket.AF_INET6}
 
 
+class _QuickAckSocket(socket.socket):
+    """A jump host's sshd uses Nagle's algorithm, so each delayed ACK would hold its next packet for 40 ms."""
+
+    def recv(self, size: int, flags: int = 0, /) -> bytes:
+        # The option exists only on Linux, and the kernel clears it again.
+        with contextlib.suppress(AttributeError, OSError):
+            self.setsockopt(socket.IPPROTO_TCP, socket.TCP_QUICKACK, 1)
+        return super().recv(size, flags)
+
+
 def dial(hop: Hop) -> socket.socket:
     """Connect to the first reachable address of a host. Raises OSError."""
     problem = OSError(errno.EADDRNOTAVAIL, "no address")
@@ -40,7 +50,7 @@ def dial(hop: Hop) -> socket.socket:
             raise OSError(errno.EADDRNOTAVAIL, f"no address for AddressFamily {hop.family}") from None
         raise
     for kind, _, _, _, address in addresses:
-        sock = socket.socket(kind, socket.SOCK_STREAM)
+        sock = _QuickAckSocket(kind, socket.SOCK_STREAM)
         try:
             sock.settimeout(hop.connect_timeout)
             if hop.bind_address or hop.bind_interface:

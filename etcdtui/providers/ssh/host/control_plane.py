@@ -105,10 +105,11 @@ class ControlPlane:
         """Kill the components that have cached etcd's data. Without etcd, they have nothing to finish."""
         host = self._host
         host.shell.unlock()
-        if unit := self._unit():
+        pods = kubelet.read_pods(host, COMPONENTS)
+        if not pods.is_running(API_SERVER) and (unit := self._unit()):
             checked(host.shell.sudo(["sh", "-c", _reset_command(unit)]), host.name)
             return f"{host.name}: restarting {unit}"
-        old = kubelet.read_pods(host, COMPONENTS).pids
+        old = pods.pids
         kubelet.send_signal(host, "KILL", old)
         self._restart_kubelet()
 

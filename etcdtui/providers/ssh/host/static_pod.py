@@ -23,7 +23,7 @@ from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.log import Log
 from etcdtui.providers.ssh.host.probe import Process, stopped_manifest
 
-POLL = 0.1
+POLL = 0.05
 FAILURE_WINDOW = 1.5
 """Seconds to watch a newly started etcd for an immediate failure."""
 TEARDOWN_TIME = 2.0
@@ -198,5 +198,4 @@ class StaticPod:
             raise NodeError(
                 f"{host.name}: etcd exited right after starting" + (f": {reason}" if reason else "")
             )
-        host.probe(full=True)
         return f" (pid {process.pid}){note}"
