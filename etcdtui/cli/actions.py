@@ -177,6 +177,7 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
         return _stopped(args, session, plan, stop, stopped)
     if result.outcome is Outcome.DONE and plan.steps and not result.steps_done:
         raise AlreadyDone(result.message)
+    result = dataclasses.replace(result, next_steps=tuple(_for_target(args, t) for t in result.next_steps))
     if result.can_resume:
         result = _with_resume_command(args, result)
     if args.output == "json":
@@ -193,7 +194,7 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
     elif result.outcome is Outcome.DONE:
         print(
             f"done: {sanitize(result.message)}",
-            *(f"next: {with_target(task)}" for task in result.next_steps),
+            *(f"next: {task}" for task in result.next_steps),
             sep="\n",
         )
     if result.outcome is not Outcome.DONE:
@@ -201,6 +202,12 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
     if result.outcome is Outcome.CANCELLED and stop.number:
         return exit_codes.after_signal(stop.number)
     return exit_codes.OF_OUTCOME[result.outcome]
+
+
+def _for_target(args: argparse.Namespace, task: str) -> str:
+    """Make the command in a task select the same cluster as the running command."""
+    target = "".join(f" {shlex.quote(word)}" for word in target_arguments(args))
+    return with_target(task).replace(" PROFILE`", f"{sanitize(target)}`")
 
 
 def _with_resume_command(args: argparse.Namespace, result: Result) -> Result:

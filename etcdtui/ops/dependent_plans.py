@@ -141,7 +141,7 @@ def _after_rebuild(
         return
     archived = {step.args["node"] for step in plan.steps if step.verb == "data.shelve"}
     if stopped := [dependent for dependent in dependents if dependent.node in archived - started]:
-        scale = f"etcdtui scale {len(archived)} {sanitize(state.name)}"
+        scale = f"etcdtui scale {len(archived)} PROFILE"
         yield f"{labels(stopped)} has no etcd member now; add the members again with `{scale}`"
     lost = [row for row in state.rows if (row.node.unreachable if row.node else row.member)]
     yield from provider.tasks_after_rebuild(min(started), [sanitize(row.name) for row in lost])

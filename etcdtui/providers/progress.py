@@ -1,4 +1,4 @@
-"""Lets a provider report what it is waiting for to the plan step that called it."""
+"""Lets a provider report its progress to the plan step that called it."""
 
 from __future__ import annotations
 

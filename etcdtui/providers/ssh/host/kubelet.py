@@ -25,15 +25,15 @@ from etcdtui.providers.ssh.host.probe import Process, parse_probe
 
 RESTART = "systemctl restart kubelet"
 POLL = 0.25
-REACTION_TIME = 3.0
+REACTION_TIMEOUT = 3.0
 """Seconds within which a kubelet starts a container, unless it is blocked or backs off."""
 STARTUP_TIME = 8.0
-"""Like `REACTION_TIME`, counted from the start of the kubelet itself."""
+"""Like `REACTION_TIMEOUT`, counted from the start of the kubelet itself."""
 START_TIMEOUT = 330.0
 """Seconds to wait for a running kubelet. This outlasts its longest back-off, and most image pulls."""
 GRACE_PERIOD = 5.0
 """Seconds between SIGTERM and SIGKILL. An API server would wait a minute for its watchers."""
-BACK_OFF_RESET = 600.0
+BACK_OFF_TTL = 600.0
 """Seconds after which the kubelet forgets that it has restarted a container."""
 _COMM_LENGTH = 15
 
@@ -90,7 +90,7 @@ class Unit:
 
     @property
     def reaction_time(self) -> float:
-        return max(REACTION_TIME, STARTUP_TIME - self.age) if self.is_new else REACTION_TIME
+        return max(REACTION_TIMEOUT, STARTUP_TIME - self.age) if self.is_new else REACTION_TIMEOUT
 
     @property
     def can_restart(self) -> bool:
@@ -154,7 +154,7 @@ class Run(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Pods:
-    """The containers of some static pods, each named after its program."""
+    """The containers of some static pods, each named after its binary."""
 
     processes: tuple[Process, ...]
     runs: frozenset[Run]
@@ -166,8 +166,8 @@ class Pods:
         return any(run.program == program for run in self.runs - before.runs)
 
     def will_back_off(self, unit: Unit, *programs: str) -> bool:
-        """Return whether the kubelet has restarted one of the programs recently. This only saves a wait."""
-        since = unit.now - min(unit.age, BACK_OFF_RESET)
+        """Return whether the kubelet has restarted one of these containers recently. This only saves a wait."""
+        since = unit.now - min(unit.age, BACK_OFF_TTL)
         return any(run.program in programs and run.is_restart and run.started > since for run in self.runs)
 
     @property

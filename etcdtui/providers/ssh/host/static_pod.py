@@ -26,7 +26,7 @@ from etcdtui.providers.ssh.host.probe import Process, stopped_manifest
 POLL = 0.05
 FAILURE_WINDOW = 1.5
 """Seconds to watch a newly started etcd for an immediate failure."""
-TEARDOWN_TIME = 2.0
+TEARDOWN_TIMEOUT = 2.0
 """Seconds within which the kubelet removes the rest of a pod after etcd has exited."""
 
 _MOVE = """
@@ -133,7 +133,7 @@ class StaticPod:
         if process is not None:
             self._terminate(process, timeout)
         # The kubelet may have ignored the removal, or may be blocked in the middle of starting the container.
-        if process is None or not wait_until(lambda: self._is_pod_gone(process), TEARDOWN_TIME, POLL):
+        if process is None or not wait_until(lambda: self._is_pod_gone(process), TEARDOWN_TIMEOUT, POLL):
             if kubelet.read_unit(host).is_running and kubelet.restart_kubelet(host):
                 note = "; restarted the kubelet, so that it drops the pod"
             # The runtime completes a start that the kubelet has already requested.
