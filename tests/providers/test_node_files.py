@@ -16,7 +16,7 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
-from etcdtui.providers.ssh.host import service
+from etcdtui.providers.ssh.host import static_pod
 from etcdtui.providers.ssh.host.files import Files, InstallRecord
 
 KEY = b"-----BEGIN PRIVATE KEY-----\n\x00\xff"
@@ -133,8 +133,8 @@ def test_symlinked_manifest_survives_stop_and_start(tmp_path):
     real.chmod(0o640)
     link.parent.mkdir()
     link.symlink_to("../site.yaml")
-    run(service._move(str(link), service.stopped_manifest(str(link))).argv)
+    run(["sh", "-c", static_pod._MOVE, "sh", str(link), static_pod.stopped_manifest(str(link))])
     assert not list(link.parent.iterdir())
-    run(service._move(service.stopped_manifest(str(link)), str(link)).argv)
+    run(["sh", "-c", static_pod._MOVE, "sh", static_pod.stopped_manifest(str(link)), str(link)])
     assert str(link.readlink()) == "../site.yaml"
     assert (real.read_text(), real.stat().st_mode & 0o777) == ("- etcd\n", 0o640)

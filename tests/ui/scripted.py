@@ -237,6 +237,7 @@ class ScriptedSession(Session):
     history: History | None = None
     prometheus: str = ""
     waited: bool = False
+    provider: Any = None
 
     def __post_init__(self) -> None:
         self._latest = self.first

@@ -100,7 +100,7 @@ def test_snapshots_of_a_busy_cluster_match_etcdutl_and_restore(any_s3, cli, tmp_
                 "restore", location, "demo", "--identity", str(identity), "--yes", "--override", "demo"
             )
             assert done.returncode == 0, done.stdout + done.stderr
-            assert f"hold {record.keys:,} keys, the same as the snapshot".replace(
+            assert f"holds {record.keys:,} keys, the same as the snapshot".replace(
                 ",", ""
             ) in done.stdout.replace(",", "")
         assert revisions == sorted(set(revisions)), "the writer must have been writing"

@@ -43,7 +43,7 @@ def test_stale_origin_file_does_not_fail_the_restore(tmp_path: Path) -> None:
         etcdctl(provider, "put", "two", "2")
         etcdctl(provider, "snapshot", "save", str(file))
         result = done(do(session, "restore", override="demo", snapshot=str(file)))
-        assert "hold 2 keys" in result.message
+        assert "holds 2 keys" in result.message
 
 
 def test_copy_of_a_stopped_members_database_is_restored(
