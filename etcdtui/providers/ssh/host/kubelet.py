@@ -166,7 +166,7 @@ class Pods:
         return any(run.program == program for run in self.runs - before.runs)
 
     def will_back_off(self, unit: Unit, *programs: str) -> bool:
-        """Return whether the kubelet has restarted one of these containers recently. This only saves a wait."""
+        """Return whether the kubelet has restarted one of the containers recently. This only saves a wait."""
         since = unit.now - min(unit.age, BACK_OFF_TTL)
         return any(run.program in programs and run.is_restart and run.started > since for run in self.runs)
 
