@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+from dataclasses import replace
 from pathlib import Path
 
 from etcdtui.errors import GuardRefused
@@ -39,6 +40,12 @@ def plan_within_reach(action: Action, request: Request) -> Plan:
         if step.verb == "snapshot.check":
             snapshot = Path(step.args.get("copy_of") or step.args["path"])
             provider.require_hosts(state, name, former=_peer_urls_in(snapshot))
+    if action.id == "restore" and len(provider.hosts()) == 1:
+        # A member that has lost its data knows no others, and the snapshot may be older than they are.
+        warning = (
+            "warning: no other member was found. If there are others, add --ssh, or the cluster is split"
+        )
+        return replace(plan, consequences=(*plan.consequences, warning))
     return plan
 
 
