@@ -80,8 +80,8 @@ for stat in /proc/[0-9]*/stat; do
     echo "$p ${20} $(cut -d. -f1 /proc/uptime) $(getconf CLK_TCK) ${group##*:} $called"
 done
 """
-_ETCDS = {"etcd", "conmon", "docker", "ctr", "nerdctl", "podman", "containerd-shim"}
-"""Processes that may change: etcd and its container runtime helpers."""
+_ETCDS = {"etcd", "conmon", "docker", "ctr", "nerdctl", "podman", "containerd-shim", "kubelet"}
+"""Processes that may change: etcd, its container runtime helpers, and the kubelet, as the review shows."""
 
 
 Console = Callable[[], AbstractContextManager[Seen]]
