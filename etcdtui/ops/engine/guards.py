@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import QuorumStatus, after_losing, is_responding, quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.engine.plan import Args, Check, Plan, Step, with_guard
 
 MAX_STATUS_AGE = 5.0
 """A status older than this many seconds (or two refreshes, if longer) no longer proves a member healthy."""
@@ -152,8 +152,8 @@ def record_timeout(plan: Plan, state: ClusterState) -> Plan:
     """Guard a plan that was made from an incomplete state. Results that arrive later do not correct it."""
     if not _needs_settled_guard(plan, state):
         return plan
-    first, check = plan.steps[0], Check("settled", {"timeout": state.timeout_sentence()})
-    return replace(plan, steps=(replace(first, guards=(check, *first.guards)), *plan.steps[1:]))
+    check = Check("settled", {"timeout": state.timeout_sentence()})
+    return replace(plan, steps=with_guard(plan.steps, check))
 
 
 @guard("settled")
