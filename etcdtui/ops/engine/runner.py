@@ -52,6 +52,7 @@ from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.resume import archive_task
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import CheckResult, run_check
+from etcdtui.providers.owned import HasOwner
 from etcdtui.providers.timeouts import extended_timeouts
 
 _mutex = threading.Lock()
@@ -157,7 +158,8 @@ def run(
             log = PlanLog(plan, context, store)
             stop = cancel or threading.Event()
             run = _Run(plan, context, log, override, progress, stop, executors, accept_data_loss)
-            return log.end(run.all(None if only_reads(plan.steps) else lock))
+            result = run.all(None if only_reads(plan.steps) else lock)
+            return log.end(replace(result, next_steps=(*result.next_steps, *run.owner_tasks)))
     except GuardRefused as error:
         return Result(plan, Outcome.REFUSED, str(error))
 
@@ -192,6 +194,8 @@ class _Run:
     accept_data_loss: bool = False
     lock: HeldLock | None = None
     index: int = 0
+    has_begun: bool = False
+    owner_tasks: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
         self.state = self.context.state()
@@ -205,10 +209,13 @@ class _Run:
             self.log.write(Phase.PLAN, before=self.state)
             typed = self.override is not None
             with held(lock, self.plan, self.context, self._note_lock, overridden=typed) as self.lock:
-                for index in range(len(self.plan.steps)):
-                    self.index = index
-                    # Reread the step from self.plan, because an earlier step may have filled in a member ID.
-                    results.append(self._step(self.plan.steps[index]))
+                try:
+                    for index in range(len(self.plan.steps)):
+                        self.index = index
+                        # Reread the step, because an earlier step may have filled in a member ID.
+                        results.append(self._step(self.plan.steps[index]))
+                finally:
+                    self._end_plan()
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
             return Result(self.plan, Outcome.REFUSED, str(error), overridable=error.overridable)
@@ -227,6 +234,19 @@ class _Run:
             return Result(self.plan, Outcome.FAILED, text + self._stopped_now(text), self.index)
         return _success(self.plan, results)
 
+    def _end_plan(self) -> None:
+        """Let the provider revert its temporary changes. A failure does not change the plan's outcome."""
+        provider = self.context.provider
+        if not self.has_begun or only_reads(self.plan.steps) or not isinstance(provider, HasOwner):
+            return
+        try:
+            with extended_timeouts():
+                self.owner_tasks = provider.end_plan()
+        except EtcdtuiError as error:
+            self.owner_tasks = (
+                f"run `etcdtui diagnose`, because the cleanup failed: {sanitize(str(error))}",
+            )
+
     def _note_lock(self, text: str) -> None:
         self.log.write(Phase.LOCK, result=text)
 
@@ -244,6 +264,7 @@ class _Run:
         self._check_cancel(step)
         before = self.state
         self.log.write(Phase.BEGIN, self.index, before=before)
+        self.has_begun = True
         outcome, text = self._run_step(step)
         try:
             self.log.write(

@@ -534,6 +534,10 @@ class KubeProvider(KubePods):
             findings if read_only or self._reader is None else (*findings, *self.data_dir.restore_findings())
         )
 
+    def end_plan(self) -> tuple[str, ...]:
+        """See `HasOwner.end_plan`."""
+        return ()
+
     def resize_remark(self, members: int) -> str:
         """Return a note about other managers of the StatefulSet.
 

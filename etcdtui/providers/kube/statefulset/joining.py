@@ -17,7 +17,6 @@ from etcdtui.model.settings.setting import variable_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
@@ -236,9 +235,7 @@ class Joining:
         if change.container:
             containers = [{"name": self._client.state().etcd.container, **change.container}]
             # Running pods need no restart, because etcd reads these settings only when it has no data.
-            strategy = {"type": "OnDelete", "rollingUpdate": None}
-            spec = {"updateStrategy": strategy, "template": {"spec": {"containers": containers}}}
-            reader.api.patch(reader.set_path, {"spec": spec}, kind=STRATEGIC_PATCH)
+            self._client.patch_template({"spec": {"containers": containers}})
         reader.invalidate()
         return f"configured {change.sentence()} to {purpose}"
 

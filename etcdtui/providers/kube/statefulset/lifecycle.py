@@ -13,7 +13,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.versions import version_key
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError
+from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.provider_base import (
     POD_TERMINATION_GRACE,
@@ -426,8 +426,7 @@ class Lifecycle:
         image = self._image(etcd, version)
         if etcd.image == image and etcd.on_delete:
             return f"{node}: StatefulSet {etcd.name} already uses {image}"
-        reader.api.patch(reader.set_path, self._switch(etcd, version), kind=STRATEGIC_PATCH)
-        reader.invalidate()
+        self._client.patch_template(self._switch(etcd, version)["spec"]["template"])
         return f"{node}: StatefulSet {etcd.name} now uses {image}"
 
     def describe_upgrade(self, node: str, version: str) -> str:

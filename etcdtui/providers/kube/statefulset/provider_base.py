@@ -16,15 +16,16 @@ from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.model.cluster import Node
 from etcdtui.polling import attempts
 from etcdtui.providers.base import LoggedIn
-from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, ApiError
 from etcdtui.providers.kube.connection.permissions import Permission, missing_permissions
 from etcdtui.providers.kube.connection.port_forward import PortForwards
 from etcdtui.providers.kube.connection.websocket import Container
 from etcdtui.providers.kube.statefulset.events import KubernetesEvents
 from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
-from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL
+from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL, Json
 from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, run_of
+from etcdtui.providers.kube.statefulset.update_strategy import with_on_delete
 
 POD_TERMINATION_GRACE = 90.0
 """Extra seconds allowed beyond a pod's grace period. A busy kubelet can take more than a minute."""
@@ -39,6 +40,7 @@ PERMISSION_CACHE_TTL = 30.0
 API_PROBE_TIMEOUT = 1.0
 """Timeout in seconds for probing the API server when a member does not respond."""
 ACCESS_REVIEW_TIMEOUT = 3.0
+MAX_PATCH_ATTEMPTS = 5
 
 
 class KubeProviderBase(LoggedIn):
@@ -211,6 +213,32 @@ class KubeProviderBase(LoggedIn):
                 )
             if not left:
                 return
+
+    def patch_template(self, template: Json, annotations: Json | None = None) -> None:
+        """Change the pod template without a rollout. `end_plan` restores the update strategy.
+
+        Args:
+            template: a strategic merge patch for ``spec.template``.
+            annotations: annotations of the StatefulSet to set in the same request.
+        """
+        patch = {"metadata": {"annotations": annotations or {}}, "spec": {"template": template}}
+        self.update_object(self.reader().set_path, lambda data: with_on_delete(data, patch), STRATEGIC_PATCH)
+
+    def update_object(self, path: str, patch_for: Callable[[Json], Json], kind: str = MERGE_PATCH) -> None:
+        """Read an object and send the patch derived from it, if any. Retries after a conflict."""
+        reader = self.reader()
+        for attempts_left in reversed(range(MAX_PATCH_ATTEMPTS)):
+            data = reader.api.get(path)
+            if not (patch := patch_for(data)):
+                return
+            meta = {**patch.get("metadata", {}), "resourceVersion": data["metadata"].get("resourceVersion")}
+            try:
+                reader.api.patch(path, {**patch, "metadata": meta}, kind=kind)
+                break
+            except ApiError as error:
+                if error.status != 409 or not attempts_left:
+                    raise
+        reader.invalidate()
 
     def delete_pod(self, node: str, **options: Any) -> None:
         """Delete a pod, passing `options` as DeleteOptions. Raises NodeError or ApiError."""

@@ -10,6 +10,7 @@ from __future__ import annotations
 import base64
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from etcdtui.errors import NodeError
@@ -19,19 +20,17 @@ from etcdtui.model.settings.config_file import changed_file, load_or_empty
 from etcdtui.model.settings.scripts import changed_script, script_values
 from etcdtui.model.settings.setting import Changes, Setting, variable_of
 from etcdtui.model.settings.values import file_values
-from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.permissions import Permission
 from etcdtui.providers.kube.statefulset.joining import config_maps_of
 from etcdtui.providers.kube.statefulset.node_config import read_config, read_launch
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.resources import POD, command_name_of, command_of, container_of
+from etcdtui.providers.kube.statefulset.resources import POD, Json, command_name_of, command_of, container_of
 from etcdtui.providers.kube.statefulset.trial_start import try_settings
+from etcdtui.providers.kube.statefulset.update_strategy import with_on_delete
 from etcdtui.providers.node_files import FileEdit, require_reviewed
 
-Json = dict[str, Any]
 Contents = Mapping[str, str | None]
 """Text by path or key, in base64 for a Secret. None is a key that does not exist."""
-MAX_PATCH_ATTEMPTS = 5
 _SET = "statefulset"
 _CONTAINER_FIELDS = ("command", "args", "env")
 
@@ -93,18 +92,13 @@ class Reconfiguration:
         change: Callable[[Contents, Contents, Contents], tuple[Contents, Contents]],
     ) -> None:
         """Patch each object with the contents and the backup that `change` derives from the current ones."""
-        reader = self._client.reader()
+
+        def patch_for(kind: str, given: Contents, data: Json) -> Json:
+            new, backup = change(given, _contents(kind, data), _backup(kind, data, backup_id))
+            return _body(kind, data, new, backup, backup_id)
+
         for (kind, name), given in _by_object(contents).items():
-            for attempts_left in reversed(range(MAX_PATCH_ATTEMPTS)):
-                data = reader.api.get(self._url(kind, name))
-                new, backup = change(given, _contents(kind, data), _backup(kind, data, backup_id))
-                try:
-                    reader.api.patch(self._url(kind, name), _body(kind, data, new, backup, backup_id))
-                    break
-                except ApiError as error:
-                    if error.status != 409 or not attempts_left:
-                        raise
-        reader.invalidate()
+            self._client.update_object(self._url(kind, name), partial(patch_for, kind, given))
 
     def _url(self, kind: str, name: str) -> str:
         reader = self._client.reader()
@@ -180,7 +174,7 @@ class Reconfiguration:
 
 
 def _change(
-    fields: Json, files: dict[str, str | None], name: str, value: str | None, *, is_direct: bool
+    fields: dict[str, Any], files: dict[str, str | None], name: str, value: str | None, *, is_direct: bool
 ) -> None:
     """Change one setting wherever it is set: flags, scripts, variables or ConfigMaps. Otherwise add it."""
     words = [*fields["command"], *fields["args"]]
@@ -240,20 +234,17 @@ def _backup(kind: str, data: Json, backup_id: str) -> Contents:
 
 
 def _body(kind: str, data: Json, new: Contents, backup: Contents, backup_id: str) -> Json:
-    """Return a merge patch that fails if the object has changed since it was read."""
-    body: Json = {"metadata": {"resourceVersion": data["metadata"]["resourceVersion"]}}
+    """Return a merge patch that writes the new contents and their backup."""
     if kind == "secret":
         keys: Iterable[str] = {*_backup(kind, data, backup_id), *backup}
         copies = {f"{key}.before-{backup_id}": (backup[key] or "") if key in backup else None for key in keys}
-        return {**body, "data": {**new, **copies}}
+        return {"data": {**new, **copies}}
     saved = json.dumps(backup) if backup else None
-    body["metadata"]["annotations"] = with_format({f"etcdtui/before-{backup_id}": saved})
+    body = {"metadata": {"annotations": with_format({f"etcdtui/before-{backup_id}": saved})}}
     if kind != _SET:
         return {**body, "data": dict(new)}
     if text := new.get("container"):
         own, pod = container_of(data), data["spec"]["template"]["spec"]
         containers = [{**own, **json.loads(text)} if entry == own else entry for entry in pod["containers"]]
-        # A Kubernetes rolling update ignores etcd's health, so pods are replaced only when we delete them.
-        strategy = {"type": "OnDelete", "rollingUpdate": None}
-        body["spec"] = {"updateStrategy": strategy, "template": {"spec": {"containers": containers}}}
+        return with_on_delete(data, {**body, "spec": {"template": {"spec": {"containers": containers}}}})
     return body
