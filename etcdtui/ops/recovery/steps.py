@@ -44,7 +44,9 @@ def pairs_of(request: Request) -> tuple[Pair, ...]:
     if not state.nodes:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
     pairs = tuple((state.row_of_node(node.name), node) for node in state.nodes if not node.unreachable)
-    if state.members_known:
+    # A pod's scripts may have removed its member. That pod starts with the others, so it needs the new data.
+    has_scripts = isinstance(request.provider, Orchestrated) and request.provider.manages_members()
+    if state.members_known and not has_scripts:
         pairs = tuple((row, node) for row, node in pairs if row is not None and row.member is not None)
     if not pairs:
         raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")

@@ -58,7 +58,7 @@ def test_self_managed_statefulset_is_detected_with_its_initial_size() -> None:
 
 
 def test_pod_whose_prestop_hook_removes_its_member_cannot_be_restarted_or_stopped() -> None:
-    """If the scripts define no initial size, as in Bitnami's charts, this applies to every pod."""
+    """If the scripts define no initial size, this applies to every pod."""
     resource = manifest("self-managed")
     assert read_set(resource).moves_from == 3
     container = resource["spec"]["template"]["spec"]["containers"][0]
@@ -66,10 +66,11 @@ def test_pod_whose_prestop_hook_removes_its_member_cannot_be_restarted_or_stoppe
     assert read_set(resource).moves_from == 0
     container["command"], hook = ["/opt/bitnami/scripts/etcd/run.sh"], container.pop("lifecycle")
     assert (read_set(resource).scripted, read_set(resource).moves_from) == (False, None)
-    hook["preStop"]["exec"]["command"] = ["/opt/bitnami/scripts/etcd/prestop.sh"]
+    hook["preStop"]["exec"]["command"] = ["sh", "-c", "etcdctl member remove $ID"]
     container["lifecycle"] = hook
     provider = KubeProvider(KubeProfile(name="test"))
-    provider._state = StatefulSetState(read_set(resource), {"etcd-0": pod()})
+    running = {**pod(), "spec": {"containers": [container]}}
+    provider._state = StatefulSetState(read_set(resource), {"etcd-0": running})
     assert "its preStop script removes its member: stopping is refused" in provider.stop_blocked_reason(
         "etcd-2"
     )

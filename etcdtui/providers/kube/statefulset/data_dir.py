@@ -13,7 +13,7 @@ from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.environment import restorable
 from etcdtui.model.health import Finding
-from etcdtui.model.membership import initial_cluster_flag, restore_flags
+from etcdtui.model.membership import initial_cluster_flag, member_id, restore_flags
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, download, inspect, measure
 from etcdtui.providers.kube.connection.api import ApiError
@@ -29,6 +29,7 @@ from etcdtui.providers.kube.statefulset.helper_pod import (
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
+from etcdtui.providers.kube.statefulset.scripts import MEMBER_ID, REMOVAL_LOG
 from etcdtui.providers.sole_member import COMMIT, commit_arguments, isolation_flags
 
 NOTE = "as-it-started"
@@ -44,6 +45,13 @@ _FENCE = """
 # Keeps an empty node from bootstrapping a new cluster: etcd does not start if `member` is a file.
 fence() { mkdir -p -- "$1" && chmod 700 -- "$1" && [ -d "$1/member" ] || : >"$1/member"; }
 """
+_SCRIPT_FILES = f"""
+# Bitnami's scripts keep facts about the member in these files, so the files move with its data.
+move() {{ [ ! -f "$1/$3" ] || mv -f -- "$1/$3" "$2/$3"; }}
+move_script_files() {{
+    move "$1" "$2" {MEMBER_ID}; move "$1" "$2" new_member_envs; move "$3" "$4" {REMOVAL_LOG}
+}}
+"""
 _PREPARE_ARCHIVE = f"""
 set -e; data=$1 archive=$2
 if [ -d "$data/member" ] && [ -e "$archive/member" ]; then exit {OTHER}; fi
@@ -52,16 +60,17 @@ if [ -e "$archive/{NOTE}" ]; then echo noted; fi
 """
 _ARCHIVE = f"""
 set -e; data=$1 archive=$2
-{_FENCE}{_SYNC}
+{_FENCE}{_SYNC}{_SCRIPT_FILES}
 if [ -d "$data/member" ]; then mv -- "$data/member" "$archive/member"; fi
 if [ "$3" = fence ]; then fence "$data"; fi
+move_script_files "$data" "$archive" "$data/.." "$archive"
 synced "$archive"
 if [ ! -d "$archive/member" ]; then exit {NOTHING}; fi
 """
 _READ_NOTE = f'[ -e "$1/{NOTE}" ] || exit {NOTHING}; cat -- "$1/{NOTE}"'
 _UNARCHIVE = f"""
 set -e; data=$1 archive=$2
-{_SYNC}
+{_SYNC}{_SCRIPT_FILES}
 if [ -d "$archive/member" ]; then
     if [ -d "$data/member" ]; then exit {OTHER}; fi
     if [ ! -d "$data" ]; then
@@ -69,6 +78,7 @@ if [ -d "$archive/member" ]; then
     fi
     rm -f -- "$data/member"; mv -- "$archive/member" "$data/member"
 fi
+move_script_files "$archive" "$data" "$archive" "$data/.."
 synced "$archive"
 # A node that had no data still must not bootstrap a cluster.
 [ -d "$data/member" ] || exit {NOTHING}
@@ -109,6 +119,7 @@ if [ -d "$data" ]; then
 else
     mv -- "$part" "$data"
 fi
+[ -z "$4" ] || echo "$4" >"$data/{MEMBER_ID}"
 synced "$data"
 """
 
@@ -288,6 +299,8 @@ class DataDir:
             if self._client.state().etcd.own_file
             else ""
         )
+        if member := self._stored_member_id(initial_cluster[node], token):
+            edit += f"; echo {member} > {MEMBER_ID}"
         return f"in {self._pods.describe(node)}: {snapshot} > {FILE}; {command}{edit}"
 
     def restore_node(
@@ -323,10 +336,15 @@ class DataDir:
         if bump and self._supports_flag(helper, tool, "--bump-revision"):
             argv += ["--bump-revision", str(bump), "--mark-compacted"]
         self._pods.run(helper, argv, etcd=True, timeout=HELPER_DATABASE_TIMEOUT)
-        if self._pods.script(helper, _MOVE_RESTORED, data, part, token, allow=(OTHER,)).code == OTHER:
+        member = self._stored_member_id(initial_cluster[node], token)
+        if self._pods.script(helper, _MOVE_RESTORED, data, part, token, member, allow=(OTHER,)).code == OTHER:
             raise NodeError(f"{node}: {data} holds the data of a member", "archive it first")
         self._client.delete_helpers(helper.pod, wait=False)
         return f"{node}: restored from {snapshot} with {version}"
+
+    def _stored_member_id(self, peer_urls: str, token: str) -> str:
+        """Return the content of `MEMBER_ID` for a restored member; empty if the image has no use for it."""
+        return f"{member_id(peer_urls.split(','), token):x}" if self._client.state().etcd.joins_itself else ""
 
     def _upload(self, helper: Helper, path: Path, target: str = FILE) -> None:
         """Upload a file unless the pod has a copy with the same SHA-256. Raises ProviderError."""

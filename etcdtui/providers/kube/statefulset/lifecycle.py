@@ -15,6 +15,8 @@ from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
+from etcdtui.providers.kube.statefulset.image_scripts import ImageScripts
+from etcdtui.providers.kube.statefulset.pre_stop import PreStop
 from etcdtui.providers.kube.statefulset.provider_base import (
     POD_TERMINATION_GRACE,
     KubeProviderBase,
@@ -27,10 +29,6 @@ from etcdtui.providers.orchestrated import RECOVER_HINT
 
 MAX_PATCH_ATTEMPTS = 5
 """Maximum number of attempts for a patch that conflicts with the controller's status updates."""
-PRESTOP_HINT = (
-    "remove the preStop hook from its template first: removeMemberOnContainerTermination in Bitnami's chart"
-)
-"""Hint for StatefulSets whose pods remove their members when they stop."""
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
 
 
@@ -47,6 +45,8 @@ class Lifecycle:
 
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
+        self.scripts = ImageScripts(client)
+        self.pre_stop = PreStop(client, self.scripts)
 
     # -- start -----------------------------------------------------------------------------
 
@@ -108,7 +108,9 @@ class Lifecycle:
         """
         etcd = self._client.state().etcd
         self.require_kept_pvcs(etcd)
-        return self.describe_replicas(self._client.count_with(node) - 1, etcd.size) + self._deletion(node)
+        patch = self.describe_replicas(self._client.count_with(node) - 1, etcd.size)
+        block = "" if self.stop_blocked_reason(node) else self.pre_stop.describe(node)
+        return block + patch + self._deletion(node)
 
     def stop_node(self, node: str, timeout: float) -> str:
         """Decrease the replicas by one and wait until the pod is gone. The member stays in the cluster.
@@ -119,6 +121,7 @@ class Lifecycle:
         etcd, count = self._client.reader().read_set(), self._client.count_with(node)
         if count <= etcd.replicas:
             self._require_stoppable(etcd, node)
+            self.pre_stop.block(node)
             self.scale_to(etcd, count - 1, stopped_from=etcd.size)
         self.end_pods(etcd, (node,))
         # etcd exits immediately, but the kubelet may take the whole grace period to report it.
@@ -151,7 +154,7 @@ class Lifecycle:
                 f"stop {last}, or restart {node}",
             )
         self.require_kept_pvcs(etcd)
-        self._require_kept_member(etcd, node, "stopping")
+        self.pre_stop.must_block(node)
 
     @staticmethod
     def require_kept_pvcs(etcd: EtcdSet) -> None:
@@ -163,15 +166,6 @@ class Lifecycle:
                 "set its whenScaled to Retain first",
             )
 
-    def _require_kept_member(self, etcd: EtcdSet, node: str, doing: str) -> None:
-        """Raise NodeError if the pod's preStop script would remove its member."""
-        ordinal, first = self._client.ordinal_of(node), etcd.moves_from
-        if first is not None and ordinal >= first:
-            since = f" (ordinal {first} and higher)" if first else ""
-            left = etcd.count_with(node) - 1
-            hint = f"scale to {left}, which removes its member first" if first else PRESTOP_HINT
-            raise NodeError(f"{node}: its preStop script removes its member{since}: {doing} is refused", hint)
-
     # -- restart and kill ------------------------------------------------------------------
 
     def describe_restart(self, node: str) -> str:
@@ -180,17 +174,14 @@ class Lifecycle:
         Raises ProviderError if the pod's scripts would remove its member, or if the pod would not be
         recreated.
         """
-        self._require_restartable(self._client.state(), node, "restarting")
-        self._client.require_permissions(permissions.DELETE_POD)
-        return short_call("DELETE", self._client.pod_path(node)) + "; the StatefulSet recreates it"
+        return self._describe_recreation(node, "restarting") + "; the StatefulSet recreates it"
 
     def restart_node(self, node: str) -> str:
         """Delete the pod gracefully so that the StatefulSet recreates it.
 
         Raises ProviderError if the pod does not exist, and in the same cases as `describe_restart`.
         """
-        self._require_restartable(self._client.refresh_all(), node, "restarting")
-        self._client.delete_pod(node)
+        self._recreate(node)
         return f"{node}: pod deleted"
 
     def describe_kill(self, node: str) -> str:
@@ -198,9 +189,7 @@ class Lifecycle:
 
         Raises the same errors as `describe_restart`.
         """
-        self._require_restartable(self._client.state(), node, "killing")
-        self._client.require_permissions(permissions.DELETE_POD)
-        return short_call("DELETE", self._client.pod_path(node), '{"gracePeriodSeconds": 1}')
+        return self._describe_recreation(node, "killing", '{"gracePeriodSeconds": 1}')
 
     def kill_node(self, node: str) -> str:
         """Delete the pod with a grace period of one second.
@@ -210,13 +199,19 @@ class Lifecycle:
 
         Raises the same errors as `restart_node`.
         """
-        self._require_restartable(self._client.refresh_all(), node, "killing")
-        self._client.delete_pod(node, gracePeriodSeconds=1)
+        self._recreate(node, gracePeriodSeconds=1)
         return f"{node}: pod deleted with a grace period of 1 s"
 
-    def _require_restartable(self, state: StatefulSetState, node: str, doing: str) -> None:
-        self._require_kept_member(state.etcd, node, doing)
-        require_creation(state)
+    def _describe_recreation(self, node: str, doing: str, body: str = "") -> str:
+        before = self.pre_stop.describe(node, doing=doing)
+        require_creation(self._client.state())
+        self._client.require_permissions(permissions.DELETE_POD)
+        return before + short_call("DELETE", self._client.pod_path(node), body)
+
+    def _recreate(self, node: str, **options: int) -> None:
+        require_creation(self._client.refresh_all())
+        self.pre_stop.block(node)
+        self._client.delete_pod(node, **options)
 
     def loss_reason(self, node: str) -> str:
         return self._state_with_data_dir().loss_with_pod(node)
@@ -246,7 +241,8 @@ class Lifecycle:
         """
         state = self._state_with_data_dir()
         self._require_all_stoppable(state)
-        return self.describe_replicas(0, state.etcd.size) + self._deletion(*state.pods)
+        block = self.pre_stop.describe(*state.etcd.wanted)
+        return block + self.describe_replicas(0, state.etcd.size) + self._deletion(*state.pods)
 
     def stop_all(self) -> str:
         """Scale to 0 replicas, record the previous count, and wait until the pods are gone."""
@@ -254,6 +250,7 @@ class Lifecycle:
         self._require_all_stoppable(state := self._state_with_data_dir())
         etcd = self._client.reader().read_set()
         if etcd.replicas:
+            self.pre_stop.block(*etcd.wanted)
             self.scale_to(etcd, 0, stopped_from=etcd.size)
         self.end_pods(etcd, state.pods)
         self._client.wait_for_scale_down(state.pods, etcd.grace + POD_TERMINATION_GRACE)
@@ -267,12 +264,13 @@ class Lifecycle:
         for node in etcd.wanted:
             if why := state.loss_with_pod(node):
                 raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
-        first = etcd.moves_from
-        if first is not None and etcd.end > first:
+        if (first := etcd.moves_from) and etcd.end > first:
             raise ProviderError(
                 f"{etcd.name}: its scripts would remove the members from ordinal {first} up",
-                f"scale to {first - etcd.start} first" if first else PRESTOP_HINT,
+                f"scale to {first - etcd.start} first",
             )
+        for node in etcd.wanted:
+            self.pre_stop.must_block(node)
 
     def start_blocked_reason(self) -> str:
         """Return a message naming the stopped pods that have lost their data while others still have theirs.

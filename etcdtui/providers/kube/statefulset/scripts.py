@@ -12,8 +12,12 @@ from etcdtui.providers.kube.statefulset.resources import Json, command_of, conta
 Files = Mapping[str, Mapping[str, str]]
 """File contents by ConfigMap name and key."""
 _PATH = re.compile(r"(?<![\w.$}])/[\w./{}-]+")
-_BITNAMI = "/opt/bitnami/scripts/etcd/prestop.sh"
-"""The script in Bitnami's image that removes the member."""
+_MEMBER_CHANGE = re.compile(r"\bmember\b[^|;]*\b(add|remove)\b")
+BITNAMI_SCRIPTS = "/opt/bitnami/scripts"
+MEMBER_ID = "member_id"
+"""A file in the data directory. Bitnami's start script of 2022 fails if the cluster has no such member."""
+REMOVAL_LOG = "member_removal.log"
+"""A file next to the data directory. If it records a removal, Bitnami's start script deletes the data."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +67,7 @@ def _texts(data: Json, *, at_end: bool) -> Iterator[tuple[Json, Json, str]]:
 
 def _files_in(text: str, pod: Json, container: Json) -> Iterator[tuple[str, str]]:
     """Yield the ConfigMap name and key of each ConfigMap file that a command line refers to."""
-    for path in _PATH.findall(text):
+    for path in paths_in(text):
         if all(source := file_at(path, pod, container)):
             yield source
 
@@ -98,10 +102,29 @@ def hook(container: Json, name: str) -> str:
     return " ".join(str(word) for word in (handler.get("exec") or {}).get("command") or ())
 
 
+def paths_in(command: str) -> list[str]:
+    """Return the absolute paths in a command line."""
+    return _PATH.findall(command)
+
+
+def code_of(script: str) -> str:
+    """Return a script without its comment lines, and with continued lines joined."""
+    lines = (line for line in script.splitlines() if not line.lstrip().startswith("#"))
+    return "\n".join(lines).replace("\\\n", " ")
+
+
 def changes_members(text: str) -> bool:
     """Return whether a script adds or removes members."""
-    lines = (line for line in text.splitlines() if not line.lstrip().startswith("#"))
-    return _BITNAMI in text or any(re.search(r"\bmember\b[^|;]*\b(add|remove)\b", line) for line in lines)
+    return any(map(_MEMBER_CHANGE.search, code_of(text).splitlines()))
+
+
+def needs_removal_log(text: str) -> bool:
+    """Return whether a script removes a member, but does no harm if it cannot open `REMOVAL_LOG`."""
+    commands = re.split(r"[\n;|]|&&", code_of(text))
+    removals = [command for command in commands if _MEMBER_CHANGE.search(command)]
+    deletes_files = any(re.search(r"\b(rm|mv)\s", command) for command in commands)
+    are_logged = all(REMOVAL_LOG in command.partition(">")[2] for command in removals)
+    return bool(removals) and are_logged and not deletes_files
 
 
 def initial_size(container: Json) -> int | None:

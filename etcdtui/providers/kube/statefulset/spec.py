@@ -81,7 +81,7 @@ class EtcdSet:
     initial_size: int | None
     """The first ordinal for which the scripts add the member; None if unknown."""
     leaves_at_end: bool
-    """Whether a preStop hook removes the member when its pod terminates."""
+    """Whether a preStop script in the template or a ConfigMap removes the member. See also `PreStop`."""
     script_maps: tuple[str, ...]
     """The ConfigMaps that contain scripts run by the pods."""
     config_map: str
