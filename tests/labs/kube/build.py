@@ -7,6 +7,7 @@ import subprocess
 import time
 
 from tests.labs.kube import COMPILED, GO, K8S_VERSION, images, packages
+from tests.labs.kube.helm.build import install_helm
 from tests.labs.kube.settings import Settings
 from tests.support import releases
 
@@ -26,6 +27,7 @@ def build(s: Settings) -> None:
         # This does nothing if `make tools` has already run.
         releases.main()
         images.make(s)
+        install_helm(s)
     step(f"built in {s.cache_dir}")
 
 

@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
+from tests.labs.hosts.base import is_isolated
+from tests.labs.kube import settings
+from tests.labs.kube.helm.build import helm_binary, load_images
+from tests.labs.kube.helm.release import HelmRelease
 from tests.support.kube import Kube, Place, namespace
+from tests.support.tools import missing
 
 LONGEST = (
     "test_pairs.py", "test_bootstrap_matrix.py", "test_bootstrap_to_teardown.py", "test_chaos.py",
@@ -48,3 +54,26 @@ def three(kube: Kube) -> Iterator[Place]:
         place.config_files(3)
         place.wait_ready(3)
         yield place
+
+
+@pytest.fixture
+def helm(in_the_lab, kube, tmp_path, request):
+    """A Helm release that is not installed yet."""
+    lab = settings.from_environment()
+    if not helm_binary(lab).exists():
+        pytest.skip("Helm is missing: install micromamba, and run make lab-kube")
+    if not is_isolated():
+        missing("a network namespace without a default route", "run make test-kube")
+    load_images(lab)
+    with namespace(kube) as place:
+        release = HelmRelease(place, tmp_path)
+        request.addfinalizer(release.delete_volumes)
+        yield release
+        # pytest shows this if the test has failed.
+        with contextlib.suppress(RuntimeError):
+            print(place.run("get", "pods"))
+            print(
+                place.run(
+                    "logs", "-l", "app.kubernetes.io/name=etcd", "--prefix", "--ignore-errors", "--tail=8"
+                )
+            )

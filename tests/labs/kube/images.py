@@ -45,7 +45,7 @@ def make(s: Settings) -> None:
     part = out.with_suffix(".part")
     with tarfile.open(part, "w") as tar:
         archive = Archive(tar)
-        shell = archive.layer(_shell())
+        shell = archive.layer(shell_files())
         archive.image([PAUSE], [archive.layer({"pause": s.bin_dir / "pause"})], "/pause")
         archive.image(["localhost/busybox:latest"], [shell], "/bin/sh")
         for version in versions:
@@ -87,7 +87,7 @@ def libraries(programs: Iterable[Path]) -> dict[str, Path]:
     return {path.lstrip("/"): Path(path) for path in dict.fromkeys(re.findall(r"(/\S+) \(0x", text))}
 
 
-def _shell() -> dict[str, Path]:
+def shell_files() -> dict[str, Path]:
     """Return busybox and a symlink for each of its applets."""
     names = subprocess.run([BUSYBOX, "--list"], capture_output=True, text=True, check=True).stdout.split()
     links = {f"bin/{binary}": Path("busybox") for binary in names if binary != "busybox"}

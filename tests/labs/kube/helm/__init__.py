@@ -1,0 +1,1 @@
+"""A Helm chart and images that behave like Bitnami's, and the checks for a release."""

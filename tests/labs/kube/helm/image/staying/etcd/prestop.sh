@@ -1,0 +1,2 @@
+#!/bin/sh
+# The member stays in the cluster.
