@@ -199,6 +199,9 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
         )
     if result.outcome is not Outcome.DONE:
         print_error(f"{result.outcome.value}: {sanitize(result.message)}{_hint(result)}")
+        # The message already has the command that resumes the plan.
+        for task in result.next_steps[result.can_resume :]:
+            print_error(f"next: {task}")
     if result.outcome is Outcome.CANCELLED and stop.number:
         return exit_codes.after_signal(stop.number)
     return exit_codes.OF_OUTCOME[result.outcome]
@@ -215,7 +218,9 @@ def _with_resume_command(args: argparse.Namespace, result: Result) -> Result:
     words = [*program(), "resume", result.plan.id, *target_arguments(args)]
     task = f"to finish, run `{sanitize(shlex.join(words))}`"
     cause, *steps = result.message.partition("; done before: ")
-    return dataclasses.replace(result, message=f"{cause}; {task}{''.join(steps)}", next_steps=(task,))
+    return dataclasses.replace(
+        result, message=f"{cause}; {task}{''.join(steps)}", next_steps=(task, *result.next_steps)
+    )
 
 
 def _stopped(

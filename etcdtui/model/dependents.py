@@ -7,6 +7,9 @@ from enum import StrEnum
 
 from etcdtui.model.text import sanitize
 
+POD = "pod"
+"""The name of the dependent that is the member's own pod, as its Service sees it."""
+
 
 class Readiness(StrEnum):
     READY = "ready"
@@ -37,6 +40,14 @@ class Dependent:
     """Paths of the TLS files with which it connects to etcd."""
     endpoints: tuple[str, ...] = ()
     """The etcd URLs that it is configured with."""
+    probe_time: float = 0.0
+    """Seconds that its readiness probe may need to pass after a start."""
+    is_new: bool = False
+    """Whether it is not ready, but started less than `probe_time` ago."""
+
+    @property
+    def is_pod(self) -> bool:
+        return self.name == POD
 
     @property
     def is_ready(self) -> bool:
@@ -44,9 +55,14 @@ class Dependent:
 
     @property
     def label(self) -> str:
-        return sanitize(f"{self.name} on {self.node}")
+        return label_of(self.name, self.node)
 
     def sentence(self) -> str:
         """Describe the result of the check."""
         result = "could not be checked" if self.readiness is Readiness.UNKNOWN else f"is {self.readiness}"
         return f"{self.label} {result}" + (f": {sanitize(self.detail, 240)}" if self.detail else "")
+
+
+def label_of(name: str, nodes: str) -> str:
+    """Name a dependent, for example ``kube-apiserver on n1`` or ``pod etcd-0``."""
+    return sanitize(f"{name} {nodes}" if name == POD else f"{name} on {nodes}")

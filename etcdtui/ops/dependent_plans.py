@@ -15,6 +15,7 @@ from etcdtui.ops.reconfigure import Restart
 from etcdtui.ops.recovery.actions import WATCHER_NOTES
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import ControlsDependents
+from etcdtui.providers.orchestrated import Orchestrated
 
 _RESTARTS = ("node.restart", "node.renew", "node.empty")
 _STARTS = ("node.start", "nodes.start", "node.force-new", *_RESTARTS)
@@ -29,9 +30,13 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
         done: the steps that were executed before, if the plan resumes another.
     """
     steps = (*done, *plan.steps)
-    if not plan.steps or not any(_starts(s) or _stops(s) or s.verb in _REPLACES_DATA for s in steps):
+    verbs = (*_REPLACES_DATA, "alarm.disarm") if isinstance(provider, Orchestrated) else _REPLACES_DATA
+    if not plan.steps or not any(_starts(s) or _stops(s) or s.verb in verbs for s in steps):
         return plan
-    dependents = read_dependents(provider, [node.name for node in state.nodes if not node.unreachable])
+    nodes = [node.name for node in state.nodes if not node.unreachable]
+    if isinstance(provider, Orchestrated):
+        nodes += [name for name in started_nodes(steps) if state.node(name) is None]
+    dependents = read_dependents(provider, nodes)
     if not dependents:
         return plan
     if any(step.verb in _REPLACES_DATA for step in steps) and isinstance(provider, ControlsDependents):
@@ -40,7 +45,11 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
         lines += [AFTERWARDS + line for line in _after_rebuild(plan, provider, state, dependents)]
     else:
         lines = [*_outage_warnings(plan, dependents), *plan.consequences]
-        lines += [f"before this plan, {d.sentence()}" for d in dependents if not d.is_ready]
+        lines += [
+            f"before this plan, {d.sentence()}"
+            for d in dependents
+            if not d.is_ready and (d.run or not d.is_pod)
+        ]
     plan = _with_waits(plan, state, dependents, done)
     # A resumed plan has most of these lines already. Indented lines are parts of a diff, and may repeat.
     lines = [line for at, line in enumerate(lines) if line.startswith(" ") or line not in lines[:at]]
@@ -51,18 +60,30 @@ def _restart_mode(step: Step) -> str:
     return step.args["restart"] if step.verb == reconfigure.VERB else ""
 
 
+def started_nodes(steps: Sequence[Step]) -> list[str]:
+    """Return the nodes that steps start by name, including new nodes."""
+    return list(dict.fromkeys(step.args["node"] for step in steps if _starts(step) and step.args.get("node")))
+
+
+def retires_node(step: Step) -> bool:
+    """Return whether the step's node no longer exists afterwards."""
+    return step.verify is not None and step.verify.name == "node-retired"
+
+
 def _starts(step: Step) -> bool:
+    if step.verb == "nodes.size":
+        return not retires_node(step)
     return step.verb in _STARTS or _restart_mode(step) in (Restart.ROLLING, Restart.OFFLINE)
 
 
 def _stops(step: Step) -> bool:
     """Offline restarts do not count: the cluster may work only after the last of them."""
-    return step.verb in _STOPS or _restart_mode(step) == Restart.ROLLING
+    return step.verb in _STOPS or retires_node(step) or _restart_mode(step) == Restart.ROLLING
 
 
 def _affected(step: Step, dependents: Collection[Dependent]) -> set[Dependent]:
     nodes = [entry.get("node") for entry in step.args.get("dependents", [step.args])]
-    return {d for d in dependents if d.node in nodes or step.verb.startswith("nodes.")}
+    return {d for d in dependents if d.node in nodes or step.verb in ("nodes.start", "nodes.stop")}
 
 
 def _insert(plan: Plan, index: int, step: Step) -> Plan:
@@ -78,7 +99,7 @@ def _with_waits(
 ) -> Plan:
     """Wait for the dependents of started nodes before the next node goes down, and at the end."""
     ready = {dependent for dependent in dependents if dependent.is_ready}
-    down = {d for d in dependents if (node := state.node(d.node)) and node.run_state.has_ended}
+    down = {d for d in dependents if not (node := state.node(d.node)) or node.run_state.has_ended}
     pending: set[Dependent] = set()
     waits: dict[int, set[Dependent]] = {}
     for index, step in enumerate((*done, *plan.steps), -len(done)):
@@ -86,6 +107,9 @@ def _with_waits(
         if step.verb == WAIT:
             pending -= affected
         if _stops(step):
+            if ready and ready <= affected and not waits:
+                # The last ready pod is about to stop, while others only wait for their first probe.
+                pending |= {d for d in dependents if d.is_new} - down
             pending -= affected
             # A broken dependent may need its own restart, which comes later.
             due = pending & ready if step.verb == RESTART else set(pending)
@@ -99,6 +123,8 @@ def _with_waits(
             down -= affected
             # A node that brings back the quorum repairs the dependents of the other nodes too.
             pending |= affected if state.leader_id is not None else set(dependents) - down
+        if step.verb == "alarm.disarm":
+            pending |= {d for d in dependents if d.is_pod} - down
     if pending:
         waits[len(plan.steps)] = pending
     for index, due in reversed(waits.items()):
@@ -125,9 +151,16 @@ def _with_reset(
 
 def _outage_warnings(plan: Plan, dependents: Sequence[Dependent]) -> Iterator[str]:
     """Warn if the plan interrupts the last working one of several dependents."""
-    working = [dependent for dependent in dependents if dependent.readiness is not Readiness.NOT_READY]
+    working = [
+        dependent
+        for dependent in dependents
+        if dependent.readiness is not Readiness.NOT_READY or dependent.is_new
+    ]
     if len(dependents) > len(working) == 1 and any(_stops(s) and _affected(s, working) for s in plan.steps):
         yield f"warning: only {working[0].label} is ready, and this plan interrupts it"
+    only = dependents[0]
+    if len(dependents) == 1 and only.is_pod and any(_stops(s) and _starts(s) for s in plan.steps):
+        yield f"the Service has no ready pod for up to {only.probe_time:g} s after {only.label} restarts"
 
 
 def _after_rebuild(

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 
 from etcdtui.errors import EtcdtuiError, NodeError, NotOffered, ProviderError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.dependents import Dependent, Readiness
+from etcdtui.model.dependents import Dependent, Readiness, label_of
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Changed, Context, Lock, executor, raise_if_cancelled, report_progress
 from etcdtui.ops.engine.plan import NEXT_STEPS, Args, Step
@@ -58,7 +58,7 @@ def labels(dependents: Iterable[Dependent]) -> str:
     nodes: dict[str, list[str]] = {}
     for dependent in dependents:
         nodes.setdefault(dependent.name, []).append(dependent.node)
-    return sanitize(" and ".join(f"{name} on {', '.join(names)}" for name, names in nodes.items()))
+    return " and ".join(label_of(name, ", ".join(names)) for name, names in nodes.items())
 
 
 def wait_step(dependents: Sequence[Dependent], *, required: bool = False) -> Step:
@@ -154,7 +154,7 @@ class _Watch:
             self.seen.add(stage)
             self.last_progress = now
         duration = now - self.since
-        if current.is_ready and duration >= STABLE_PERIOD:
+        if current.is_ready and (current.is_pod or duration >= STABLE_PERIOD):
             return True
         if current.readiness is Readiness.UNKNOWN and not self.required:
             return self.was_unknown or duration >= UNKNOWN_TIMEOUT
@@ -167,6 +167,8 @@ class _Watch:
             if not self.required:
                 return True
         timeout = IDLE_TIMEOUT if self.required else BROKEN_IDLE_TIMEOUT
+        if current.is_pod and current.run:
+            timeout = current.probe_time + (IDLE_TIMEOUT if self.required else 0)
         return not current.is_ready and (current.needs_repair or now - self.last_progress >= timeout)
 
     def _read(self, provider: HasDependents) -> Dependent:
@@ -194,6 +196,20 @@ def _can_serve(state: ClusterState, name: str) -> bool:
     return running >= quorum and node is not None and not node.run_state.has_ended
 
 
+def _pod_excuse(state: ClusterState, name: str) -> str:
+    """Return why a pod may fail its readiness probe although it has started properly, or an empty string."""
+    row, (running, quorum) = state.row_of_node(name), running_voters(state)
+    if running < quorum:
+        return "the cluster has no quorum"
+    if row is not None and row.member is not None and row.member.is_learner:
+        return "its member is a learner"
+    return (
+        "an alarm is active"
+        if any("alarm:" in error for status in state.answers for error in status.errors)
+        else ""
+    )
+
+
 @executor(WAIT, Lock.CLUSTER)
 def _wait(args: Args, context: Context) -> str:
     """Wait until dependents are ready. Args: see `wait_step`."""
@@ -209,7 +225,16 @@ def _wait(args: Args, context: Context) -> str:
         )
         for entry in args["dependents"]
     ]
-    waiting = [watch for watch in watches if watch.required or _can_serve(state, watch.latest.node)]
+    waiting, excused = [], []
+    for watch in watches:
+        excuse = _pod_excuse(state, watch.latest.node) if watch.latest.is_pod else ""
+        if excuse and not watch.required:
+            excused.append(watch)
+            watch.latest = replace(watch.latest, detail=excuse)
+        elif watch.required or _can_serve(state, watch.latest.node):
+            # A pod stays ready for several failed probes, so the plan may have seen an outdated condition.
+            watch.required &= not excuse
+            waiting.append(watch)
     while waiting := [watch for watch in waiting if not watch.poll(provider)]:
         slow = [watch.latest for watch in waiting if not watch.latest.is_ready]
         if slow:
@@ -219,9 +244,10 @@ def _wait(args: Args, context: Context) -> str:
     if failed := [w.latest.sentence() for w in watches if w.required and not w.latest.is_ready]:
         raise NodeError("; ".join(failed), "check its log, or run `etcdtui diagnose`")
     ready = [watch.latest for watch in watches if watch.latest.is_ready]
-    broken = [watch.latest for watch in watches if not watch.latest.is_ready]
+    broken = [watch.latest for watch in watches if not watch.latest.is_ready and watch not in excused]
     results = [f"{labels(ready)} is ready"] if ready else []
     results += [f"warning: {dependent.sentence()}" for dependent in broken]
+    results += [f"did not wait for {watch.latest.label}: {watch.latest.detail}" for watch in excused]
     next_steps = [
         f"check that {dependent.label} works"
         if dependent.readiness is Readiness.UNKNOWN

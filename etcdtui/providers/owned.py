@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import Protocol, runtime_checkable
+
+ADVICE_FOLLOWS = "when the plan ends, etcdtui shows how to keep the change"
+"""The line in `Plan.consequences` that makes the runner call `HasOwner.tasks_to_keep`."""
 
 
 @runtime_checkable
@@ -15,3 +19,17 @@ class HasOwner(Protocol):
         Runs after a plan with any outcome, while its locks are held. It must rely only on the objects,
         because the plan may have started in another process. Raises ProviderError.
         """
+
+    def revert_warnings(
+        self, added: Collection[str], removed: Collection[str], version: str
+    ) -> tuple[str, ...]:
+        """Return warnings about the owner's next apply, and `ADVICE_FOLLOWS`. Empty without an owner.
+
+        Args:
+            added: the nodes that a plan adds.
+            removed: the nodes that it removes.
+            version: the etcd version that it installs, if any.
+        """
+
+    def tasks_to_keep(self) -> tuple[str, ...]:
+        """Return the changes that the owner's source needs to match the cluster. Raises ProviderError."""

@@ -28,6 +28,7 @@ from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.owner_plans import with_owner_warnings
 from etcdtui.ops.reach import plan_within_reach, require_nodes
 from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
@@ -147,6 +148,7 @@ class ActionService:
         plan = plan_within_reach(
             action, replace(request, state=state, reader=session.reader, scan=session.scan)
         )
+        plan = with_owner_warnings(plan, session.provider, state)
         plan = guards.record_timeout(with_dependents(plan, session.provider, state), state)
         if action_id not in _REBUILDING_ACTIONS:
             self._check_data(plan, state)

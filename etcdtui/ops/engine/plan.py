@@ -210,7 +210,7 @@ class Result:
     loses_data: bool = False
     """For REFUSED: whether the plan runs only if the operator accepts a loss of data."""
     next_steps: tuple[str, ...] = ()
-    """For DONE: the tasks that are left to the operator, safe to print on a terminal."""
+    """The tasks that are left to the operator, safe to print on a terminal."""
     can_resume: bool = False
     """Whether the plan has stopped midway, and resuming can finish it."""
 

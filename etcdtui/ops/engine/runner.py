@@ -52,7 +52,7 @@ from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.resume import archive_task
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import CheckResult, run_check
-from etcdtui.providers.owned import HasOwner
+from etcdtui.providers.owned import ADVICE_FOLLOWS, HasOwner
 from etcdtui.providers.timeouts import extended_timeouts
 
 _mutex = threading.Lock()
@@ -242,10 +242,10 @@ class _Run:
         try:
             with extended_timeouts():
                 self.owner_tasks = provider.end_plan()
+                if ADVICE_FOLLOWS in self.plan.consequences:
+                    self.owner_tasks += provider.tasks_to_keep()
         except EtcdtuiError as error:
-            self.owner_tasks = (
-                f"run `etcdtui diagnose`, because the cleanup failed: {sanitize(str(error))}",
-            )
+            self.owner_tasks += (f"the cleanup failed, and the next plan retries it: {sanitize(str(error))}",)
 
     def _note_lock(self, text: str) -> None:
         self.log.write(Phase.LOCK, result=text)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import threading
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import islice
@@ -18,6 +18,7 @@ from etcdtui.etcd.access import ClientTls
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
+from etcdtui.model.dependents import Dependent
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
@@ -42,12 +43,14 @@ from etcdtui.providers.kube.statefulset.budgets import Budgets
 from etcdtui.providers.kube.statefulset.facts import collect_facts
 from etcdtui.providers.kube.statefulset.node_lock import Lease
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.kube.statefulset.readiness import pod_readiness
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 
 if TYPE_CHECKING:
     from etcdtui.providers.certs.layout import TlsLayout
     from etcdtui.providers.kube.statefulset.data_dir import DataDir
     from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
+    from etcdtui.providers.kube.statefulset.owner_advice import OwnerAdvice
     from etcdtui.providers.kube.statefulset.reconfigure import Reconfiguration
     from etcdtui.providers.kube.statefulset.scaling import Scaling
     from etcdtui.providers.node_config import NodeConfig
@@ -536,7 +539,27 @@ class KubeProvider(KubePods):
 
     def end_plan(self) -> tuple[str, ...]:
         """See `HasOwner.end_plan`."""
-        return ()
+        from etcdtui.providers.kube.statefulset.handover import hand_over
+
+        return concat_unique([hand_over(kube) for kube in self.siblings.all()])
+
+    def _owner_advice(self) -> OwnerAdvice:
+        from etcdtui.providers.kube.statefulset.owner_advice import OwnerAdvice
+
+        return OwnerAdvice(self)
+
+    def revert_warnings(
+        self, added: Collection[str], removed: Collection[str], version: str
+    ) -> tuple[str, ...]:
+        return concat_unique(
+            [kube._owner_advice().revert_warnings(added, removed, version) for kube in self.siblings.all()]
+        )
+
+    def tasks_to_keep(self) -> tuple[str, ...]:
+        return concat_unique([kube._owner_advice().tasks_to_keep() for kube in self.siblings.all()])
+
+    def dependents(self, node: str) -> tuple[Dependent, ...]:
+        return pod_readiness(self.siblings.of(node).refresh(), node)
 
     def resize_remark(self, members: int) -> str:
         """Return a note about other managers of the StatefulSet.

@@ -210,7 +210,11 @@ def _api_servers(session: OpenCluster, state: ClusterState, row: EndpointRow) ->
     if node is None or node.run_state is RunState.UNKNOWN or state.is_foreign(row):
         return
     if isinstance(provider, HasDependents):
-        yield from (api_servers.readiness(row, server) for server in provider.dependents(node.name))
+        yield from (
+            api_servers.readiness(row, server)
+            for server in provider.dependents(node.name)
+            if not server.is_pod
+        )
 
 
 def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:

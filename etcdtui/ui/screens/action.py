@@ -364,16 +364,23 @@ class ProgressPanel(Panel[bool]):
                 lines.append((Span("✖ ", "bad"), title))
             else:
                 lines.append((Span("· ", "dim"), Span(title.text, "dim")))
-        if self.result is not None and self.result.next_steps:
+        tasks = [
+            (Span("Next: ", "warn"), Span(task)) for task in (self.result.next_steps if self.result else ())
+        ]
+        if self.result is not None and self.result.outcome is Outcome.DONE and tasks:
             # All steps are done, and their list would push the tasks off a small screen.
-            lines = [(Span(sanitize(self.result.message)),)]
-            lines += [(Span("Next: ", "warn"), Span(task)) for task in self.result.next_steps]
+            lines = [(Span(sanitize(self.result.message)),), *tasks]
         elif self.result is not None and self.result.can_resume:
             # A long list of steps would push the cause and the remedy off a small screen.
             cause = Span(sanitize(self.result.message), TONES[self.result.outcome])
-            lines = [(Span("Press r to review and resume the remaining steps.", "warn"),), (cause,), *lines]
+            lines = [
+                (Span("Press r to review and resume the remaining steps.", "warn"),),
+                (cause,),
+                *tasks,
+                *lines,
+            ]
         elif self.result is not None:
-            lines.append((Span(sanitize(self.result.message), TONES[self.result.outcome]),))
+            lines += [(Span(sanitize(self.result.message), TONES[self.result.outcome]),), *tasks]
         elif self._cancel.is_set() and self.end.down:
             lines.append((Span(f"Cancelling {self.end.sentence(self.plan)}", "warn"),))
             self.hint(f"Cancelling {self.end.sentence(self.plan, why=False)}")

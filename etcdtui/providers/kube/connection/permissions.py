@@ -75,6 +75,10 @@ DELETE_PVC = Permission("delete", "", "persistentvolumeclaims", "delete the PVC 
 PATCH_BUDGET = Permission(
     "patch", "policy", "poddisruptionbudgets", "keep the disruption budget at the quorum"
 )
+RELABELING = (
+    Permission("get", "apps", "controllerrevisions", "restore the update strategy without a rollout"),
+    Permission("patch", "", "pods", "restore the update strategy without a rollout"),
+)
 _LOCK = "lock out other consoles while etcd is down"
 ACTING = (
     Permission("get", "coordination.k8s.io", "leases", _LOCK),
@@ -86,6 +90,7 @@ ACTING = (
     PATCH_FILES,
     DELETE_PVC,
     PATCH_BUDGET,
+    *RELABELING,
 )
 RESTORING = (
     Permission("create", "", "pods", "restore snapshots and recover a quorum"),

@@ -136,7 +136,7 @@ class Reconfiguration:
         etcd = self._client.state().etcd
         notes = [owner.sentence() for owner in etcd.owners]
         if not etcd.on_delete and any(edit.path.startswith(_SET) for edit in edits):
-            notes.append("the updateStrategy becomes OnDelete, because a RollingUpdate ignores etcd's health")
+            notes.append("updateStrategy is OnDelete during the plan: a RollingUpdate ignores etcd's health")
         return tuple(notes)
 
     def _edits(self, node: str, changes: Changes) -> dict[str, tuple[str | None, str | None]]:

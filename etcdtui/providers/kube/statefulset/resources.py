@@ -168,6 +168,20 @@ def mounts_of(data: Json, container: Json) -> tuple[Mount, ...]:
     )
 
 
+def referenced_objects(data: Json) -> tuple[str, ...]:
+    """Return each ``configmaps/NAME`` and ``secrets/NAME`` in a StatefulSet's volumes and ``envFrom``."""
+    sources = list(container_of(data).get("envFrom") or ())
+    for volume in data["spec"]["template"]["spec"].get("volumes") or ():
+        sources += (volume.get("projected") or {}).get("sources") or [volume]
+    names = (
+        f"{kind.lower()}s/{reference.get('secretName') or reference.get('name')}"
+        for source in sources
+        for kind in ("configMap", "secret")
+        if (reference := source.get(kind) or source.get(f"{kind}Ref"))
+    )
+    return tuple(dict.fromkeys(names))
+
+
 def selector_text(selector: Json | None) -> str:
     """Format a selector for the ``labelSelector`` query parameter, e.g. ``app=etcd,tier in (a,b)``."""
     selector = selector or {}

@@ -105,6 +105,12 @@ def has_started(pod: Json, container: str) -> bool:
     return bool(_container_status(pod, container).get("started"))
 
 
+def started_at(pod: Json, container: str) -> float:
+    """Return the Unix time at which a running container started, or 0."""
+    running = (_container_status(pod, container).get("state") or {}).get("running") or {}
+    return timestamp_of(running.get("startedAt")) or 0.0
+
+
 def run_of(pod: Json, container: str) -> str:
     """Return an ID that changes whenever etcd restarts: the pod UID and the container's restart count."""
     restarts = _container_status(pod, container).get("restartCount", 0)
