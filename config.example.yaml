@@ -232,6 +232,8 @@ profiles:
     # static_pods: true
     # Secret with CA, client certificate and key. `tls` and `user` work as in kind endpoints.
     tls_secret: etcd-client
+    # Secret and key with the password of `user` (default: root). Not with `bootstrap`.
+    # password_secret: my-etcd/etcd-root-password
     # Image with a shell, to restore snapshots if the etcd image has none.
     helper_image: docker.io/library/busybox:1.36
     # Plan of a new cluster. `etcdtui render kube` prints the manifests.

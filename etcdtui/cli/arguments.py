@@ -235,6 +235,11 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
         "--tls-secret", metavar="NAME", help="with --context: Secret with CA and client certificate"
     )
     group.add_argument(
+        "--password-secret",
+        metavar="NAME[/KEY]",
+        help="with --context: Secret with the password of --user (default: root)",
+    )
+    group.add_argument(
         "--helper-image",
         metavar="IMAGE",
         help="image with a shell, to restore volumes if the etcd image has none",

@@ -279,6 +279,7 @@ def mapping_of(profile: Profile, provider: Provider, state: ClusterState) -> dic
             "context": profile.context,
             "kubeconfig": _kubeconfig(),
             "tls_secret": profile.tls_secret,
+            "password_secret": profile.password_secret,
             "helper_image": profile.helper_image,
             "user": profile.user,
         }

@@ -98,6 +98,7 @@ def role(profile: KubeProfile, *, read_only: bool) -> dict[str, Any]:
             if (permission.verb, permission.resource) == ("get", "configmaps")
         ]
         required = [*permissions.READING, *permissions.for_certificate(profile.tls_secret), *files]
+    required += permissions.for_password(profile.password_secret)
     if not read_only:
         required += [*permissions.ACTING, *permissions.RESTORING]
         if profile.bootstrap is not None:

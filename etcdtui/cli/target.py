@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 
 TARGET_ARGUMENTS = (
     "local", "dir", "this_host", "ssh", "jump", "endpoints",
-    "context", "namespace", "statefulset", "static_pods",
+    "context", "namespace", "statefulset", "static_pods", "password_secret",
     "tls_secret", "helper_image", "cacert", "cert", "key", "server_name", "user", "insecure_skip_tls_verify",
 )  # fmt: skip
 """Arguments that select or describe a single cluster."""
@@ -75,13 +75,18 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
     """Return the profile of the selected cluster. Raises UsageError."""
     profile = _selected(args, config, environ)
     FollowUp.target = target_arguments(args) if args.this_host else ()
-    if not args.helper_image:
+    given = {name: value for name in ("helper_image", "password_secret") if (value := getattr(args, name))}
+    if not given:
         return profile
     from etcdtui.config.remote import KubeProfile
 
     if not isinstance(profile, KubeProfile):
-        raise UsageError("--helper-image requires --context or a profile of kind kube")
-    return dataclasses.replace(profile, helper_image=args.helper_image)
+        raise UsageError(f"{_flag(next(iter(given)))} requires --context or a profile of kind kube")
+    if args.password_secret:
+        if not re.fullmatch(profiles.SECRET_REFERENCE, args.password_secret):
+            raise UsageError("--password-secret: expected NAME or NAME/KEY of a Secret")
+        given |= {"user": profile.user or "root", "password_file": None, "password_command": ()}
+    return dataclasses.replace(profile, **given)
 
 
 def target_arguments(args: argparse.Namespace, profile: str = "") -> list[str]:
@@ -388,6 +393,17 @@ class TerminalPrompter:
                 flush=True,
             )
             return sys.stdin.readline().strip().lower() == "yes"
+
+    def confirm_login(self, source: str, hint: str) -> bool:
+        with self._lock:
+            question = f"Log in as root with the password in {sanitize(source)}? [y/N] "
+            print(
+                f"etcd requires a login. In scripts, {sanitize(hint)}.\n{question}",
+                end="",
+                file=sys.stderr,
+                flush=True,
+            )
+            return sys.stdin.readline().strip().lower() in ("y", "yes")
 
 
 def terminal_prompter() -> Prompter:

@@ -17,6 +17,7 @@ from etcdtui.config.profiles import (
     NAME,
     NAME_HAS,
     PLACEHOLDERS,
+    SECRET_REFERENCE,
     UNBOUND,
     ChangeLock,
     Config,
@@ -409,9 +410,17 @@ def _kube(tree: Tree, common: _Common) -> Profile:
     section = tree.child("bootstrap")
     if tree.boolean("static_pods") and (tree.has("statefulset") or section):
         tree.fail("static_pods cannot be combined with statefulset or bootstrap", name="static_pods")
+    client = _client(tree)
+    if secret := tree.text("password_secret", "NAME or NAME/KEY of a Secret"):
+        if not re.fullmatch(SECRET_REFERENCE, secret):
+            tree.fail("expected NAME or NAME/KEY of a Secret", name="password_secret")
+        if section or client["password"] or client["password_file"] or client["password_command"]:
+            tree.fail("cannot be combined with another password or with bootstrap", name="password_secret")
+        client["user"] = client["user"] or "root"
     return KubeProfile(
         **common,
-        **_client(tree),
+        **client,
+        password_secret=secret,
         context=tree.text("context", "the name of a kubeconfig context"),
         namespace=tree.text("namespace", "the name of a namespace"),
         statefulset=tree.text("statefulset", "the name of a StatefulSet"),

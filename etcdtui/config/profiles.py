@@ -15,6 +15,8 @@ from etcdtui.model.cluster import DEFAULT_TIMEOUT
 
 DEMO = "demo"
 """Name of the built-in profile for the local cluster that ``etcdtui demo`` starts."""
+SECRET_REFERENCE = r"[a-z0-9][a-z0-9.-]*(/[\w.-]+)?"  # noqa: S105
+"""Matches ``NAME`` or ``NAME/KEY`` of a Kubernetes Secret."""
 NAME = r"\w[\w.@:-]*"
 """Regex that a profile name must match in full."""
 NAME_HAS = "letters, digits and . _ - @ :"

@@ -120,6 +120,8 @@ class KubeProfile(ClientProfile):
     """None for ``KUBECONFIG``, ``~/.kube/config``, or the service account of etcdtui's own pod."""
     tls_secret: str = ""
     """The name of a Secret with the CA, a client certificate and its key. An alternative to `tls`."""
+    password_secret: str = ""
+    """``NAME`` or ``NAME/KEY`` of a Secret with the password of `user`."""
     helper_image: str = ""
     """An image with a shell, for working on the volumes of stopped pods; empty to use etcd's image."""
     bootstrap: KubeBootstrap | None = None

@@ -61,6 +61,8 @@ class Login:
         """None without authentication."""
         self.tls_only = tls_only
         """Whether the cluster uses TLS. If so, a member that advertises ``http://`` gets no password."""
+        self.hint = ""
+        """Replaces the general advice if etcd requires a user and there is none."""
 
     def for_endpoint(self, url: str) -> Credentials | None:
         """Return the credentials for an endpoint; None if unset or if they would be sent unencrypted."""

@@ -330,7 +330,8 @@ def explain(code: str, details: str, target: Target, timeout: float) -> EtcdErro
         )
     if known is not None and (from_etcd or issubclass(known.error, NotPermitted)):
         message = sanitize(details.removeprefix("etcdserver: ").removeprefix("mvcc: "), 160)
-        return known.error(f"{message}: {known.meaning}", known.hint, details)
+        hint = target.login.hint if target.login and known.text == "user name is empty" else ""
+        return known.error(f"{message}: {known.meaning}", hint or known.hint, details)
     if "message larger than max" in details:
         return Refused(
             f"{_host(target)} sent a message that is too large for etcd", "check that it is etcd", details

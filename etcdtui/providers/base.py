@@ -299,6 +299,22 @@ class Chooser(Protocol):
         """Close this console because another console is opening in its place."""
 
 
+@runtime_checkable
+class LoginPrompter(Protocol):
+    """A `Prompter` that can offer a password that a provider has found."""
+
+    def confirm_login(self, source: str, hint: str) -> bool:
+        """Ask whether to log in as root with the password in `source`. `hint` names the flag for that."""
+
+
+@runtime_checkable
+class OffersLogin(Protocol):
+    """A provider that may find the root password of a cluster with authentication."""
+
+    def offer_login(self) -> None:
+        """Offer that password through a `LoginPrompter`, unless there is a user. Blocks until answered."""
+
+
 class NoPrompter:
     """A non-interactive `Prompter` that provides no passwords and rejects unknown host keys."""
 
@@ -376,7 +392,7 @@ _READ_ONLY_CALLS = (
     "nodes", "log_tail", "log_from", "log_follow", "log_previous", "on_change", "new_events", "note",
     "findings", "check_permissions", "profile_keys", "place", "credential_files", "renew_credentials",
     "connect_now", "discover", "use_timeout", "reach_hint",
-    "node_config", "tls_layout", "running_settings", "dependents",
+    "node_config", "tls_layout", "running_settings", "dependents", "offer_login",
 )  # fmt: skip
 
 

@@ -15,7 +15,15 @@ from etcdtui.config.profiles import ClientProfile, EndpointsProfile, LocalProfil
 from etcdtui.errors import NotOffered, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.base import Chooser, Connectable, CredentialSources, LoggedIn, Prompter, Provider
+from etcdtui.providers.base import (
+    Chooser,
+    Connectable,
+    CredentialSources,
+    LoggedIn,
+    LoginPrompter,
+    Prompter,
+    Provider,
+)
 from etcdtui.user_files import first_line, read_user_file
 
 if TYPE_CHECKING:
@@ -95,7 +103,9 @@ def _open(
 
         return SshProvider(profile, tls, credentials, prompter)
     if isinstance(profile, KubeProfile):
-        return _kube(profile, environ, ask)
+        pods = _kube(profile, environ, ask)
+        pods.prompter = prompter if isinstance(prompter, LoginPrompter) else None
+        return pods
     raise NotOffered(f"profile {profile.name}: there is no provider of kind {profile.kind}")
 
 
@@ -115,7 +125,7 @@ def open_for_console(
         chooser: lets the user choose if several clusters match; None if not interactive.
     """
     if profile.kind == "kube":
-        pods = cast("KubePods", open_provider(profile, environ=environ, ask=ask))
+        pods = cast("KubePods", open_provider(profile, environ=environ, ask=ask, prompter=prompter))
         return _kube_for_console(cast("KubeProfile", profile), pods, chooser)
     if not isinstance(profile, LocalProfile):
         other = open_provider(profile, environ=environ, ask=ask, prompter=prompter)
@@ -241,7 +251,8 @@ def _with_user(profile: KubeProfile) -> KubeProfile:
 
 
 def _kube(profile: KubeProfile, environ: Mapping[str, str], ask: AskPassword | None) -> KubePods:
-    tls, credentials = _tls(profile.tls), _credentials(_with_user(profile), environ, ask)
+    tls = _tls(profile.tls)
+    credentials = None if profile.password_secret else _credentials(_with_user(profile), environ, ask)
     if profile.static_pods:
         from etcdtui.providers.kube.static_pods import StaticPods
 

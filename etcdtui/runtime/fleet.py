@@ -15,7 +15,15 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.views.fleet import Condition, Summary, summarize
 from etcdtui.paths import save_crash
-from etcdtui.providers.base import Connectable, HasNodes, NoPrompter, Prompter, Provider
+from etcdtui.providers.base import (
+    Connectable,
+    HasNodes,
+    LoginPrompter,
+    NoPrompter,
+    OffersLogin,
+    Prompter,
+    Provider,
+)
 from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_console, open_provider
 from etcdtui.runtime.session import Session
 from etcdtui.runtime.startup import prepare
@@ -55,6 +63,13 @@ class _Prompter:
 
     def confirm_host_key(self, host: str, fingerprint: str) -> bool:
         return self.opened and self.operator.confirm_host_key(host, fingerprint)
+
+    def confirm_login(self, source: str, hint: str) -> bool:
+        return (
+            self.opened
+            and isinstance(self.operator, LoginPrompter)
+            and self.operator.confirm_login(source, hint)
+        )
 
 
 class _Cluster:
@@ -181,6 +196,8 @@ class Fleet:
         with cluster.lock:
             if cluster.session is None:
                 self._use(cluster, self._opened(cluster))
+            elif isinstance(provider := cluster.session.provider, OffersLogin):
+                provider.offer_login()
             session = cluster.session
             assert session is not None  # noqa: S101  # just opened
         session.connect_now()

@@ -68,6 +68,7 @@ class ChoicePanel(Panel[int]):
 
     Args:
         choices: (name, description) pairs.
+        note: text to show with the choices.
     """
 
     GUARDED = True
@@ -77,8 +78,9 @@ class ChoicePanel(Panel[int]):
         Binding("shift+tab", "line(-1)", show=False),
     ]
 
-    def __init__(self, title: str, choices: Sequence[tuple[str, str]]) -> None:
+    def __init__(self, title: str, choices: Sequence[tuple[str, str]], note: str = "") -> None:
         super().__init__(sanitize(title), "jk: select · Enter: open · /: filter · Esc: cancel")
+        self._note = sanitize(note)
         self._choices = tuple((sanitize(name, 120), sanitize(words, 200)) for name, words in choices)
 
     def on_mount(self) -> None:
@@ -88,6 +90,7 @@ class ChoicePanel(Panel[int]):
                 Entry(((Span(f"{name:<{width}}", "strong"), Span(f"  {words}")),), str(index))
                 for index, (name, words) in enumerate(self._choices)
             ]
+            + ([Entry(((Span(self._note, "dim"),),))] if self._note else [])
         )
 
     def action_take(self) -> None:
@@ -129,6 +132,10 @@ class ConsolePrompter:
 
     def choose(self, title: str, choices: Sequence[tuple[str, str]]) -> int | None:
         return self._ask(lambda: ChoicePanel(title, choices))
+
+    def confirm_login(self, source: str, hint: str) -> bool:
+        choices = (("Log in as root", source), ("No login", "most requests will be denied"))
+        return self._ask(lambda: ChoicePanel("etcd requires a login", choices, f"Next time, {hint}")) == 0
 
     def leave(self) -> None:
         app = self._app

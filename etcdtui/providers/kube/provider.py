@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui.config.profiles import TlsPaths
-from etcdtui.errors import NodeError, NotOffered, ProviderError
-from etcdtui.etcd.access import ClientTls
+from etcdtui.errors import EtcdError, NodeError, NotOffered, NotPermitted, ProviderError
+from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
@@ -23,6 +23,7 @@ from etcdtui.model.events import Event, Severity
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
+from etcdtui.providers.base import LoginPrompter
 from etcdtui.providers.capabilities import managed
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.kube.connection import permissions
@@ -42,6 +43,11 @@ from etcdtui.providers.kube.siblings import (
 from etcdtui.providers.kube.statefulset.budgets import Budgets
 from etcdtui.providers.kube.statefulset.facts import collect_facts
 from etcdtui.providers.kube.statefulset.node_lock import Lease
+from etcdtui.providers.kube.statefulset.password_secret import (
+    find_root_password,
+    may_have_root_password,
+    read_password,
+)
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.readiness import pod_readiness
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
@@ -122,6 +128,7 @@ class KubePods(PodLogs):
     """Reads pods and connects to their etcd. Shared by StatefulSets and static pods."""
 
     reading: Sequence[permissions.Permission] = permissions.READING
+    prompter: LoginPrompter | None = None
     _member_urls: Sequence[str] = ()
 
     def discover(self, members: Sequence[Member]) -> None:
@@ -143,6 +150,7 @@ class KubePods(PodLogs):
         """
         reader = self.reader()
         state = self.refresh()
+        self._read_password()
         running = [name for name in state.node_names if name in state.pods]
         threads = [
             threading.Thread(target=self._forward_to(name).prepare, name=f"forward-{name}", daemon=True)
@@ -156,7 +164,50 @@ class KubePods(PodLogs):
 
         for thread in threads:
             thread.join(max(0.0, deadline - time.monotonic()))
+        self.offer_login()
         return f"{state.kind} {reader.namespace}/{state.sentence()}, context {reader.access.context}"
+
+    def offer_login(self) -> None:
+        with contextlib.suppress(ProviderError):
+            if (
+                self._credentials
+                or self._state is None
+                or not may_have_root_password(self._state.etcd.template)
+            ):
+                return
+            if not self._needs_login() or not (secret := find_root_password(self.reader())):
+                return
+            self._login.hint = f"use --password-secret {secret}, or the profile key password_secret"
+            if self.prompter and self.prompter.confirm_login(f"Secret {secret}", self._login.hint):
+                self.profile = replace(self.profile, user="root", password_secret=secret)
+                self._read_password()
+
+    def _needs_login(self) -> bool:
+        """Return whether etcd denies anonymous reads. True if no pod answers."""
+        for node in self.state().nodes(tls=self._uses_tls()):
+            if node.run_state is RunState.RUNNING:
+                try:
+                    with contextlib.closing(self.dial(node.client_urls[0])) as api:
+                        api.get(
+                            b"health", self.profile.timeout or self.profile.least_timeout, serializable=True
+                        )
+                    return False
+                except NotPermitted:
+                    break
+                except (EtcdError, ProviderError):
+                    continue
+        return True
+
+    def _read_password(self) -> None:
+        """Log in with the password in the profile's Secret, if it names one. Raises ProviderError."""
+        if secret := self.profile.password_secret:
+            user = Credentials(self.profile.user, read_password(self.reader(), secret))
+            if user != self._credentials:
+                self.log_in(user)
+
+    def credential_files(self) -> object:
+        # An accepted `offer_login` ends the backoff of the requests that were denied before.
+        return super().credential_files(), self.profile.password_secret
 
     def connect_and_check(self) -> str:
         """Connect, and check permissions in the background. Missing permissions are reported as events."""
@@ -172,7 +223,11 @@ class KubePods(PodLogs):
         return self.connect()
 
     def _permissions_to_read(self) -> tuple[permissions.Permission, ...]:
-        return (*self.reading, *permissions.for_certificate("" if self._tls else self.profile.tls_secret))
+        return (
+            *self.reading,
+            *permissions.for_certificate("" if self._tls else self.profile.tls_secret),
+            *permissions.for_password(self.profile.password_secret),
+        )
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         """Return a finding for each required permission. Works even if reading pods is forbidden."""
@@ -218,8 +273,9 @@ class KubePods(PodLogs):
         return self._tls or (self._reader.tls if self._reader is not None else None)
 
     def renew_credentials(self) -> None:
-        """See `etcdtui.providers.base.Credentialed`. Also reloads the TLS Secret."""
+        """See `etcdtui.providers.base.Credentialed`. Also reloads the Secrets."""
         super().renew_credentials()
+        self._read_password()
         if self._reader is not None and self._tls is None:
             self._reader.read_tls()
 
@@ -234,6 +290,8 @@ class KubePods(PodLogs):
 
         if self._reader is None or self._state is None:
             raise ProviderError(f"{self.name}: the pods are not known yet")
+        if self._credentials is None:
+            self._read_password()
         pod, port = self.pod_of(url)
         if self._reader.lacking and self._client_tls() is None and is_tls(url):
             raise ProviderError(
@@ -450,7 +508,9 @@ class KubeProvider(KubePods):
         refresh_mounts(self.siblings.of(node), node)
 
     def _make_sibling(self, namespace: str, name: str) -> KubeProvider:
-        profile = replace(self.profile, statefulset=name, namespace=namespace, bootstrap=None)
+        profile = replace(
+            self.profile, statefulset=name, namespace=namespace, bootstrap=None, password_secret=""
+        )
         sibling = KubeProvider(profile, tls=self._tls)
         sibling.siblings = Siblings(sibling, None)
         sibling._login = self._login

@@ -109,6 +109,14 @@ def for_certificate(secret: str) -> tuple[Permission, ...]:
     return (permission,) if secret else ()
 
 
+def for_password(reference: str) -> tuple[Permission, ...]:
+    """Return the permission to read the password in ``NAME/KEY``, if a Secret is named."""
+    name = reference.partition("/")[0]
+    return (
+        (Permission("get", "", "secrets", "read the etcd password", needed=True, name=name),) if name else ()
+    )
+
+
 _CREATED = (
     ("policy", "poddisruptionbudgets"),
     ("", "services"),

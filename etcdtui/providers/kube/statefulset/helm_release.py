@@ -67,11 +67,15 @@ def parse_release(secret: Json, statefulset: str) -> HelmRelease | None:
         for key in subcharts:
             defaults, given = defaults.get(key) or {}, given.get(key) or {}
         replicas = objects[own]["spec"].get("replicas")
+        container = container_of(objects[own])
+        env = [
+            {"name": str(entry["name"]), "value": entry.get("value")} for entry in container.get("env") or ()
+        ]
         return HelmRelease(
             prefix="".join(f"{key}." for key in subcharts),
             values={**defaults, **given},
             replicas=None if replicas is None else int(replicas),
-            container=container_of(objects[own]),
+            container={**container, "env": env},
             files={name: dict(data.get("data") or {}) for name, data in objects.items()},
         )
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError, zlib.error, yaml.YAMLError):

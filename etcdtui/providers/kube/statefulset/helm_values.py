@@ -81,7 +81,7 @@ def _extra_variables(container: Json, release: HelmRelease | None) -> set[str]:
     added = environment(container).keys() - {*names, *derived}
     given = release.values.get("extraEnvVars") if release else None
     if isinstance(given, list):
-        return added | {entry.get("name") for entry in given}
+        return added | {str(entry.get("name")) for entry in given if isinstance(entry, dict)}
     last = names[names.index(_LAST_FIXED_VARIABLE) + 1 :] if _LAST_FIXED_VARIABLE in names else []
     return added | {name for name in last if not _OPTIONAL_VARIABLE.fullmatch(name)} - _JOIN_VARIABLES
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -166,6 +167,30 @@ def mounts_of(data: Json, container: Json) -> tuple[Mount, ...]:
         Mount(mount["mountPath"], mount["name"], kinds.get(mount["name"], "emptyDir"))
         for mount in container.get("volumeMounts") or ()
     )
+
+
+def mount_at(statefulset: Json, path: str) -> Json:
+    """Return the etcd container's volume mount that contains a path. Empty if there is none."""
+    mounts = container_of(statefulset).get("volumeMounts") or ()
+    above = [mount for mount in mounts if f"{path}/".startswith(mount["mountPath"].rstrip("/") + "/")]
+    return max(above, key=lambda mount: len(mount["mountPath"]), default={})
+
+
+def sources_at(statefulset: Json, path: str) -> list[tuple[str, str]]:
+    """Return the objects, such as ``secret/NAME``, and their keys that may be mounted at a path."""
+    if not (mount := mount_at(statefulset, path)):
+        return []
+    volumes = statefulset["spec"]["template"]["spec"].get("volumes") or ()
+    volume: Json = next((volume for volume in volumes if volume["name"] == mount["name"]), {})
+    relative = posixpath.relpath(path, mount["mountPath"])
+    file, sources = str(PurePosixPath(mount.get("subPath", ""), relative)), []
+    for entry in (volume.get("projected") or {}).get("sources") or [volume]:
+        for kind in ("secret", "configMap"):
+            if source := entry.get(kind):
+                keys = [item["key"] for item in source.get("items") or () if item["path"] == file]
+                name = f"{kind.lower()}/{source.get('secretName') or source['name']}"
+                sources += [(name, key) for key in (keys if source.get("items") else [file])]
+    return sources
 
 
 def referenced_objects(data: Json) -> tuple[str, ...]:

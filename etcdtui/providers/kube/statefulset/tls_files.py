@@ -14,7 +14,7 @@ from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
 from etcdtui.providers.certs.parse import describe, load, pem, public_key_of, public_pem
 from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.resources import Json, container_of
+from etcdtui.providers.kube.statefulset.resources import Json, mount_at, sources_at
 from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret, without_backups
 from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
 
@@ -74,27 +74,14 @@ def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> Tl
 
 
 def _sources(statefulset: Json, path: str) -> list[tuple[str, str]]:
-    """Return the objects, such as ``secret/NAME``, and their keys that may be mounted at a path."""
-    mounts = container_of(statefulset).get("volumeMounts") or ()
-    above = [mount for mount in mounts if f"{path}/".startswith(mount["mountPath"].rstrip("/") + "/")]
-    if not above:
-        return []
-    mount = max(above, key=lambda mount: len(mount["mountPath"]))
+    """Like `sources_at`. Raises GuardRefused if the kubelet does not update the file."""
+    mount = mount_at(statefulset, path)
     if mount.get("subPath") or mount.get("subPathExpr"):
         raise GuardRefused(
             f"{sanitize(path, 200)} is mounted with subPath, so running pods would never see a new file",
             "mount the whole volume, or update the Secret yourself and run `etcdtui rolling-restart`",
         )
-    volumes = statefulset["spec"]["template"]["spec"].get("volumes") or ()
-    volume: Json = next((volume for volume in volumes if volume["name"] == mount["name"]), {})
-    file, sources = posixpath.relpath(path, mount["mountPath"]), []
-    for entry in (volume.get("projected") or {}).get("sources") or [volume]:
-        for kind in ("secret", "configMap"):
-            if source := entry.get(kind):
-                keys = [item["key"] for item in source.get("items") or () if item["path"] == file]
-                name = f"{kind.lower()}/{source.get('secretName') or source['name']}"
-                sources += [(name, key) for key in (keys if source.get("items") else [file])]
-    return sources
+    return sources_at(statefulset, path)
 
 
 def refresh_mounts(provider: KubeProviderBase, node: str) -> None:

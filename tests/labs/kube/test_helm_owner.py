@@ -1,0 +1,126 @@
+"""After a plan, the StatefulSet's owner can apply it again, and the printed values keep the change."""
+
+import json
+import re
+import shlex
+import shutil
+
+import pytest
+import yaml
+
+from tests.labs.kube.helm.release import NAME, PASSWORD
+from tests.labs.kube.support import as_printed
+from tests.support.releases import BUILT
+
+pytestmark = [pytest.mark.kube, pytest.mark.long, pytest.mark.timeout(1800)]
+PODS = [f"{NAME}-{ordinal}" for ordinal in range(3)]
+
+
+def printed_flags(output):
+    return shlex.split(re.search(r"^next: to keep the change, add to .*?: `(.*)`$", output, re.MULTILINE)[1])
+
+
+def container(helm):
+    return helm.statefulset()["spec"]["template"]["spec"]["containers"][0]
+
+
+def variables(entries):
+    return sorted((e["name"], e.get("value")) for e in entries if "INITIAL_CLUSTER" not in e["name"])
+
+
+def rendered_variables(helm):
+    objects = filter(None, yaml.safe_load_all(helm.helm("get", "manifest", "db")))
+    (data,) = (data for data in objects if data["kind"] == "StatefulSet")
+    return variables(data["spec"]["template"]["spec"]["containers"][0]["env"])
+
+
+def assert_handed_over(helm, strategy="RollingUpdate"):
+    data = helm.statefulset()
+    assert data["spec"]["updateStrategy"]["type"] == strategy
+    assert "etcdtui" not in [entry["manager"] for entry in data["metadata"]["managedFields"]]
+    if strategy == "RollingUpdate":
+        assert (
+            data["status"]["updatedReplicas"] == data["status"]["readyReplicas"] == data["spec"]["replicas"]
+        )
+
+
+def patch_like_earlier_versions(helm, **fields):
+    template = {"spec": {"containers": [{"name": "etcd", **fields}]}}
+    spec = {"updateStrategy": {"type": "OnDelete", "rollingUpdate": None}, "template": template}
+    helm.place.run("patch", "sts", NAME, "--field-manager=etcdtui", "-p", json.dumps({"spec": spec}))
+
+
+@pytest.mark.parametrize("variant", ["staying", "leaving", "probing"])
+def test_settings_keep_the_service_ready_and_survive_an_upgrade(helm, variant):
+    helm.install(variant, 3, "--set-json", 'extraEnvVars=[{"name":"OWN","value":"a, b"}]')
+    output = helm.do(
+        "settings", "set", "quota-backend-bytes=3GiB", "auto-compaction-retention=7h", "log-level=warn"
+    )
+    assert min(helm.client.ready_counts) == 2
+    assert_handed_over(helm)
+    changed = variables(container(helm)["env"])
+    helm.assert_manageable(3, *printed_flags(output))
+    assert rendered_variables(helm) == variables(container(helm)["env"]) == changed
+
+
+@pytest.mark.parametrize("variant", ["staying", "probing"])
+def test_scaling_restarts_no_pod_and_warns_about_the_next_upgrade(helm, variant):
+    before = helm.install(variant, 1).client.ready()
+    output = helm.do("scale", "3")
+    assert output.count("the next `helm upgrade` would remove 2 of 3 members") == 2
+    assert_handed_over(helm)
+    assert before.items() < helm.client.ready().items()
+    helm.upgrade(*printed_flags(output))
+    helm.assert_intact(3)
+
+
+def test_values_of_a_subchart_have_its_prefix(helm):
+    helm.install("staying", 1)
+    values, parent = yaml.safe_load(helm.helm("get", "values", "db", "-o", "yaml")), helm.root / "parent"
+    shutil.copytree(helm.chart, parent / "charts" / "etcd")
+    values["extraEnvVars"] = [{"name": "OF_PARENT", "value": "1"}]
+    (parent / "Chart.yaml").write_text("{apiVersion: v2, name: parent, version: 1.0.0}")
+    (parent / "values.yaml").write_text(yaml.safe_dump({"etcd": values}))
+    helm.chart = parent
+    helm.upgrade("--reset-values")
+    helm.repair("settings", "set", "quota-backend-bytes=3GiB", "log-level=warn", "--override", "db")
+    helm.upgrade()
+    output = helm.repair("upgrade", BUILT["3.6"], "--override", "db")
+    assert output.count(f"would downgrade etcd from {BUILT['3.6']} to {BUILT['3.5']}") == 2
+    changed = container(helm)
+    helm.upgrade(*printed_flags(output))
+    assert (container(helm)["image"], rendered_variables(helm)) == (
+        changed["image"],
+        variables(changed["env"]),
+    )
+    helm.assert_intact(1)
+
+
+def test_leftovers_are_healed_unless_that_would_restart_pods(helm):
+    before = helm.install("staying").client.ready()
+    patch_like_earlier_versions(helm, env=[{"name": "ETCD_INITIAL_CLUSTER_STATE", "value": "existing"}])
+    profile = {"kind": "kube", "namespace": helm.place.name, "timeout": 4}
+    profile["kubeconfig"] = str(as_printed(helm.place, helm.root, "-n", helm.place.name))
+    helm.cli.config(yaml.safe_dump({"profiles": {"db": profile}}))
+    helm.do("compact", "--keep", "0")
+    assert_handed_over(helm)
+    assert helm.client.ready() == before
+    patch_like_earlier_versions(helm, env=[{"name": "ETCD_LOG_LEVEL", "value": "warn"}])
+    assert f"OnDelete: Kubernetes would restart {PODS[0]}, {PODS[1]} to" in helm.do("restart", PODS[2])
+    assert_handed_over(helm, "OnDelete")
+    helm.do("rolling-restart")
+    assert_handed_over(helm)
+    helm.assert_manageable(3)
+
+
+@pytest.mark.parametrize("variant", ["leaving", "probing"])
+def test_denied_request_names_the_flag_for_the_root_password(helm, variant):
+    helm.install(variant, 1)
+    profile = {"kind": "kube", "kubeconfig": helm.place.kube.kubeconfig, "namespace": helm.place.name}
+    helm.cli.config(yaml.safe_dump({"profiles": {"db": {**profile, "timeout": 8}}}))
+    denied = helm.cli("defrag", "db", "--yes")
+    print(denied)
+    assert denied.returncode
+    flag = re.search(r"--password-secret [^\s,]+", denied.stderr)[0].split()
+    assert PASSWORD not in helm.do("compact", "--keep", "0", *flag)
+    assert "has no password in typo" in helm.cli("status", "db", flag[0], f"{NAME}/typo").stderr

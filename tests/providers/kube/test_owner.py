@@ -1,0 +1,156 @@
+"""Update strategies, Helm values and password sources. Only the lab proves that Helm and Kubernetes agree."""
+
+import base64
+import gzip
+import json
+import random
+
+import pytest
+import yaml
+
+from etcdtui.providers.kube.statefulset.helm_release import parse_release
+from etcdtui.providers.kube.statefulset.helm_values import values_to_keep
+from etcdtui.providers.kube.statefulset.password_secret import root_password_sources
+from etcdtui.providers.kube.statefulset.update_strategy import (
+    suspended_strategy,
+    with_on_delete,
+    without_join_settings,
+)
+
+CHART = {"ETCD_ON_K8S": "yes", "ETCD_LOG_LEVEL": "info", "ETCD_CLUSTER_DOMAIN": "d", "ETCD_AUTO_TLS": "true"}
+PARTITION = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
+
+
+def container(variables):
+    env = [{"name": name, "value": value} for name, value in variables.items()]
+    return {"name": "etcd", "image": "example:5000/etcd:3.5.9-r1", "env": env}
+
+
+def statefulset(etcd, **pod):
+    spec = {"replicas": 3, "template": {"spec": {"containers": [etcd], **pod}}}
+    return {"kind": "StatefulSet", "metadata": {"name": "db"}, "spec": spec}
+
+
+def release_json(etcd, extra=None):
+    manifest = f"---\n# Source: app/charts/store/templates/set.yaml\n{yaml.safe_dump(statefulset(etcd))}"
+    values = {"logLevel": "info", "autoCompactionMode": "", "extraEnvVars": container(extra or {})["env"]}
+    return json.dumps({"manifest": manifest, "chart": {"values": {"store": values}}})
+
+
+def parse(text):
+    return parse_release(
+        {"data": {"release": base64.b64encode(base64.b64encode(gzip.compress(text.encode())))}}, "db"
+    )
+
+
+@pytest.mark.parametrize(
+    ("extra", "changes", "flags", "others"),
+    [
+        ({}, {"ETCD_INITIAL_CLUSTER": "a"}, [], []),
+        ({}, {"ETCD_AUTO_COMPACTION_MODE": "revision"}, ["store.autoCompactionMode=revision"], []),
+        ({}, {"ETCD_AUTO_TLS": "false"}, [], ["ETCD_AUTO_TLS=false"]),
+        (
+            {"ETCD_AUTO_COMPACTION_MODE": "a"},
+            {"ETCD_AUTO_COMPACTION_MODE": "b"},
+            ['store.extraEnvVars=[{"name":"ETCD_AUTO_COMPACTION_MODE","value":"b"}]'],
+            [],
+        ),
+        (
+            {"MY_PASSWORD": "x"},
+            {"B": "2"},
+            ['store.extraEnvVars=[{"name":"MY_PASSWORD","value":"REPLACE_ME"},{"name":"B","value":"2"}]'],
+            [],
+        ),
+    ],
+)
+def test_changed_variable_goes_where_the_chart_sets_it(extra, changes, flags, others):
+    release = parse(release_json(container(CHART | extra), extra))
+    values = values_to_keep(container(CHART | extra | changes), 3, release)
+    assert (values.flags[1::2], values.others) == (flags, others)
+
+
+def test_unset_variable_is_removed_from_the_list():
+    release = parse(release_json(container(CHART | {"A": "1"}), {"A": "1"}))
+    assert values_to_keep(container(CHART), 3, release).flags == ["--set-json", "store.extraEnvVars=[]"]
+
+
+def test_all_values_are_listed_if_the_release_is_unreadable():
+    flags = values_to_keep(container(CHART | {"A": "1"}), 5, None).flags[1::2]
+    assert flags == [
+        "replicaCount=5",
+        "image.tag=3.5.9-r1",
+        "logLevel=info",
+        'extraEnvVars=[{"name":"A","value":"1"}]',
+    ]
+
+
+def test_keys_of_an_unknown_chart_are_not_guessed():
+    values = values_to_keep(container({"A": "1"}), 5, parse(release_json(container({}))))
+    assert (values.flags, values.others) == ([], ["replicas: 5", "A=1"])
+
+
+def test_damaged_release_is_rejected_or_usable():
+    chance, text, rejected = random.Random(1), release_json(container(CHART | {"A": "1"}), {"A": "1"}), 0
+    for _ in range(300):
+        at = chance.randrange(len(text))
+        release = parse(text[:at] + chance.choice(("", "[", "1", " ")) + text[at + chance.randrange(9) :])
+        rejected += release is None
+        assert values_to_keep(container(CHART | {"B": "2"}), 5, release).flags
+    assert 0 < rejected < 300
+
+
+@pytest.mark.parametrize(
+    ("manager", "is_recorded", "expected"),
+    [
+        ("etcdtui Update", True, PARTITION),
+        ("", True, PARTITION),
+        ("etcdtui Update", False, {"type": "RollingUpdate"}),
+        ("etcdtui Apply", False, None),
+        ("helm Apply", True, None),
+        ("", False, None),
+    ],
+)
+def test_on_delete_is_reverted_only_if_a_plan_has_set_it(manager, is_recorded, expected):
+    data = with_on_delete(
+        {"spec": {"updateStrategy": PARTITION if is_recorded else {"type": "OnDelete"}}}, {"spec": {}}
+    )
+    if manager:
+        name, operation = manager.split()
+        fields = {"f:spec": {"f:updateStrategy": {"f:type": {}}}}
+        data["metadata"]["managedFields"] = [{"manager": name, "operation": operation, "fieldsV1": fields}]
+    assert suspended_strategy(data) == expected
+
+
+def test_only_join_settings_are_ignored_in_templates():
+    def reduced(variables, members="a=x", **pod):
+        etcd = {**container(variables), "command": ["etcd", "--initial-cluster", members, "--name=a"]}
+        return without_join_settings(statefulset(etcd, **pod)["spec"]["template"])
+
+    assert reduced({}) == reduced({"ETCD_INITIAL_CLUSTER_STATE": "existing"}, "a=x,b=y")
+    assert reduced({}) not in (reduced({"ETCD_LOG_LEVEL": "warn"}), reduced({}, nodeName="n1"))
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        (
+            {
+                "env": [
+                    {"name": "ETCD_ROOT_PASSWORD", "valueFrom": {"secretKeyRef": {"name": "s", "key": "k"}}}
+                ]
+            },
+            [("s", "k")],
+        ),
+        (container({"ETCD_ROOT_PASSWORD_FILE": "/all/k"}), [("s", "k")]),
+        (container({"ETCD_ROOT_PASSWORD_FILE": "/one"}), [("s", "k")]),
+        ({"envFrom": [{"prefix": "ETCD_", "secretRef": {"name": "s"}}]}, [("s", "ROOT_PASSWORD")]),
+        ({**container({"ETCD_ROOT_PASSWORD": "x"}), "envFrom": [{"secretRef": {"name": "s"}}]}, []),
+    ],
+)
+def test_root_password_is_traced_to_its_secret(fields, expected):
+    mounts = [{"name": "v", "mountPath": "/all"}, {"name": "v", "mountPath": "/one", "subPath": "k"}]
+    volumes = [{"name": "v", "projected": {"sources": [{"secret": {"name": "s"}}]}}]
+    assert (
+        list(root_password_sources(statefulset({**fields, "volumeMounts": mounts}, volumes=volumes)))
+        == expected
+    )
