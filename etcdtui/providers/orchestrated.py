@@ -64,11 +64,17 @@ class Orchestrated(RestartsInPlace, Protocol):
     def can_fetch(self, version: str) -> bool:
         """Return whether a version can be run although it is not installed yet."""
 
+    def node_image(self, node: str, version: str = "") -> str:
+        """Return the image that a node starts with, or the matching image for another version."""
+
+    def pull_image(self, node: str, image: str, version: str) -> str:
+        """Pull an image for a node's StatefulSet. Raises ProviderError unless it provides that version."""
+
     def describe_upgrade(self, node: str, version: str) -> str:
         """Describe `upgrade_node`."""
 
     def upgrade_node(self, node: str, version: str) -> str:
-        """Restart a node with another version of etcd."""
+        """Restart a node with another version of etcd, or with a complete image reference."""
 
     # -- scaling ---------------------------------------------------------------------------
 

@@ -47,7 +47,7 @@ def _switch(args: Args, context: Context) -> str:
     """
     provider = managed(context.provider)
     try:
-        return provider.switch_release(args["node"], args["version"])
+        return provider.switch_release(args["node"], args.get("image") or args["version"])
     except ProviderError as error:
         if not args.get("start"):
             raise
@@ -68,8 +68,8 @@ def _install(args: Args, context: Context) -> str:
 
 @executor("node.renew")
 def _upgrade(args: Args, context: Context) -> str:
-    """Restart a node with another version of etcd. Args: ``node``, ``version``."""
-    return orchestrated(context.provider).upgrade_node(args["node"], args["version"])
+    """Restart a node with another version of etcd. Args: ``node``, ``version``, optionally ``image``."""
+    return orchestrated(context.provider).upgrade_node(args["node"], args.get("image") or args["version"])
 
 
 @executor("data.check-v2", Lock.NONE)

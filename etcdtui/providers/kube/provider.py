@@ -401,6 +401,7 @@ class KubeProvider(KubePods):
     start_all = _delegate(lambda kube: kube.lifecycle.start_all, join_texts)
     releases = _delegate(lambda kube: kube.lifecycle.releases)
     can_fetch = _delegate(lambda kube: kube.lifecycle.can_fetch)
+    node_image = _delegate(lambda kube: kube.lifecycle.node_image)
     node_release = _delegate(lambda kube: kube.lifecycle.node_release)
     node_settings = _delegate(lambda kube: kube.reconfiguration.node_settings)
     try_settings = _delegate(lambda kube: kube.reconfiguration.try_settings)
@@ -501,6 +502,11 @@ class KubeProvider(KubePods):
         from etcdtui.providers.certs.issue import sign_with
 
         return sign_with(managed(self).read_file(node, key_path) or b"", data)
+
+    def pull_image(self, node: str, image: str, version: str) -> str:
+        from etcdtui.providers.kube.statefulset.image_pull import pull_image
+
+        return pull_image(self.siblings.of(node), image, version)
 
     def refresh_mounts(self, node: str) -> None:
         from etcdtui.providers.kube.statefulset.tls_files import refresh_mounts

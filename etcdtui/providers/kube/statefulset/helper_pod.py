@@ -63,8 +63,8 @@ _COPIED_FIELDS = (
     "priorityClassName", "schedulerName", "runtimeClassName",
 )  # fmt: skip
 """Pod spec fields that are copied from the StatefulSet's template."""
-_TOOLS_REQUESTS = {"cpu": "10m", "memory": "32Mi"}
-_TOOLS_LIMITS = {"cpu": "1", "memory": "256Mi"}
+TOOLS_REQUESTS = {"cpu": "10m", "memory": "32Mi"}
+TOOLS_LIMITS = {"cpu": "1", "memory": "256Mi"}
 
 
 def name_of(node: str) -> str:
@@ -140,8 +140,8 @@ def _containers(etcd: Mapping[str, Any], place: DataPlace, image: str) -> list[J
     if not image:
         return [{**own, "command": list(IDLE_COMMAND)}]
     small: Json = {
-        "requests": _TOOLS_REQUESTS,
-        **({"limits": _TOOLS_LIMITS} if own["resources"].get("limits") else {}),
+        "requests": TOOLS_REQUESTS,
+        **({"limits": TOOLS_LIMITS} if own["resources"].get("limits") else {}),
     }
     tools = {**common, "name": TOOLS, "image": image, "resources": small, "command": list(IDLE_COMMAND)}
     return [{**own, "command": _idle_etcd(etcd)}, tools]

@@ -400,6 +400,11 @@ class Lifecycle:
         del node
         return image_version(self._client.state().etcd.image)
 
+    def node_image(self, node: str, version: str = "") -> str:
+        del node
+        etcd = self._client.state().etcd
+        return self._image(etcd, version) if version else etcd.image
+
     def describe_switch(self, node: str, version: str) -> str:
         del node
         self._client.require_permissions(permissions.PATCH_SET)
@@ -453,7 +458,8 @@ class Lifecycle:
         return f"{result}; {self.restart_node(node)}"
 
     def _image(self, etcd: EtcdSet, version: str) -> str:
-        image = image_for(etcd.image, version)
+        """Return the image of a version. `version` may also be a complete image reference."""
+        image = version if ":" in version else image_for(etcd.image, version)
         if not image or not mentions_etcd(etcd.template):
             raise NotOffered(f"{etcd.name}: the tag of {sanitize(etcd.image, 120)} contains no etcd version")
         return image
