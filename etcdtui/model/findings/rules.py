@@ -175,7 +175,7 @@ RULES = (
          "op-guide/configuration/"),
     Rule("known issues",
          "the etcd version has known bugs that affect data or security",
-         "A later version fixes them. Press Enter in the health check, or use `-o json`, for the list.",
+         "A later version fixes them. The finding's details list them, also in `-o json`.",
          "upgrades/"),
     Rule("version skew",
          "members run different etcd versions",

@@ -69,7 +69,7 @@ def binary_defect(running: str) -> str:
 
 
 def outdated_binary(running: str, newer: list[str], how_to_get: str) -> Finding:
-    advice = f"{', '.join(newer)} can be installed with `upgrade` (U)" if newer else how_to_get
+    advice = f"{', '.join(newer)} can be installed with `etcdtui upgrade`" if newer else how_to_get
     remedies = [Remedy("upgrade")] if newer else []
     return warning("known issues", f"etcd {running} {binary_defect(running)}: {advice}", *remedies)
 

@@ -241,13 +241,13 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
     provider, state, name = request.provider, request.state, sanitize(node.name)
     members_steps.require_known_members(state)
     if isinstance(provider, Orchestrated):
-        raise UsageError(f"{name}: no member of this cluster runs there", "scale the cluster with S")
+        raise UsageError(f"{name}: no member of this cluster runs there", "use `etcdtui scale`")
     if node.run_state is RunState.UNKNOWN:
         raise UsageError(f"{name}: its state is unknown{node_detail(node)}", "make it reachable again")
     if not node.peer_urls or not node.client_urls:
         # This happens on a host that has just come back.
         raise UsageError(
-            f"{name}: the URLs of its etcd are not known yet", "try again, or scale the cluster with S"
+            f"{name}: the URLs of its etcd are not known yet", "try again, or use `etcdtui scale`"
         )
     ref = {"member": None, "peer_urls": list(node.peer_urls), "node": node.name}
     learner = members_steps.learners(state)

@@ -194,7 +194,7 @@ def _grow(request: Request, wanted: int, count: int) -> Plan:
         former = _join_names(r.node.name for r in state.rows if r.member is None and r.node is not None)
         if not former:
             raise
-        hint = "replace each with R (`etcdtui replace-member`), which archives its data and adds it again"
+        hint = "replace each with `etcdtui replace-member`, which archives its data and adds it again"
         raise GuardRefused(f"{error.message}. Former members still have data: {former}", hint) from None
     learner, max_learners = members_steps.learners(state), members_steps.max_learners(request)
     steps: list[Step] = []

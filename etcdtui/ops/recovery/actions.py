@@ -446,7 +446,7 @@ def _recovery_consequences(
         undo,
         f"afterwards the cluster has {identity} and one member, {name}{others}",
         _WATCHER_NOTE if survivor.tool else _NO_BUMP_NOTE,
-        *([f"then scale back to {count} voters with S"] if count > 1 else []),
+        *([f"then scale back to {count} voters: `etcdtui scale {count}`"] if count > 1 else []),
         "alternatively, the restore action creates a new cluster on all nodes from a snapshot",
     )
 

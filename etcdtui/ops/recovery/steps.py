@@ -76,17 +76,19 @@ def absent_sentences(request: Request, survivor: str = "") -> tuple[str, ...]:
     names, voters = ", ".join(gone), max(len(state.voters), len(state.nodes))
     consequences = [f"warning: unreachable nodes keep their old data: {names}"]
     if len(gone) < quorum_of(voters):
-        consequences.append(f"{names} alone cannot elect a leader: replace them with R once they are back")
+        consequences.append(
+            f"{names} alone cannot elect a leader: run `etcdtui replace-member` once they are back"
+        )
     elif survivor:
         consequences.append(
             f"warning: start {names} only while {survivor} runs and they can reach it: it rejects them. "
             "Otherwise they elect a leader and serve as a second cluster"
         )
-        consequences.append("once they are back, replace them with R")
+        consequences.append("once they are back, run `etcdtui replace-member`")
     else:
         consequences.append(
             f"warning: {names} can elect a leader and then serve the old data at the old addresses. "
-            "Keep them off the network until etcd is disabled there, then replace them with R"
+            "Keep them off the network until etcd is disabled there, then run `etcdtui replace-member`"
         )
     return tuple(consequences)
 

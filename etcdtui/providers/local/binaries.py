@@ -75,11 +75,9 @@ def find_releases(cache_dir: Path, additional: Sequence[str] = ()) -> tuple[Bina
 def how_to_get_newer() -> str:
     """Return a hint on installing a newer etcd version."""
     if paths.CHECKOUT is not None and shutil.which("go"):
-        return "`make tools` builds newer releases, `upgrade` (U) switches to them"
+        return "`make tools` builds newer releases, `etcdtui upgrade` switches to them"
     releases = "https://github.com/etcd-io/etcd/releases"
-    return (
-        f"unpack a newer version from {releases} into {paths.cache_dir() / 'etcd'}, then `upgrade` (U) to it"
-    )
+    return f"unpack a newer etcd from {releases} into {paths.cache_dir() / 'etcd'}; run `etcdtui upgrade`"
 
 
 def version_of(path: Path) -> str:

@@ -142,7 +142,7 @@ def test_review_warns_about_unreachable_members() -> None:
     assert "n3 alone cannot elect a leader" in said(hidden(seen(3, down=(3,)), 3))
     two = hidden(seen(3, down=(2, 3)), 2, 3)
     assert "start n2, n3 only while n1 runs" in said(two, "n1")
-    assert "once they are back, replace them with R" in said(two, "n1")
+    assert "once they are back, run `etcdtui replace-member`" in said(two, "n1")
     assert "n2, n3 can elect a leader and then serve the old data" in said(two)
     # Without a member list, the cluster size comes from the nodes, not from the responding members.
     assert "n3 alone cannot" in said(replace(hidden(seen(3, down=(2, 3)), 3), members_known=False))

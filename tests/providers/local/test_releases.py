@@ -182,5 +182,5 @@ def test_version_with_known_defects_gets_an_upgrade_hint(
         monkeypatch.setattr(paths, "CHECKOUT", None)
         (finding,) = LocalProvider(tmp_path / "old").findings(ClusterState(""))
         assert finding.message.startswith(
-            f"{fault}unpack a newer version from https://github.com/etcd-io/etcd/releases into {tmp_path}"
+            f"{fault}unpack a newer etcd from https://github.com/etcd-io/etcd/releases into {tmp_path}"
         )
