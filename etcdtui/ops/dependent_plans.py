@@ -14,7 +14,7 @@ from etcdtui.ops.engine.plan import AFTERWARDS, Plan, Step
 from etcdtui.ops.reconfigure import Restart
 from etcdtui.ops.recovery.actions import WATCHER_NOTES
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import ControlsDependents
+from etcdtui.providers.capabilities import ControlsDependents, MayNeedKubelet
 from etcdtui.providers.orchestrated import Orchestrated
 
 _RESTARTS = ("node.restart", "node.renew", "node.empty")
@@ -33,6 +33,10 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
     verbs = (*_REPLACES_DATA, "alarm.disarm") if isinstance(provider, Orchestrated) else _REPLACES_DATA
     if not plan.steps or not any(_starts(s) or _stops(s) or s.verb in verbs for s in steps):
         return plan
+    if isinstance(provider, MayNeedKubelet):
+        for name in dict.fromkeys(s.args["node"] for s in plan.steps if _starts(s) and "node" in s.args):
+            if (node := state.node(name)) is not None and not node.unreachable:
+                provider.require_kubelet(name)
     nodes = [node.name for node in state.nodes if not node.unreachable]
     if isinstance(provider, Orchestrated):
         nodes += [name for name in started_nodes(steps) if state.node(name) is None]

@@ -11,7 +11,8 @@ from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Request
-from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Args, Check, Plan, with_guard
 from etcdtui.providers.base import Provider, reach_hint
 from etcdtui.providers.capabilities import MayLackHosts
 
@@ -45,8 +46,21 @@ def plan_within_reach(action: Action, request: Request) -> Plan:
         warning = (
             "warning: no other member was found. If there are others, add --ssh, or the cluster is split"
         )
-        return replace(plan, consequences=(*plan.consequences, warning))
+        plan = replace(plan, consequences=(*plan.consequences, warning))
+        if endpoint := provider.shared_api_endpoint():
+            check = Check("only-control-plane", {"endpoint": endpoint})
+            plan = replace(plan, steps=with_guard(plan.steps, check))
     return plan
+
+
+@guard("only-control-plane")
+def _only_control_plane(args: Args, _state: ClusterState) -> Answer:
+    """Refuse unless the operator accepts data loss. Args: ``endpoint``, the address of the Kubernetes API."""
+    text = (
+        f"the Kubernetes API is at {sanitize(args['endpoint'])}, so there may be other control planes, and "
+        "restoring only this one would split the cluster: add --ssh with their hosts"
+    )
+    return Answer(False, text, loses_data=True)
 
 
 def _peer_urls_in(snapshot: Path) -> list[tuple[str, ...]]:

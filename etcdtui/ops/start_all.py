@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
+from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import Node
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
@@ -19,6 +19,7 @@ from etcdtui.ops.engine.data_checks import (
 )
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.nodes import START_TIMEOUT, can_start, start_all_step, start_sentence, start_step, with_data
+from etcdtui.providers.capabilities import MayNeedKubelet
 from etcdtui.providers.data_dir import Gap, StoredData, find_gap, newest
 from etcdtui.providers.orchestrated import RECOVER_HINT, Orchestrated
 
@@ -36,7 +37,7 @@ def plan_start_all(request: Request) -> Plan:
         raise AlreadyDone(f"{sanitize(state.name)}: all nodes are already running")
     if isinstance(request.provider, Orchestrated):
         return _start_together(request, request.provider, down)
-    checks = {node.name: check_start(request.provider, state, node.name) for node in down}
+    checks = {node.name: _check_node(request, node) for node in down}
     lost = [node for node in down if checks[node.name].problem and not checks[node.name].overridable]
     # Start the node with the newest data first.
     down = sorted((n for n in down if n not in lost), key=lambda n: _progress(checks[n.name]), reverse=True)
@@ -62,7 +63,9 @@ def plan_start_all(request: Request) -> Plan:
         order = "all nodes are started without waiting in between: no member is healthy before a quorum runs"
     if (gap := find_gap(data, quorum)) is not None and not gap.can_lead:
         steps[0] = _with_data_loss_guard(steps[0], gap)
-    if running + len(down) < quorum:
+    if running + len(down) < quorum and any(checks[node.name].held is None for node in lost):
+        left.append("too few members can start to form a quorum")
+    elif running + len(down) < quorum:
         left.append("too few members have data to form a quorum: recover it from one of them afterwards")
     elif lost:
         steps.append(wait_step("wait until the others have a quorum", Check("quorum"), START_TIMEOUT))
@@ -77,6 +80,16 @@ def plan_start_all(request: Request) -> Plan:
     title = f"start {', '.join(sanitize(node.name) for node in down)}"
     known = tuple(row for row in rows if row is not None)
     return make_plan(request, START_ALL.id, title, tuple(steps), consequences, known)
+
+
+def _check_node(request: Request, node: Node) -> StartCheck:
+    """Check a node's data and its kubelet. A failed kubelet must not keep the other nodes from starting."""
+    if isinstance(request.provider, MayNeedKubelet) and not node.unreachable:
+        try:
+            request.provider.require_kubelet(node.name)
+        except NodeError as error:
+            return StartCheck(node.name, problem=error.message, hint=error.hint)
+    return check_start(request.provider, request.state, node.name)
 
 
 def _start_together(request: Request, provider: Orchestrated, down: list[Node]) -> Plan:

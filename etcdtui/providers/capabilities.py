@@ -301,6 +301,14 @@ class ControlsDependents(HasDependents, Protocol):
 
 
 @runtime_checkable
+class MayNeedKubelet(Protocol):
+    """A provider whose nodes may be static pods."""
+
+    def require_kubelet(self, node: str) -> None:
+        """Raise NodeError if the node is a static pod, and its kubelet fails to start."""
+
+
+@runtime_checkable
 class MayLackHosts(Protocol):
     """A provider that may know only some of the members' hosts."""
 
@@ -309,6 +317,9 @@ class MayLackHosts(Protocol):
 
     def require_root(self) -> None:
         """Raise ProviderError if this account cannot change the node that etcdtui runs on. May prompt."""
+
+    def shared_api_endpoint(self) -> str:
+        """Return the address in this host's admin.conf if it is another host, such as a load balancer."""
 
     def require_hosts(
         self,

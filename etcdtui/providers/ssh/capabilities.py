@@ -123,6 +123,12 @@ class NodeCapabilities:
         host = self._host(node)
         return host.service.describe_command(verb, host.latest.pid)
 
+    def require_kubelet(self, node: str) -> None:
+        from etcdtui.providers.ssh.host.kubelet import require_working
+
+        if (host := self._host(node)).service.is_static_pod:
+            require_working(host)
+
     # -- dependents ------------------------------------------------------------------------------------
 
     def _control_plane(self, node: str) -> ControlPlane:

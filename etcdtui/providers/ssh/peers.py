@@ -16,6 +16,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.data_dir import inspect
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.kubeadm_files import KUBECONFIG_FIELD
 from etcdtui.providers.ssh.host.settings import with_host
 from etcdtui.providers.ssh.this_host import resolve
 
@@ -72,6 +73,16 @@ def stored_peers(host: EtcdHost) -> tuple[list[Peer], bool]:
     entries = (*settings.get("initial-cluster", "").split(","), *found.splitlines())
     # Without a configured peer URL, the host's own entry could not be told from the others.
     return _others(host, map(_URL.findall, entries)) if host.etcd.peer_urls else [], False
+
+
+def shared_api_endpoint(host: EtcdHost) -> str:
+    """See `etcdtui.providers.capabilities.MayLackHosts`."""
+    with contextlib.suppress(ProviderError, ValueError):
+        server = host.files.run(["sh", "-c", f'{KUBECONFIG_FIELD} field_of server "$etc/admin.conf"']).text
+        if host.service.is_static_pod and (name := urlsplit(server.strip()).hostname):
+            own = {urlsplit(url).hostname for url in host.etcd.peer_urls} | {"127.0.0.1", "::1"}
+            return "" if own & {name, *resolve(name)} else name
+    return ""
 
 
 def guess_client_urls(host: EtcdHost, *, has_password: bool) -> tuple[str, ...]:

@@ -264,6 +264,11 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if self._local is not None:
             require_hosts(self._local, hosts, state, action, unless_lost=unless_lost, former=former)
 
+    def shared_api_endpoint(self) -> str:
+        from etcdtui.providers.ssh.peers import shared_api_endpoint
+
+        return shared_api_endpoint(self._local) if self._local is not None else ""
+
     def require_root(self) -> None:
         from etcdtui.providers.ssh.this_host import require_root
 

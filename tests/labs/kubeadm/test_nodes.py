@@ -108,6 +108,17 @@ def test_etcd_is_left_running_if_the_kubelet_could_not_start_it(cluster, cli):
     cluster.assert_works()
 
 
+@sizes(3)
+def test_failed_kubelet_does_not_keep_the_other_members_from_starting(cluster, cli):
+    broken = "echo 'maxPods: many' >> /var/lib/kubelet/config.yaml; systemctl restart kubelet"
+    cluster["n3"].run("sh", "-c", broken)
+    cli.done("stop-all", *OVERRIDE)
+    started = cli("start-all", *YES)
+    assert started.returncode == 0, started.stderr
+    assert "n3: the kubelet is not running" in started.stdout + started.stderr
+    assert pid(cluster["n1"], "etcd") and pid(cluster["n2"], "etcd")
+
+
 @sizes(1)
 def test_pod_is_not_started_without_its_data(cluster, cli):
     """With kubeadm's flags, etcd would found an empty cluster."""

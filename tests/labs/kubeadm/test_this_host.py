@@ -63,6 +63,14 @@ def test_restart_and_restore_work_without_sshd(cluster, node):
 
 
 @sizes(1)
+def test_restore_of_one_node_behind_a_load_balancer_is_refused(cluster, node):
+    run(node, "sudo etcdtui snapshot save /root/balanced.db --this-host")
+    node.run("sed", "-i", f"s/{node.address}:/{cluster.lab.jump.address}:/", ADMIN)
+    restore = "sudo etcdtui restore /root/balanced.db --this-host --yes --override n1"
+    assert "would split the cluster: add --ssh" in run(node, restore, code=REFUSED)
+
+
+@sizes(1)
 def test_expired_certificates_are_renewed_on_the_node(cluster, node):
     node.write("/root/short.yaml", yaml.safe_dump(cluster.configuration(certificateValidityPeriod="1s")))
     node.run("kubeadm", "certs", "renew", "all", "--config", "/root/short.yaml", timeout=120)

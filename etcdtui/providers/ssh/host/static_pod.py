@@ -79,11 +79,10 @@ class StaticPod:
         self._listen_urls = host.etcd.settings.get("listen-client-urls", "")
 
     def describe(self, verb: str) -> str:
-        """Describe ``start``, ``stop`` or ``restart``. Raises NodeError if the pod could not be started."""
+        """Describe ``start``, ``stop`` or ``restart``."""
         if verb == "stop":
             text = f"mv -n {self._manifest} {self._aside}; {_STOPPING}; {kubelet.RESTART} if it keeps the pod"
         else:
-            kubelet.require_working(self._host)
             first = f"mv -n {self._aside} {self._manifest}" if verb == "start" else _STOPPING
             text = f"{first}; {_UNBLOCKING}"
         return self._host.shell.describe(text)
@@ -138,8 +137,11 @@ class StaticPod:
                 note = "; restarted the kubelet, so that it drops the pod"
             # The runtime completes a start that the kubelet has already requested.
             wait_until(self._process, 1.0, POLL)
-        if (late := self._process()) is not None:
-            self._terminate(late, timeout)
+        if self._process() is not None:
+            # Only a full probe can tell this etcd from the pod of another cluster that has just started.
+            host.probe(full=True)
+            if (late := self._process()) is not None:
+                self._terminate(late, timeout)
         return f"{host.name}: stopped" + (f" (pid {process.pid})" if process else "") + note
 
     def _process(self) -> Process | None:
