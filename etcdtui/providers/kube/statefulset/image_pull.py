@@ -8,10 +8,10 @@ import re
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import plural, sanitize
 from etcdtui.polling import attempts
-from etcdtui.providers.kube.connection.api import TIMEOUT, ApiError
+from etcdtui.providers.kube.connection.api import TIMEOUT, ApiError, Json
 from etcdtui.providers.kube.statefulset.helper_pod import ETCD, TOOLS_LIMITS, TOOLS_REQUESTS, helper_pod
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
-from etcdtui.providers.kube.statefulset.resources import Json
+from etcdtui.providers.kube.statefulset.state import is_ready
 from etcdtui.providers.kube.statefulset.volumes import DataPlace
 from etcdtui.providers.progress import report_progress
 
@@ -28,7 +28,7 @@ def pull_image(client: KubeProviderBase, image: str, version: str) -> str:
     reader = client.reader()
     data = reader.api.get(reader.set_path)
     # The kubelet of a pod that is not ready may be down. Without any ready pod, the scheduler picks a node.
-    machines = sorted({pod["spec"]["nodeName"] for pod in reader.pods().values() if _is_ready(pod)}) or [""]
+    machines = sorted({pod["spec"]["nodeName"] for pod in reader.pods().values() if is_ready(pod)}) or [""]
     created: list[Json] = []
     try:
         for machine in machines:
@@ -43,11 +43,6 @@ def pull_image(client: KubeProviderBase, image: str, version: str) -> str:
             with contextlib.suppress(ApiError):
                 reader.api.delete(client.pod_path(pod["metadata"]["name"]), gracePeriodSeconds=0)
     return f"pulled {sanitize(image, 200)} on {plural(len(machines), 'Kubernetes node')}"
-
-
-def _is_ready(pod: Json) -> bool:
-    conditions = (pod.get("status") or {}).get("conditions") or ()
-    return any((condition["type"], condition["status"]) == ("Ready", "True") for condition in conditions)
 
 
 def _manifest(data: Json, machine: str) -> Json:
@@ -82,7 +77,7 @@ def _wait_for_output(client: KubeProviderBase, name: str, image: str) -> str:
         pod = api.get(path)
         status = pod.get("status") or {}
         what = sanitize(f"{image} on {pod['spec'].get('nodeName') or 'any Kubernetes node'}", 300)
-        state = next((c["state"] for c in status.get("containerStatuses") or () if c["name"] == ETCD), {})
+        state = {c["name"]: c["state"] for c in status.get("containerStatuses") or ()}.get(ETCD, {})
         waiting = state.get("waiting") or {}
         if "Image" in waiting.get("reason", ""):
             reason = sanitize(waiting.get("message") or waiting["reason"], 400)

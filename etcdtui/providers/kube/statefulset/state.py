@@ -27,7 +27,7 @@ pod's own member. etcd ignores this key.
 def pod_state(pod: Json, container: str) -> PodState:
     status = pod.get("status") or {}
     phase = str(status.get("phase", "Unknown"))
-    ready = _is_ready(pod)
+    ready = is_ready(pod)
     container_status = _container_status(pod, container)
     restarts = container_status.get("restartCount", 0)
     last = _exit_reason((container_status.get("lastState") or {}).get("terminated"))
@@ -42,7 +42,7 @@ def pod_state(pod: Json, container: str) -> PodState:
     return PodState(state, summary, ready, restarts, last, waiting, machine, deleted_at)
 
 
-def _is_ready(pod: Json) -> bool:
+def is_ready(pod: Json) -> bool:
     conditions = (pod.get("status") or {}).get("conditions") or ()
     return ("Ready", "True") in ((c.get("type"), c.get("status")) for c in conditions)
 
@@ -202,7 +202,7 @@ class StatefulSetState:
     def waits_for(self, pod: str) -> tuple[str, ...]:
         """Return the pods that must be ready before Kubernetes recreates this pod."""
         earlier = self.etcd.wanted[: self.etcd.count_with(pod) - 1] if self.etcd.in_order else ()
-        return tuple(name for name in earlier if name not in self.pods or not _is_ready(self.pods[name]))
+        return tuple(name for name in earlier if name not in self.pods or not is_ready(self.pods[name]))
 
     def owns(self, kind: str, name: str) -> bool:
         """Return whether an object is the StatefulSet or one of its pods, PVCs or PodDisruptionBudgets."""
