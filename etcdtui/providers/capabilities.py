@@ -7,7 +7,7 @@ methods may block and raise ProviderError.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
@@ -32,6 +32,8 @@ class NewNode:
     client_url: str
     member: str = ""
     """The member's ``--name``; empty if the provider chooses it."""
+    member_id: int = field(default=0, kw_only=True)
+    """0 until the member has been added."""
 
 
 @runtime_checkable

@@ -56,6 +56,15 @@ class Orchestrated(RestartsInPlace, Protocol):
     def removal_remark(self) -> str:
         """Describe the effect of a removal on the node's volumes."""
 
+    def halt_node(self, node: str) -> None:
+        """Stop a node's etcd and scripts until the node is recreated, and wait. Works for any node."""
+
+    def quarantine_node(self, node: str) -> str:
+        """Stop a node that runs another cluster, wait, and protect its volumes from `discard_data`."""
+
+    def foreign_data_reason(self, node: str) -> str:
+        """Describe the volumes that `quarantine_node` has protected; empty if there are none."""
+
     def refresh_mounts(self, node: str) -> None:
         """Ask for the node's files to be updated now. Never raises."""
 
@@ -88,7 +97,10 @@ class Orchestrated(RestartsInPlace, Protocol):
         """Return whether a node adds its member when it starts and removes it when it is decommissioned."""
 
     def next_nodes(self, count: int) -> tuple[NewNode, ...]:
-        """Return the next nodes, each of which adds its own member. Raises ProviderError."""
+        """Return the next nodes, whether or not they register themselves. Raises ProviderError."""
+
+    def join_doubt(self, node: str) -> str:
+        """Return the reason a node without data may bootstrap its own cluster; empty if it cannot."""
 
     def describe_size(self, nodes: int) -> str:
         """Describe `set_size`."""

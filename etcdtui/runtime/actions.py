@@ -35,6 +35,7 @@ from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import check_resumed
 from etcdtui.providers.base import StartStop, reach_hint
+from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.open_cluster import OpenCluster
 
 _SEVERITY = {
@@ -139,7 +140,10 @@ class ActionService:
         options: Mapping[str, Any] | None,
     ) -> Plan:
         action = self._action(action_id)
-        if row is not None:
+        # A pod that runs another cluster is still ours. Its replacement has a guard against data loss.
+        if row is not None and not (
+            action_id == "replace-member" and isinstance(self._session.provider, Orchestrated)
+        ):
             _refuse_other_cluster(action_id, state, row)
         values = engine_action.values(action, options or {})
         session, request = self._session, self._request(row, values, uuid.uuid4().hex[:12])

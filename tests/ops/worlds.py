@@ -91,6 +91,18 @@ class OrchestratedProvider(ManagingProvider, stubs(Orchestrated)):
     def owner_remarks(self) -> tuple[str, ...]:
         return ()
 
+    def manages_members(self) -> bool:
+        return False
+
+    def registers_itself(self, node: str) -> bool:
+        return False
+
+    def join_doubt(self, node: str) -> str:
+        return ""
+
+    def foreign_data_reason(self, node: str) -> str:
+        return ""
+
     def removal_remark(self) -> str:
         return "their volumes are kept"
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.findings.base import critical, ok, warning
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS, StatefulSet
+from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, StatefulSet
 from etcdtui.model.quorum import is_healthy_voter, quorum_of
 from etcdtui.model.text import duration, sanitize
 
@@ -25,8 +25,8 @@ DATA_LOST_MESSAGES = (
 """Fatal etcd log messages that indicate a lost data directory. The second appears if the member had joined an
 existing cluster.
 """
-MEMBER_REMOVED_MESSAGE = "permanently removed from the cluster"
-"""Fatal etcd log message when the data directory belongs to a removed member."""
+MEMBER_REMOVED_MESSAGES = ("permanently removed from the cluster", "etcdserver: member not found")
+"""Fatal messages of etcd and of start scripts when the data directory belongs to a removed member."""
 DISK_FULL_MESSAGE = "no space left on device"
 NEW_PVC_MAX_AGE = 3600.0
 """Maximum age in seconds at which a recreated PVC is reported as the cause of its member's failure."""
@@ -81,24 +81,24 @@ def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]
     for name, status in workload.pods.items():
         is_running = status.run_state is RunState.RUNNING and not status.deleted_at
         if is_running and name not in workload.member_pods.values():
-            yield _warning(f"pod {name} is running but is not a member: scale down to remove it", "scale")
+            text = f"pod {name} is running but is not a member"
+            yield _warning(f"{text}: replace it, which adds a new member", "replace-member", name)
 
 
 def _crash_loops(workload: StatefulSet) -> Iterator[Finding]:
     """Report pods that keep failing. The remedy depends on etcd's last log message."""
     for name, pod in workload.pods.items():
         why = workload.failures.get(name) or sanitize(pod.summary, 80)
-        is_lost = any(phrase in why for phrase in DATA_LOST_MESSAGES)
+        is_lost = any(phrase in why for phrase in (*DATA_LOST_MESSAGES, *MEMBER_REMOVED_MESSAGES))
+        if pod.waiting_reason == HALTED:
+            text = f"{name} was halted by etcdtui, because its data belongs to no member of this cluster"
+            yield _warning(f"{text}: replace the member", "replace-member", name)
+            continue
         if pod.run_state is not RunState.FAILED or not (is_lost or pod.restarts >= CRASH_LOOP_RESTARTS):
             continue
         text = f"{name} keeps failing ({pod.restarts} restarts, {why})"
-        if (left := workload.self_joining.get(name)) is not None:
-            yield _scale_to(left, f"{text}: scale to {left}, which cleans up after its scripts")
-        elif is_lost:
+        if is_lost or name in workload.self_joining:
             yield _warning(f"{text}: replace the member", "replace-member", name)
-        elif MEMBER_REMOVED_MESSAGE in why and name in workload.wanted[-1:]:
-            left = len(workload.wanted) - 1
-            yield _scale_to(left, f"{text}: scale to {left} and up again, which gives it a new volume")
         else:
             yield _warning(f"{text}: {'expand its PVC' if DISK_FULL_MESSAGE in why else 'check its log'}")
 
@@ -124,7 +124,13 @@ def _stuck_pods(workload: StatefulSet, now: float) -> Iterator[Finding]:
 def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
     """Report unusable PVCs, and PVCs of removed members, which a new pod with the same name would reuse."""
     for pvc, pod, phase, _ in workload.claims:
-        if pod not in workload.pods:
+        if pvc in workload.foreign_claims and not _is_healthy(state, pod):
+            text = f"PVC {pvc} holds the data of another cluster, which may have accepted writes"
+            command = f"kubectl -n {workload.namespace} delete pvc {pvc}"
+            if pod in (*workload.wanted, *workload.stopped):
+                command = f"etcdtui replace-member {pod} --accept-data-loss"
+            yield _warning(f"{text}: copy the data that you need, then run `{command}`")
+        elif pod not in workload.pods:
             if state.members_known and pod not in (*workload.member_pods.values(), *workload.stopped):
                 yield _warning(f"PVC {pvc} holds the data of a removed member: scaling up deletes it first")
         elif phase == "Missing":
@@ -136,6 +142,11 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
             yield _warning(f"PVC {pvc} has lost its volume: replace the member", "replace-member", pod)
         elif phase == "Pending":
             yield _warning(f"PVC {pvc} is not bound: check its events and StorageClass")
+
+
+def _is_healthy(state: ClusterState, pod: str) -> bool:
+    row = state.row_of_node(pod)
+    return row is not None and is_healthy_voter(state, row)
 
 
 def _new_pvcs(workload: StatefulSet, state: ClusterState, now: float) -> Iterator[Finding]:
@@ -163,7 +174,7 @@ def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
         if state.members_known and name not in workload.member_pods.values():
             text = f"{name} is stopped and its member was removed"
             yield _scale_to(left, f"{text}: scale to {left} to decommission it")
-        else:
+        elif not any(c.pod == name and c.name in workload.foreign_claims for c in workload.claims):
             yield _warning(f"{name} is stopped: start it", "start-all")
 
 
@@ -224,4 +235,5 @@ def _budgets(workload: StatefulSet) -> Iterator[Finding]:
             if covers_other_pods:
                 yield _warning(f"{text}: it covers other pods too, so create a separate budget for etcd")
             else:
-                yield _warning(f"{text}: set minAvailable to {quorum}", "scale" if is_ours else "")
+                text += f": set minAvailable to {quorum}"
+                yield _scale_to(size, text) if is_ours else _warning(text)

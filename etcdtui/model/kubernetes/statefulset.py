@@ -8,6 +8,10 @@ from typing import NamedTuple
 from etcdtui.model.cluster import RunState
 
 IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
+HALTED_SUFFIX = "::halted-by-etcdtui"
+"""Makes a pod's image name invalid, so that the kubelet cannot run its container."""
+HALTED = "Halted"
+"""The `PodState.waiting_reason` of such a pod."""
 
 
 class PodState(NamedTuple):
@@ -50,8 +54,10 @@ class StatefulSet(NamedTuple):
     """By member ID; empty for a member that has no pod here."""
     failures: Mapping[str, str]
     """By pod: the reason from etcd's log, or from Kubernetes if the pod cannot be created."""
-    self_joining: Mapping[str, int]
-    """The pods whose scripts add their own member, each with the number of pods before it."""
+    self_joining: Sequence[str]
+    """The pods whose scripts add their own member at every start."""
+    foreign_claims: Sequence[str]
+    """The PVCs on which a pod ran another cluster."""
     outdated: Sequence[str]
     partition: int
     claims: Sequence[Claim]

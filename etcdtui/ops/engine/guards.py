@@ -109,7 +109,7 @@ def removed_by(steps: tuple[Step, ...]) -> frozenset[int]:
     )
 
 
-_UPFRONT_GUARDS = frozenset({"data-is-older", "keeps-data"})
+_UPFRONT_GUARDS = frozenset({"data-is-older", "join-is-certain", "keeps-data"})
 """Guards whose result no earlier step can change. They also run before the first step, to fail early."""
 
 

@@ -50,6 +50,7 @@ from etcdtui.ops.engine.lock import HeldLock, held
 from etcdtui.ops.engine.plan import AFTERWARDS, NEXT_STEPS, Check, Outcome, Plan, Result, Step, bind_member
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.resume import archive_task
+from etcdtui.ops.engine.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.providers.owned import ADVICE_FOLLOWS, HasOwner
@@ -311,6 +312,8 @@ class _Run:
             self.state = self._fresh(settled=True)
         except EtcdtuiError as error:
             self._refuse(step, f"the cluster could not be read: {error}")
+        if split := stop_foreign_nodes(self.context.provider, self.plan, self.index, self.state):
+            self._refuse(step, split)
         for check in guards.cluster_checks(self.plan, self.index):
             verdict = guards.evaluate(check, self.state)
             if not verdict.ok and not self.index:
@@ -401,6 +404,8 @@ class _Run:
         while True:
             try:
                 self.state = self._fresh()
+                if split := stop_foreign_nodes(self.context.provider, self.plan, self.index + 1, self.state):
+                    return Outcome.FAILED, f"{step.title}: {split}"
                 result = run_check(check, self.state)
             except EtcdtuiError as error:
                 result = CheckResult(False, f"the cluster could not be read: {sanitize(str(error))}")

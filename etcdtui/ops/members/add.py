@@ -13,8 +13,9 @@ from etcdtui.ops.engine.plan import Check, Plan, wait_step
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.checks import refusal
-from etcdtui.ops.members.scripted_pods import DisruptionBudget
+from etcdtui.ops.members.scripted_pods import DisruptionBudget, require_reachable_peers
 from etcdtui.providers.capabilities import HasHosts, NewNode, has_hosts, is_managed, managed
+from etcdtui.providers.orchestrated import Orchestrated
 
 
 def plan_add_member(request: Request) -> Plan:
@@ -34,6 +35,8 @@ def plan_add_member(request: Request) -> Plan:
             f"{sanitize(request.provider.name)}: {request.provider.kind} providers cannot prepare nodes",
             "start etcd manually and pass its peer URL with --peer-urls",
         )
+    if isinstance(request.provider, Orchestrated):
+        require_reachable_peers(state)
     new_node, budget = _new_node(request), DisruptionBudget(request.provider)
     joins = members_steps.join_steps(
         request.provider, new_node, learner=learner, most=members_steps.max_learners(request)

@@ -4,8 +4,17 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 
-from etcdtui.errors import DeadlineExceeded, EtcdtuiError, GuardRefused, OutcomeUnknown, Refused, Unreachable
+from etcdtui.errors import (
+    DeadlineExceeded,
+    EtcdtuiError,
+    GuardRefused,
+    OutcomeUnknown,
+    ProviderError,
+    Refused,
+    Unreachable,
+)
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_transient
 from etcdtui.model.cluster import ClusterState, Member
@@ -27,7 +36,7 @@ from etcdtui.ops.engine.plan import Args, Check
 from etcdtui.ops.members.checks import find, member_name_in, predict
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import NewNode, managed
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 
 DECOMMISSION = "node.retire"
 LIST_TIMEOUT = 2.0
@@ -115,8 +124,12 @@ def _remove(args: Args, context: Context) -> str:
 
     If the member is the leader, leadership is transferred first. The leader may have changed since planning.
 
-    Args: the member.
+    Args: the member; ``halt``, whether to halt its node, whose scripts would add the member again.
     """
+    row = context.state().row_of_member(args["member"]) if args.get("halt") else None
+    # A voter that responds may be needed for the quorum of its own removal, so it is halted afterwards.
+    if row is not None and not row.reading.answered:
+        _halt(args, context)
     change = {**args, "change": "remove"}
     state = _stable_state(change, context)
     member, name = find(args, state.members), member_name_in(args, state)
@@ -135,6 +148,8 @@ def _remove(args: Args, context: Context) -> str:
         before_retry=lambda: _require_quorum(change, context),
         exclude=member.id,
     )
+    if args.get("halt"):
+        _halt(args, context)
     confirmed_by = _confirm_removal({"member": member.id}, context)
     return f"{moved}removed {name}, confirmed by {confirmed_by}"
 
@@ -312,6 +327,19 @@ def _poll_member_lists(args: Args, context: Context) -> tuple[int, list[str]]:
 # -- the nodes -----------------------------------------------------------------------------
 
 
+@executor("node.halt")
+def _halt(args: Args, context: Context) -> str:
+    """Keep a node's scripts from changing the member list. Args: ``node``.
+
+    A failure does not stop the plan: the node's machine may be down, and a later step deletes the pod.
+    """
+    try:
+        orchestrated(context.provider).halt_node(args["node"])
+    except ProviderError as error:
+        return f"{sanitize(args['node'])} was not halted: {error}"
+    return f"halted {sanitize(args['node'])}"
+
+
 @executor("node.prepare")
 def _prepare(args: Args, context: Context) -> str:
     """Write the settings with which the node joins the current members.
@@ -320,13 +348,14 @@ def _prepare(args: Args, context: Context) -> str:
     """
     provider, state = managed(context.provider), context.fresh()
     new_node = NewNode(args["node"], args["peer_url"], args["client_url"], args.get("member_name", ""))
-    if find({"peer_urls": [new_node.peer_url]}, state.members) is None:
+    if (member := find({"peer_urls": [new_node.peer_url]}, state.members)) is None:
         raise Refused(
             f"{sanitize(new_node.name)}: no member has the peer URL {sanitize(new_node.peer_url)}",
             "add it first",
         )
     return provider.prepare_node(
-        new_node, initial_cluster(state.members, new_node.name, (new_node.peer_url,))
+        replace(new_node, member_id=member.id),
+        initial_cluster(state.members, new_node.name, (new_node.peer_url,)),
     )
 
 
@@ -340,9 +369,10 @@ def _require_data(args: Args, context: Context) -> str:
 def _decommission(args: Args, context: Context) -> str:
     """Stop the node if it runs, then decommission it and archive its data. Args: ``node``."""
     provider = managed(context.provider)
-    if context.fresh().node(args["node"]) is None:
-        return f"{sanitize(args['node'])} is no longer in the node list"
+    # A pod that was prepared but never created is not listed, and its join settings must still be removed.
     if not isinstance(provider, Orchestrated):
+        if context.fresh().node(args["node"]) is None:
+            return f"{sanitize(args['node'])} is no longer in the node list"
         stop(startable(context.provider), args["node"], STOP_TIMEOUT)
     return provider.decommission_node(args["node"])
 

@@ -18,6 +18,7 @@ from etcdtui.ops.engine.guards import node_detail
 from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step
 from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.maintenance.steps import disarm_step
+from etcdtui.ops.members import scripted_pods
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
 from etcdtui.ops.rolling.checks import is_healthy
@@ -34,8 +35,8 @@ def plan_remove_member(request: Request) -> Plan:
     row, member = members_steps.member_row(row, "removing")
     members_steps.require_known_members(request.state)
     node = row.node
-    if isinstance(provider, Orchestrated) and node and (reason := provider.stop_blocked_reason(node.name)):
-        raise GuardRefused(f"its node must be removed too: {reason}")
+    if isinstance(provider, Orchestrated) and node:
+        _require_removable(provider, node.name)
     remaining = _remaining_voters(request.state, row, member)
     steps = members_steps.removal_steps(provider, request.state, row, member)
     budget = DisruptionBudget(provider)
@@ -49,6 +50,15 @@ def plan_remove_member(request: Request) -> Plan:
     )
     title = f"remove {sanitize(row.name)}"
     return make_plan(request, REMOVE_MEMBER.id, title, tuple(steps), consequences, (row,), dangerous=True)
+
+
+def _require_removable(provider: Orchestrated, node: str) -> None:
+    """Raise GuardRefused if a node cannot be removed together with its member."""
+    # A preStop script that removes the member prevents a stop, but not a removal.
+    is_last = provider.manages_members() and node == provider.removal_order()[0]
+    if not is_last and (reason := provider.stop_blocked_reason(node)):
+        hint = f"to give it a new member and volume, run `etcdtui replace-member {sanitize(node)}`"
+        raise GuardRefused(f"its node must be removed too: {reason}", hint)
 
 
 def _control_plane_tasks(
@@ -125,6 +135,8 @@ def _removal_sentences(
         consequences.append("its node is not managed by this profile: stop its etcd manually")
     elif row.node.run_state is RunState.UNKNOWN:
         consequences.append(f"the state of {sanitize(row.node.name)} is unknown: its etcd is not stopped")
+    elif isinstance(provider, Orchestrated):
+        consequences.append(f"the pods of removed members are deleted; {provider.removal_remark()}")
     elif is_managed(provider):
         consequences.append(f"{sanitize(row.node.name)} is stopped and decommissioned; its data is archived")
     return tuple(consequences)
@@ -162,8 +174,8 @@ def _plan_replacement(request: Request) -> Plan:
     members_steps.require_known_members(state)
     name = sanitize(row.name)
     node = row.node
-    # If the pod has no persistent volume, replacing the member is the only way to recreate the pod.
-    needed = request.options.get("diverged") or (node is not None and nodes.kept_data(provider, row, node))
+    # Most pods cannot be stopped first, and a replacement is the only way to give one a new volume.
+    needed = request.options.get("diverged") or isinstance(provider, Orchestrated)
     if is_healthy(state, row) and not needed:
         raise GuardRefused(
             f"{name} is healthy and does not need to be replaced",
@@ -180,7 +192,8 @@ def _plan_replacement(request: Request) -> Plan:
         )
     new_node = NewNode(node.name, (node.peer_urls or member.peer_urls)[0], node.client_urls[0])
     if isinstance(provider, Orchestrated):
-        return _replace_with_volume(request, provider, row, member, new_node)
+        url = (*member.peer_urls, new_node.peer_url)[0]
+        return _replace_with_volume(request, provider, row, replace(new_node, peer_url=url))
     learner = members_steps.learners(state)
     steps = (
         *members_steps.remove_steps(state, row, member),
@@ -240,8 +253,6 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
     """Plan adding a new member on a node that came back after a recovery had removed its member."""
     provider, state, name = request.provider, request.state, sanitize(node.name)
     members_steps.require_known_members(state)
-    if isinstance(provider, Orchestrated):
-        raise UsageError(f"{name}: no member of this cluster runs there", "use `etcdtui scale`")
     if node.run_state is RunState.UNKNOWN:
         raise UsageError(f"{name}: its state is unknown{node_detail(node)}", "make it reachable again")
     if not node.peer_urls or not node.client_urls:
@@ -249,6 +260,11 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
         raise UsageError(
             f"{name}: the URLs of its etcd are not known yet", "try again, or use `etcdtui scale`"
         )
+    if isinstance(provider, Orchestrated):
+        # A pod whose settings do not show the scheme has a URL for each.
+        schemes = tuple(url.partition("/")[0] for member in state.members for url in member.peer_urls)
+        url = next((url for url in node.peer_urls if url.startswith(schemes)), node.peer_urls[0])
+        return _replace_with_volume(request, provider, row, NewNode(node.name, url, node.client_urls[0]))
     ref = {"member": None, "peer_urls": list(node.peer_urls), "node": node.name}
     learner = members_steps.learners(state)
     steps = (
@@ -267,50 +283,82 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
 
 
 def _replace_with_volume(
-    request: Request, provider: Orchestrated, row: EndpointRow, member: Member, new_node: NewNode
+    request: Request, provider: Orchestrated, row: EndpointRow, new_node: NewNode
 ) -> Plan:
-    """Plan replacing a member and its volume.
+    """Plan replacing a pod's volume and its member, which may have been removed already."""
+    state, member, node = request.state, row.member, new_node.name
+    if member is not None:
+        steps = members_steps.with_halt(request.provider, members_steps.remove_steps(state, row, member))
+        remaining, effect = _remaining_voters(state, row, member), _replacement_sentence(state, row, member)
+    else:
+        guards = (
+            Check("no-member", {"peer_urls": [new_node.peer_url], "node": node}),
+            Check("others-well", {"apart": []}),
+        )
+        steps = [
+            Step(
+                "node.halt",
+                {"node": node},
+                f"halt {sanitize(node)}",
+                members_steps.describe_halt(node),
+                guards=guards,
+            )
+        ]
+        remaining, effect = len(state.voters), members_steps.size_sentence(len(state.voters) + 1)
+    steps += _rejoin_steps(request, provider, new_node)
+    steps += resized_steps(request.provider, len(state.members) + (member is None))
+    steps[0] = replace(steps[0], guards=(*steps[0].guards, *_volume_guards(state, provider, row, node)))
+    around = DisruptionBudget(request.provider).around_addition(remaining, steps)
+    consequences = (
+        effect,
+        f"the PVC of {sanitize(node)} and its data will be deleted; the new member copies everything "
+        "from the leader",
+    )
+    title, rows = f"replace {sanitize(row.name)}", (row,) if member else ()
+    with_compare = (*around, compare_step(joined=True))
+    return make_plan(request, REPLACE_MEMBER.id, title, with_compare, consequences, rows, dangerous=True)
 
-    The new member is added before the volume is replaced, because the pod starts automatically as soon as it
-    has a new volume.
+
+def _volume_guards(
+    state: ClusterState, provider: Orchestrated, row: EndpointRow, node: str
+) -> tuple[Check, ...]:
+    """Return the guards against deleting data that the other members do not have."""
+    guards = nodes.kept_data(provider, row, row.node) if row.node and row.member else ()
+    reason = provider.foreign_data_reason(node)
+    if not reason and (status := row.reading.answer) is not None and not state.is_ours(status):
+        reason = f"{node} runs another cluster ({status.cluster_id:x}), which may have accepted writes"
+    if not reason:
+        return guards
+    return (*guards, Check("data-is-older", {"node": node, "reason": sanitize(reason), "loses_data": True}))
+
+
+def _rejoin_steps(request: Request, provider: Orchestrated, new_node: NewNode) -> list[Step]:
+    """Return the steps that give a pod a new volume and a new member.
+
+    The member is added first, because the pod starts automatically as soon as it has a new volume.
     """
-    state, node, name = request.state, new_node.name, sanitize(row.name)
-    new_node = replace(new_node, peer_url=(*member.peer_urls, new_node.peer_url)[0])
-    ref = {"member": None, "peer_urls": [new_node.peer_url], "node": node}
-    learner, undo = members_steps.learners(state), members_steps.undo_add_step([new_node.peer_url], node)
+    node, urls = new_node.name, [new_node.peer_url]
+    ref = {"member": None, "peer_urls": urls, "node": node}
     empty = Step(
         verb="node.empty",
-        args={"node": node, "marks": provider.volume_uids(node), "peer_urls": [new_node.peer_url]},
+        args={"node": node, "marks": provider.volume_uids(node), "peer_urls": urls},
         title=f"replace the volume of {sanitize(node)} and delete its data",
         call=provider.describe_replace_volume(node),
-        guards=(Check("holds-no-vote", ref),),
+        guards=(Check("holds-no-vote", ref), *scripted_pods.join_guards(request.provider, node)),
         verify=Check("node-run-state", {"node": node, "states": ["running", "starting"]}),
         verify_timeout=members_steps.START_TIMEOUT,
     )
-    steps = [
-        *members_steps.remove_steps(state, row, member),
-        *members_steps.add_steps(node, [new_node.peer_url], learner=learner),
+    if provider.registers_itself(node):
+        return [replace(empty, args={**empty.args, "registers_itself": True}), scripted_pods.joined_step(ref)]
+    learner, undo = members_steps.learners(request.state), members_steps.undo_add_step(urls, node)
+    return [
+        *members_steps.add_steps(node, urls, learner=learner),
         members_steps.prepare_step(request.provider, new_node, None),
         empty,
         *(members_steps.promote_steps(node, ref, undo=undo) if learner else ()),
         members_steps.joined_step(node, ref),
         *members_steps.require_data_steps(request.provider, node, ref),
-        *resized_steps(request.provider, len(state.members)),
     ]
-    if row.node is not None:
-        first = steps[0]
-        steps[0] = replace(first, guards=(*first.guards, *nodes.kept_data(provider, row, row.node)))
-    remaining = _remaining_voters(state, row, member)
-    around = DisruptionBudget(request.provider).around_addition(remaining, steps)
-    with_budget = (*around, compare_step(joined=True))
-    consequences = (
-        _replacement_sentence(state, row, member),
-        f"the PVC of {sanitize(node)} and its data will be deleted; the new member copies everything "
-        "from the leader",
-    )
-    return make_plan(
-        request, REPLACE_MEMBER.id, f"replace {name}", with_budget, consequences, (row,), dangerous=True
-    )
 
 
 REPLACE_MEMBER = Action(

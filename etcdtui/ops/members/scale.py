@@ -54,6 +54,12 @@ def _scale_by_ordinal(request: Request, provider: Orchestrated, wanted: int) -> 
             f"{_join_names(row.name for row in elsewhere)} is healthy but has no node in this profile",
             "change the membership with add-member and remove-member",
         )
+    staying = order[-wanted:]
+    if idle := [
+        r.node.name for r in request.state.rows if r.node and r.node.name in staying and not r.member
+    ]:
+        hint = f"run `etcdtui replace-member {sanitize(idle[0])}` first"
+        raise GuardRefused(f"no member of this cluster runs on {_join_names(idle)}", hint)
     if wanted > len(order):
         if without_node:
             names = _join_names(row.name for row in without_node)
@@ -76,13 +82,14 @@ def _adjust_budget(request: Request, wanted: int) -> Plan:
 def _grow_by_ordinal(request: Request, numbered: Orchestrated, wanted: int, now: int) -> Plan:
     provider, state, more = request.provider, request.state, wanted - now
     _require_healthy(state, set())
-    scripted = numbered.manages_members()
-    new_nodes = numbered.next_nodes(more) if scripted else managed(provider).propose_nodes(more)
-    learner = not scripted and members_steps.learners(state)
+    scripted_pods.require_reachable_peers(state)
+    new_nodes = numbered.next_nodes(more)
+    scripted = [new_node for new_node in new_nodes if numbered.registers_itself(new_node.name)]
+    learner = members_steps.learners(state)
     max_learners = members_steps.max_learners(request)
     steps, budget = list[Step](), DisruptionBudget(provider)
     for number, new_node in enumerate(new_nodes, now + 1):
-        if scripted:
+        if new_node in scripted:
             joins = scripted_pods.join_steps(provider, new_node, number)
         else:
             joins = members_steps.join_steps(provider, new_node, learner=learner, most=max_learners)
@@ -97,7 +104,9 @@ def _grow_by_ordinal(request: Request, numbered: Orchestrated, wanted: int, now:
     steps += [*resized_steps(provider, wanted), compare_step(joined=True)]
     title = f"grow to {plural(wanted, 'voter')}: add {_join_names(new_node.name for new_node in new_nodes)}"
     counted = _with_voter_count_guards(state, steps)
-    return make_plan(request, SCALE.id, title, counted, tuple(consequences), (), dangerous=not learner)
+    return make_plan(
+        request, SCALE.id, title, counted, tuple(consequences), (), dangerous=bool(scripted) or not learner
+    )
 
 
 def _shrink_by_ordinal(

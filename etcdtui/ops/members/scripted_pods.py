@@ -12,7 +12,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from etcdtui.errors import Refused
+from etcdtui.errors import GuardRefused, Refused
+from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.quorum import quorum_of, quorum_status, transferee
 from etcdtui.model.text import plural, sanitize
@@ -65,7 +66,7 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
         size: number of nodes afterwards.
     """
     ref = {"member": None, "peer_urls": [new_node.peer_url], "node": new_node.name}
-    name, joined = sanitize(new_node.name), Check("joined-by-itself", {**ref, "hold": MEMBER_STABLE_PERIOD})
+    name = sanitize(new_node.name)
     return [
         *discard_steps(provider, new_node.name, [new_node.peer_url]),
         _wait_healthy_step(f"wait until the cluster is healthy before {name} adds itself", []),
@@ -74,7 +75,11 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
             args={"size": size, "node": new_node.name},
             title=f"scale to {plural(size, 'node')}: {name} adds its own member",
             call=orchestrated(provider).describe_size(size),
-            guards=(Check("others-well", {"apart": []}), Check("no-member", ref)),
+            guards=(
+                Check("others-well", {"apart": []}),
+                Check("no-member", ref),
+                *join_guards(provider, new_node.name),
+            ),
             verify=Check(
                 "node-run-state", {"node": new_node.name, "states": ["running", "starting", "failed"]}
             ),
@@ -83,11 +88,31 @@ def join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
             # would add the member again.
             undo=undo_add_step([new_node.peer_url], new_node.name),
         ),
-        replace(
-            wait_step(f"wait until {name} is a healthy voter", joined, JOIN_TIMEOUT),
-            undo=_size_step(provider, size - 1, new_node.name, ()),
-        ),
+        replace(joined_step(ref), undo=_size_step(provider, size - 1, new_node.name, ())),
     ]
+
+
+def joined_step(ref: Args) -> Step:
+    """Return the step that waits until a pod has added its own member and is a healthy voter."""
+    joined = Check("joined-by-itself", {**ref, "hold": MEMBER_STABLE_PERIOD})
+    return wait_step(f"wait until {sanitize(ref['node'])} is a healthy voter", joined, JOIN_TIMEOUT)
+
+
+def join_guards(provider: Provider, node: str) -> tuple[Check, ...]:
+    """Return a guard that requires an override if the pod may bootstrap its own cluster."""
+    doubt = orchestrated(provider).join_doubt(node)
+    return (Check("join-is-certain", {"reason": sanitize(doubt)}),) if doubt else ()
+
+
+def require_reachable_peers(state: ClusterState) -> None:
+    """Raise GuardRefused if a new pod could not connect to a member, which is common with one replica."""
+    for row in state.rows:
+        if row.member and row.node and row.member.peer_urls and all(map(is_loopback, row.member.peer_urls)):
+            name, url = sanitize(row.name), sanitize((*row.node.peer_urls, "URL")[0])
+            raise GuardRefused(
+                f"a new pod cannot reach {name} at its peer URL {sanitize(row.member.peer_urls[0])}",
+                f"make it listen on the pod's address, then run `etcdtui update-peer-urls {name} {url}`",
+            )
 
 
 def removal_steps(
@@ -168,17 +193,23 @@ def _empty(args: Args, context: Context) -> str:
     """Replace the volumes of a node. Args: ``node``, ``marks`` (the volume UIDs), ``peer_urls``.
 
     A pod that keeps restarting may already have joined as the new member. Its volumes then hold that member's
-    data and must not be deleted.
+    data and must not be deleted. With ``registers_itself``, the pod adds its member after this step.
     """
     provider = orchestrated(context.provider)
     member = find({"peer_urls": args["peer_urls"]}, context.fresh().members)
-    if member is None:
+    if member is None and not args.get("registers_itself"):
         raise Refused(
             f"{sanitize(args['node'])}: no member has this node's peer URL anymore", "check the cluster again"
         )
-    if member.started:
+    if member is not None and member.started:
         return f"{sanitize(args['node'])} has joined already, with its current volume"
     return provider.replace_volume(args["node"], args["marks"])
+
+
+@guard("join-is-certain")
+def _join_is_certain(args: Args, _state: ClusterState) -> Answer:
+    """Refuse unless overridden. Args: ``reason``, determined at planning time."""
+    return Answer(False, args["reason"], True)
 
 
 @guard("no-member")

@@ -224,6 +224,8 @@ def require_data_steps(provider: Provider, node: str, ref: dict[str, Any]) -> li
     if not call:
         return []
     title = f"prevent {sanitize(node)} from starting without its data"
+    if isinstance(provider, Orchestrated) and provider.manages_members():
+        title = f"remove the join settings of {sanitize(node)}"
     return [Step(verb="node.require-data", args=ref, title=title, call=call)]
 
 
@@ -329,6 +331,19 @@ def remove_steps(
     return steps
 
 
+def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
+    """Make the last step, which removes a member, also halt its pod if scripts could add the member again."""
+    *before, remove = steps
+    if not (remove.args["node"] and isinstance(provider, Orchestrated) and provider.manages_members()):
+        return steps
+    call = f"{remove.call}; {describe_halt(remove.args['node'])}"
+    return [*before, replace(remove, args={**remove.args, "halt": True}, call=call)]
+
+
+def describe_halt(node: str) -> str:
+    return f"PATCH pod {sanitize(node)}: an invalid image name, so that its scripts do not run again"
+
+
 def stop_steps(provider: Provider, row: EndpointRow) -> list[Step]:
     """Return the step that stops the node of a removed member, which must not start again.
 
@@ -351,7 +366,7 @@ def removal_steps(
     exclude: Sequence[int] = (),
 ) -> list[Step]:
     """Return the steps that remove a member, stop its node and decommission it."""
-    steps = [*remove_steps(state, row, member, exclude), *stop_steps(provider, row)]
+    steps = [*with_halt(provider, remove_steps(state, row, member, exclude)), *stop_steps(provider, row)]
     if row.node is not None and row.node.run_state is not RunState.UNKNOWN and is_managed(provider):
         steps.append(decommission_step(provider, row.node.name, member_ref(row, member)))
     return steps

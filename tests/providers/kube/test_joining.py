@@ -93,9 +93,8 @@ def test_shared_file_is_changed_in_place(text: str, changed: str) -> None:
 @pytest.mark.parametrize(
     ("made", "why"),
     [
-        (template(image="docker.io/bitnami/etcd:3.6"), "scripts in its image"),
+        (template(env=[{"name": "ETCD_CONFIG_FILE", "value": "/etcd.yaml"}]), "not set in its command"),
         (template(command=["/start.sh"]), "not set in its command"),
-        (manifest("self-managed"), "add and remove members automatically"),
     ],
 )
 def test_unsupported_join_setups_are_refused(made: dict[str, Any], why: str) -> None:
@@ -103,7 +102,7 @@ def test_unsupported_join_setups_are_refused(made: dict[str, Any], why: str) -> 
         change_settings(made, {}, WANTED)
 
 
-def test_bitnami_pods_are_treated_as_self_registering() -> None:
+def test_bitnami_pods_with_unknown_settings_register_themselves() -> None:
     """A removed Bitnami member would add itself again, so its pod must be removed first."""
     provider = KubeProvider(KubeProfile(name="test"))
     provider._state = StatefulSetState(read_set(template(image="docker.io/bitnami/etcd:3.6")), {})

@@ -255,7 +255,7 @@ def test_drift_names_each_mismatch_with_its_remedy() -> None:
     broken = {"restartCount": 5, "state": {"waiting": {"reason": "CrashLoopBackOff"}}}
     looping = pod("etcd-3", container=broken)
     loop, *_ = drifts(picture(4, [*pods, looping], [*pvcs, "datadir-etcd-3"]), members)
-    assert "etcd-3 keeps failing (5 restarts" in loop and "scale to 3" in loop
+    assert "etcd-3 keeps failing (5 restarts" in loop and "replace the member" in loop
     stranger, *_ = drifts(picture(4, [*pods, pod("etcd-3")], pvcs), members)
     assert "pod etcd-3 is running but is not a member" in stranger
     assert any("keeps 2 of 5 pods, quorum is 3" in text for text in drifts(picture(5, pods, pvcs), members))
@@ -322,7 +322,7 @@ def test_missing_lost_pending_or_terminating_pvc_is_reported(pvc: dict[str, Any]
         (
             WAITING | {"reason": "CrashLoopBackOff"},
             "the member has been permanently removed from the cluster",
-            "scale to 2 and up again",
+            "replace the member (replace-member)",
         ),
     ],
 )

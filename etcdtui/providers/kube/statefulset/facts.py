@@ -19,6 +19,7 @@ def collect_facts(
         etcd, scaler = workload.etcd, workload.autoscaler
         first = etcd.initial_size if etcd.scripted else None
         joining = [pod for pod in workload.pods if first is not None and (etcd.ordinal(pod) or 0) >= first]
+        claims = () if workload.pvcs is None else tuple(_claims(workload, workload.pvcs))
         yield StatefulSet(
             name=etcd.name,
             namespace=etcd.namespace,
@@ -27,10 +28,11 @@ def collect_facts(
             pods={name: pod_state(pod, etcd.container) for name, pod in workload.pods.items()},
             member_pods={member.id: _pod_of(workload, member, state) for member in state.members},
             failures=failures,
-            self_joining={pod: etcd.count_with(pod) - 1 for pod in joining},
+            self_joining=joining,
+            foreign_claims=[claim.name for claim in claims if claim.name in workload.foreign_pvcs(claim.pod)],
             outdated=workload.outdated,
             partition=etcd.partition,
-            claims=() if workload.pvcs is None else tuple(_claims(workload, workload.pvcs)),
+            claims=claims,
             budgets=None if workload.budgets is None else tuple(_budgets(workload, workloads)),
             autoscaler=(scaler.sentence(), scaler.way) if scaler else None,
             ephemeral_reason=workload.loss_with_pod(etcd.wanted[0]) if etcd.wanted else "",

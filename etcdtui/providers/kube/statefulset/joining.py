@@ -12,11 +12,13 @@ from dataclasses import dataclass, field
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.scripts import changed_script, script_values
 from etcdtui.model.settings.setting import variable_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
+from etcdtui.providers.kube.statefulset.join_command import bypass_blocked_reason, join_command
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
@@ -30,9 +32,10 @@ from etcdtui.providers.kube.statefulset.resources import (
     options,
     resolve_container,
     starts_etcd,
+    without_join_command,
 )
-from etcdtui.providers.kube.statefulset.scripts import Files, joins_by_script, member_scripts
-from etcdtui.providers.kube.statefulset.spec import EtcdSet
+from etcdtui.providers.kube.statefulset.scripts import Files
+from etcdtui.providers.kube.statefulset.spec import EtcdSet, host_of, read_set
 
 CLUSTER, STATE = "initial-cluster", "initial-cluster-state"
 
@@ -71,26 +74,15 @@ def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Ch
         files: contents of the ConfigMaps listed by `config_maps_of`.
         settings: new values by flag name.
 
-    Raises NotOffered if scripts in the image control how etcd joins, or if the settings cannot be found.
+    Raises NotOffered if the settings cannot be found.
     """
     container, name = container_of(data), sanitize(data["metadata"]["name"])
     if etcd_container(data["spec"]["template"]["spec"].get("containers") or []) is None:
         raise NotOffered(f"{name}: no container runs etcd directly", "use the tool that manages it")
-    if joins_by_script(container):
-        raise NotOffered(
-            f"{name}: scripts in its image control how a member joins",
-            "to replace a member, set ETCD_INITIAL_CLUSTER_STATE "
-            "to existing (Bitnami's initialClusterState), "
-            "remove the member, and delete its PVC and pod: the script then adds a new member",
-        )
-    scripts = member_scripts(data, files)
-    if scripts.at_start or scripts.at_end:
-        raise NotOffered(f"{name}: its pods add and remove members automatically", "scale the cluster")
     text = " ".join(command_of(container))
     in_command = any(script_values(text, flag) for flag in settings)
-    if in_command or (
-        (command_name_of(container) == "" or starts_etcd(container)) and "--config-file" not in text
-    ):
+    has_file = "--config-file" in text or environment(container).get("ETCD_CONFIG_FILE")
+    if in_command or ((command_name_of(container) == "" or starts_etcd(container)) and not has_file):
         return Change(_update_container(container, settings))
     matching = {
         config_map: {key: text for key, text in entries.items() if script_values(text, CLUSTER)}
@@ -169,6 +161,35 @@ def _set_flag(words: list[str], name: str, value: str) -> bool:
     return False
 
 
+def has_image_scripts(etcd: EtcdSet) -> bool:
+    """Return whether Bitnami's scripts start etcd. A template can also use that image without them."""
+    return etcd.joins_itself and not starts_etcd(etcd.template)
+
+
+def bypasses_scripts(etcd: EtcdSet) -> bool:
+    """Return whether new pods join with `join_command`."""
+    return has_image_scripts(etcd) and not bypass_blocked_reason(etcd.template)
+
+
+def settled_container(data: Json) -> Json:
+    """Return the container fields that remove `join_command` and list the current pods, as the chart does.
+
+    The scripts derive the cluster's size from that list. With disaster recovery enabled, they restore a
+    snapshot if too few of the listed pods respond.
+    """
+    etcd, container = read_set(data), container_of(data)
+    url, before = peer_url_of(data, {}, etcd), list(filter(None, etcd.initial_cluster.split(",")))
+    pairs = [f"{pod}={url.replace(POD, pod)}" for pod in (*etcd.wanted, *etcd.stopped)]
+    pairs += [pair for pair in before if not etcd.pod_at(host_of(pair))]
+    settings = {}
+    if url and set(pairs) != set(before) and (before or len(pairs) > 1):
+        # For one replica, chart 8 sets neither variable. Chart 12 never sets the state.
+        settings = {CLUSTER: ",".join(pairs), **({} if before else {STATE: "existing"})}
+    original = without_join_command(container)
+    command = {"command": original.get("command")} if original != container else {}
+    return {**command, **_update_container(original, settings)}
+
+
 class Joining:
     """Changes the settings that all pods of a StatefulSet share."""
 
@@ -181,7 +202,8 @@ class Joining:
         Raises NotOffered if new pods cannot join or their URLs are unknown.
         """
         etcd, (data, files) = self._client.state().etcd, self._read()
-        change_settings(data, files, {STATE: "existing"})
+        if not bypasses_scripts(etcd):
+            change_settings(data, files, {STATE: "existing"})
         if not (url := peer_url_of(data, files, etcd)):
             raise NotOffered(
                 f"{etcd.name}: its settings do not name each member after its pod",
@@ -192,21 +214,30 @@ class Joining:
     def describe(self) -> str:
         """Describe the patch that lets a new pod join. Raises ProviderError if new pods cannot join."""
         self._client.require_permissions(permissions.PATCH_SET)
-        change = change_settings(*self._read(), {STATE: "existing"})
-        path = self._client.reader().set_path
+        (data, files), path = self._read(), self._client.reader().set_path
+        etcd = self._client.state().etcd
+        if value_of(data, files, FORCE_NEW_CLUSTER).lower() in ("1", "t", "true"):
+            text = f"{etcd.name}: {FORCE_NEW_CLUSTER} is set, so a restarted pod would form its own cluster"
+            raise NotOffered(text, "remove that setting first")
+        if bypasses_scripts(etcd):
+            return short_call("PATCH", path, f"command: the new pod runs etcd directly, {STATE}: existing")
+        change = change_settings(data, files, {STATE: "existing"})
         if change.files:
             self._client.require_permissions(permissions.PATCH_FILES)
             path = self._path(next(iter(change.files)))
         strategy = "" if change.files and not change.container else ", updateStrategy: OnDelete"
         return short_call("PATCH", path, f"{CLUSTER}, {STATE}: existing{strategy}")
 
-    def prepare(self, members: Mapping[str, str]) -> str:
+    def prepare(self, node: NewNode, members: Mapping[str, str]) -> str:
         """Configure new pods to join the given members, and return a summary.
 
         Args:
             members: comma-separated peer URLs by member name.
         """
         data, files = self._read()
+        if bypasses_scripts(self._client.state().etcd):
+            command = join_command(container_of(data), node, initial_cluster_flag(members))
+            return self._apply(Change({"command": command}), "join the cluster")
         current_urls = {pair.partition("=")[2] for pair in value_of(data, files, CLUSTER).split(",")}
         member_urls = {url for urls in members.values() for url in urls.split(",")}
         # etcd compares only the URLs, so keep the current value if they match. This avoids a template change.
@@ -214,18 +245,25 @@ class Joining:
         return self._apply(change_settings(data, files, {**cluster, STATE: "existing"}), "join the cluster")
 
     def describe_require_data(self) -> str:
-        return short_call("PATCH", self._client.reader().set_path, f"{STATE}: new")
+        return short_call("PATCH", self._client.reader().set_path, self.describe_settle())
+
+    def describe_settle(self) -> str:
+        if has_image_scripts(self._client.state().etcd):
+            return f"original command, {CLUSTER}: the current pods"
+        return f"{STATE}: new"
 
     def require_data(self) -> str:
         """Prevent a member from joining with an empty data directory, and return a summary.
 
         With initial-cluster-state ``new``, etcd refuses to start without data if its cluster already exists.
         """
+        if has_image_scripts(self._client.state().etcd):
+            return self._apply(Change(settled_container(self._read()[0])), "start with the image's scripts")
         return self._apply(change_settings(*self._read(), {STATE: "new"}), "start a new cluster")
 
-    def close_again(self) -> None:
-        """Revert the join settings after a new pod failed to join. Raises NotOffered."""
-        if value_of(*self._read(), STATE) == "existing":
+    def settle(self) -> None:
+        """Update the join settings after a pod was removed or failed to join. Raises NotOffered."""
+        if has_image_scripts(self._client.state().etcd) or value_of(*self._read(), STATE) == "existing":
             self.require_data()
 
     def _apply(self, change: Change, purpose: str) -> str:

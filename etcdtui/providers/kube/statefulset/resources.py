@@ -16,9 +16,21 @@ from etcdtui.model.settings.setting import Setting, variable_of
 
 Json = Mapping[str, Any]
 POD = "{pod}"
+JOIN_MARKER = "etcdtui-join"
+"""The ``$0`` of the script in `join_command`. The container's original command follows it."""
+
+
+def without_join_command(container: Json) -> Json:
+    """Return a container as it was before `join_command` wrapped its command."""
+    command = container.get("command") or []
+    if command[3:4] != [JOIN_MARKER]:
+        return container
+    others = {key: value for key, value in container.items() if key != "command"}
+    return {**others, "command": command[4:]} if command[4:] else others
 
 
 def command_of(container: Json) -> list[str]:
+    container = without_join_command(container)
     return [str(w) for w in (*(container.get("command") or ()), *(container.get("args") or ()))]
 
 
@@ -53,6 +65,8 @@ def startup_signature(container: Json, *, joining: bool) -> tuple[str, ...]:
         for name in ("initial-cluster", "initial-cluster-state"):
             text = changed_script(text, name, None)
             variables.pop(variable_of(name), None)
+    elif without_join_command(container) != container:
+        text += JOIN_MARKER
     return text, *sorted(variables.values())
 
 

@@ -19,7 +19,9 @@ from etcdtui.polling import attempts
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
-from etcdtui.providers.kube.statefulset.joining import Joining
+from etcdtui.providers.kube.statefulset.halting import Halting
+from etcdtui.providers.kube.statefulset.join_command import bypass_blocked_reason
+from etcdtui.providers.kube.statefulset.joining import Joining, bypasses_scripts, has_image_scripts
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle, require_creation
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
@@ -27,6 +29,7 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     KubeProviderBase,
     short_call,
 )
+from etcdtui.providers.kube.statefulset.resources import POD, options
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.volumes import stays_with_volume
@@ -45,6 +48,7 @@ class Scaling:
         self._client = client
         self._lifecycle = lifecycle
         self._joining = Joining(client)
+        self.halting = Halting(client, lifecycle)
 
     def removal_order(self) -> tuple[str, ...]:
         """Return the nodes, highest ordinal first."""
@@ -70,6 +74,8 @@ class Scaling:
     def describe_prepare(self, node: NewNode) -> str:
         """Describe the patch to the ConfigMap or pod template. Raises ProviderError if no pod can join."""
         etcd = self._client.state().etcd
+        if self.registers_itself(node.name):
+            raise NotOffered(f"{node.name}: its start script adds its own member", "use `etcdtui scale`")
         if not etcd.own_file:
             return self._joining.describe()
         key = etcd.config_file.format(pod=node.name)
@@ -88,7 +94,7 @@ class Scaling:
                 f"delete it first: kubectl -n {state.etcd.namespace} delete pvc {' '.join(left)}",
             )
         if not state.etcd.own_file:
-            return f"{node.name}: {self._joining.prepare(initial_cluster)}"
+            return f"{node.name}: {self._joining.prepare(node, initial_cluster)}"
         key = state.etcd.config_file.format(pod=node.name)
         text = self._file_of(state, node.name, initial_cluster)
         if state.config.get(key) == text:
@@ -98,6 +104,8 @@ class Scaling:
 
     def describe_require_data(self, node: str) -> str:
         etcd = self._client.state().etcd
+        if self.registers_itself(node):
+            return ""
         if not etcd.own_file:
             return self._joining.describe_require_data()
         key = etcd.config_file.format(pod=node)
@@ -129,8 +137,8 @@ class Scaling:
         if etcd.own_file:
             kept = self._client.state().immutable
             parts.append(f"{'keep' if kept else 'delete'} its file in ConfigMap {etcd.config_map}")
-        elif not self.manages_members():
-            parts.append(f"{_STATE}: new")
+        elif not self.registers_itself(node):
+            parts.append(self._joining.describe_settle())
         return "; ".join((*parts, f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}"))
 
     def decommission_node(self, node: str) -> str:
@@ -151,10 +159,10 @@ class Scaling:
         key = state.etcd.config_file.format(pod=node)
         if state.etcd.own_file and key in state.config and not state.immutable:
             self.write_file(key, None)
-        elif not state.etcd.own_file and not self.manages_members():
+        elif not state.etcd.own_file and not self.registers_itself(node):
             # If the node never joined, the pod template still has the join settings. Reset them.
             with contextlib.suppress(NotOffered):
-                self._joining.close_again()
+                self._joining.settle()
         left = [] if etcd.deletes_pvcs else state.existing_pvcs(node)
         kept = f"; PVC {', '.join(left)} is kept with the old member's data until the StatefulSet grows again"
         return f"{node}: decommissioned" + (kept if left else "")
@@ -221,20 +229,37 @@ class Scaling:
         return etcd.scripted or etcd.joins_itself
 
     def registers_itself(self, node: str) -> bool:
-        etcd, ordinal = self._client.state().etcd, self._client.ordinal_of(node)
-        return self.manages_members() and (etcd.initial_size is None or ordinal >= etcd.initial_size)
+        etcd = self._client.state().etcd
+        if bypasses_scripts(etcd) or not (etcd.registers_at_start or has_image_scripts(etcd)):
+            return False
+        return etcd.initial_size is None or self._client.ordinal_of(node) >= etcd.initial_size
+
+    def join_doubt(self, node: str) -> str:
+        etcd = self._client.state().etcd
+        if not self.registers_itself(node) or etcd.initial_size is not None:
+            return ""
+        why = bypass_blocked_reason(etcd.template) if has_image_scripts(etcd) else ""
+        listed = [pair.partition("=")[0] for pair in etcd.initial_cluster.split(",")]
+        # etcd bootstraps a cluster only if the state is new and the initial cluster contains its name.
+        is_known = len(listed) > 1 and "$" not in etcd.initial_cluster and POD not in listed
+        if is_known and (node not in listed or set(options(etcd.template, _STATE)) == {"existing"}):
+            return ""
+        return (
+            f"{node} may bootstrap a second cluster: {why or 'its start script decides whether it joins'}; "
+            f"first list all pods in {_CLUSTER} and set {_STATE} to existing"
+        )
 
     def next_nodes(self, count: int) -> tuple[NewNode, ...]:
-        """Return the nodes with the next ordinals.
-
-        Raises ProviderError if one of them would bootstrap a new cluster instead of joining.
-        """
+        """Return the nodes with the next ordinals. Raises ProviderError if they cannot join."""
         etcd = self._client.refresh().etcd
         names = _next_names(etcd, count)
-        for name in names:
-            if not self.registers_itself(name):
-                text = f"{name}: below ordinal {etcd.initial_size} its script bootstraps a new cluster"
-                raise NotOffered(text)
+        if etcd.registers_at_start and etcd.end + 1 < (etcd.initial_size or 0):
+            raise NotOffered(
+                f"{names[0]}: its script expects {etcd.initial_size} pods and bootstraps a new cluster",
+                f"set INITIAL_CLUSTER_SIZE to {etcd.end} in the StatefulSet first",
+            )
+        if not self.registers_itself(names[0]):
+            return self.propose_nodes(count)
         scheme = "https" if etcd.tls else "http"
         return tuple(
             NewNode(n, f"{scheme}://{etcd.host(n)}:{etcd.peer_port}", etcd.client_url(n)) for n in names
@@ -261,8 +286,19 @@ class Scaling:
 
     # -- PVCs ------------------------------------------------------------------------------
 
+    def foreign_data_reason(self, node: str) -> str:
+        pvcs = ", ".join(self._client.state().foreign_pvcs(node))
+        return pvcs and f"PVC {pvcs} holds the data of another cluster, which may have accepted writes"
+
+    def _require_discardable(self, node: str) -> None:
+        if reason := self.foreign_data_reason(node):
+            state = self._client.state()
+            command = f"kubectl -n {state.etcd.namespace} delete pvc {' '.join(state.foreign_pvcs(node))}"
+            raise NodeError(f"{node}: {reason}", f"copy the data that you need, then run `{command}`")
+
     def describe_discard(self, node: str) -> str:
         """Describe the deletion of a removed pod's PVCs; empty if there are none."""
+        self._require_discardable(node)
         paths = [self._pvc_path(pvc) for pvc in _remaining_pvcs(self._client.state(), node)]
         if paths:
             self._client.require_permissions(permissions.DELETE_PVC)
@@ -283,6 +319,7 @@ class Scaling:
         state = self._client.refresh_all()
         if state.pvcs is None:
             raise ProviderError(f"{node}: its PVCs cannot be listed", "request that permission, or try again")
+        self._require_discardable(node)
         pvcs = _remaining_pvcs(state, node)
         for pvc in pvcs:
             # Delete by UID: another console may recreate a PVC with this name for a new member.
@@ -314,7 +351,7 @@ class Scaling:
         return {node: pod["metadata"]["uid"]} if pod is not None else {}
 
     def describe_replace_volume(self, node: str) -> str:
-        """Describe `replace_volume`. Raises NotOffered for pods that register themselves."""
+        """Describe `replace_volume`. Raises ProviderError if the volume cannot be replaced."""
         etcd = self._client.state().etcd
         self._require_replaceable(etcd, node)
         self._client.require_permissions(
@@ -357,11 +394,6 @@ class Scaling:
 
     def _require_replaceable(self, etcd: EtcdSet, node: str) -> None:
         count = self._client.count_with(node)
-        if etcd.scripted:
-            raise NotOffered(
-                f"{node}: the pod's own scripts control how it joins",
-                f"scale to {max(count - 1, 1)} and up again to give it a new volume",
-            )
         failure = self._client.failures.get(node, ("", ""))[1]
         data_lost = any(phrase in failure for phrase in DATA_LOST_MESSAGES)
         if not data_lost and (reason := stays_with_volume(etcd, self._client.state().config, node)):

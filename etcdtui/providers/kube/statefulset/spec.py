@@ -36,6 +36,8 @@ from etcdtui.providers.kube.statefulset.scripts import (
 
 STOPPED_FROM = "etcdtui/stopped-from"
 """Annotation that records the previous replica count while nodes are stopped."""
+FOREIGN_VOLUMES = "etcdtui/foreign-volumes"
+"""Annotation that lists the UIDs of the PVCs on which a pod ran another cluster."""
 DATA_DIR = "etcdtui/data-dir"
 """Annotation that records the pods' data directory (`EtcdSet.known_data_dir`) while nodes are stopped."""
 
@@ -76,6 +78,8 @@ class EtcdSet:
     """Whether the client URLs on etcd's command line use TLS."""
     scripted: bool
     """Whether the pods run scripts that add and remove their own members."""
+    registers_at_start: bool
+    """Whether a start script in the template or in a ConfigMap changes the member list."""
     joins_itself: bool
     """Whether scripts in the image add the member when a pod starts without data."""
     initial_size: int | None
@@ -90,6 +94,8 @@ class EtcdSet:
     """The key of a pod's file in `config_map`. Contains ``{pod}`` if each pod has its own file."""
     pvcs: tuple[str, ...]
     """The names of the volumeClaimTemplates."""
+    foreign_volumes: tuple[str, ...]
+    """See `FOREIGN_VOLUMES`."""
     mounts: tuple[Mount, ...]
     pinned: bool
     """Whether all pods are pinned to one Kubernetes node."""
@@ -234,6 +240,7 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
         peer_port=ports.get("peer", PEER),
         tls=has_tls(container),
         scripted=scripts.at_start or scripts.at_end,
+        registers_at_start=scripts.at_start,
         joins_itself=joins_by_script(container),
         initial_size=initial_size(container),
         leaves_at_end=scripts.at_end,
@@ -241,6 +248,7 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
         config_map=config_map,
         config_file=config_file,
         pvcs=tuple(c["metadata"]["name"] for c in spec.get("volumeClaimTemplates") or ()),
+        foreign_volumes=tuple(annotations.get(FOREIGN_VOLUMES, "").split()),
         mounts=mounts_of(data, container),
         pinned="kubernetes.io/hostname" in (pod.get("nodeSelector") or {}) or bool(pod.get("nodeName")),
         data_dir=next(iter(options(container, "data-dir")), ""),

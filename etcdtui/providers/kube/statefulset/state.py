@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import ClassVar
 
 from etcdtui.model.cluster import Node, RunState
-from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS, PodState
+from etcdtui.model.kubernetes.statefulset import HALTED, HALTED_SUFFIX, IMAGE_PULL_ERRORS, PodState
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import plural
 from etcdtui.providers.kube.statefulset.owners import Autoscaler
@@ -32,6 +32,9 @@ def pod_state(pod: Json, container: str) -> PodState:
     restarts = container_status.get("restartCount", 0)
     last = _exit_reason((container_status.get("lastState") or {}).get("terminated"))
     state, summary = _container_state(container_status.get("state") or {}, phase, status)
+    images = (str(entry.get("image")) for entry in pod["spec"].get("containers") or ())
+    is_halted = state is RunState.FAILED and any(image.endswith(HALTED_SUFFIX) for image in images)
+    summary = "halted by etcdtui" if is_halted else summary
     if deleted_at := timestamp_of(pod["metadata"].get("deletionTimestamp")):
         summary = f"terminating ({summary})"
         # A terminating pod has not failed: it is being replaced or scaled away.
@@ -39,7 +42,9 @@ def pod_state(pod: Json, container: str) -> PodState:
     elif state is RunState.RUNNING:
         summary += ", ready" if ready else ", not ready"
     waiting, machine = _waiting_reason(pod, container), pod["spec"].get("nodeName") or ""
-    return PodState(state, summary, ready, restarts, last, waiting, machine, deleted_at)
+    return PodState(
+        state, summary, ready, restarts, last, HALTED if is_halted else waiting, machine, deleted_at
+    )
 
 
 def is_ready(pod: Json) -> bool:
@@ -181,6 +186,11 @@ class StatefulSetState:
     def existing_pvcs(self, pod: str) -> list[str]:
         """Return the names of a pod's existing PVCs. Empty without permission to list PVCs."""
         return [name for name in self.etcd.pvc_names(pod) if name in (self.pvcs or {})]
+
+    def foreign_pvcs(self, pod: str) -> list[str]:
+        """Return the names of the PVCs on which a pod ran another cluster."""
+        uids = {name: pvc.get("metadata", {}).get("uid") for name, pvc in (self.pvcs or {}).items()}
+        return [name for name in self.etcd.pvc_names(pod) if uids.get(name) in self.etcd.foreign_volumes]
 
     def loss_with_pod(self, pod: str) -> str:
         """Return the reason why deleting the pod may lose its data. Empty if the data persists."""
