@@ -4,10 +4,12 @@ import json
 import re
 import shlex
 import shutil
+import threading
 
 import pytest
 
 from tests.labs.kube.helm.build import VARIANTS
+from tests.labs.kube.support import console_on
 from tests.support.kube import wait_until
 
 pytestmark = [pytest.mark.kube, pytest.mark.long, pytest.mark.timeout(1500)]
@@ -134,3 +136,27 @@ def test_middle_pod_that_restarts_as_another_cluster_is_halted(helm):
     assert volume_uid(helm, pod) == volume
     helm.do(*shlex.split(re.search(r"`etcdtui (replace-member .*?)`", report)[1]))
     helm.assert_intact(3)
+
+
+def test_interrupted_join_is_undone_and_resumed(helm, tmp_path):
+    def interrupt(console):
+        plan, cancel = console.prepare("add-member"), threading.Event()
+
+        def progress(report):
+            if plan.steps[report.step_index].verb == "node.prepare" and report.phase == "done":
+                cancel.set()
+
+        assert console.session.execute(plan, progress=progress, cancel=cancel).outcome == "cancelled"
+        return plan.id
+
+    helm.install("staying", 1)
+    original = helm.statefulset()["spec"]
+    with console_on(helm.place, tmp_path / "state" / "etcdtui", name="db") as console:
+        console.ready(1)
+        helm.do("undo", interrupt(console))
+        assert helm.statefulset()["spec"] == original
+        plan_id = interrupt(console)
+    helm.restart("db-etcd-0")
+    helm.do("resume", plan_id)
+    assert_template_lists(helm, 2)
+    helm.assert_intact(2)

@@ -39,3 +39,21 @@ def test_self_registering_set_is_scaled_and_repaired(place: Place, tmp_path: Pat
         place.wait_ready(4)
         console.do("scale", voters=2)
         assert names(place) == ["etcd-0", "etcd-1"]
+
+
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_initial_and_self_registering_members_are_replaced(place: Place, tmp_path: Path) -> None:
+    place.self_managed(3)
+    place.wait_ready(3)
+    with console_on(place, tmp_path) as console:
+        console.ready(3)
+        console.do("scale", voters=2)
+        console.do("scale", voters=4)
+        before = {member["ID"] for member in place.members()}
+        place.end_container("etcd-3")
+        wait_until(lambda: not console.row("etcd-3").reading.answered, "it is down", 90, 0.5)
+        console.do("replace-member", "etcd-3")
+        console.do("replace-member", "etcd-0")
+        console.do("restart-node", "etcd-0")
+        assert sorted(m["name"] for m in place.members() if m["ID"] not in before) == ["etcd-0", "etcd-3"]
