@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kubeadm check lint bench bench-kubeadm mutants chaos soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -54,12 +54,18 @@ test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(MAKE) --no-print-directory test-discovery
 	$(BIN)/python -m pytest -m "hosts and not discovery"
 	$(MAKE) --no-print-directory test-kubeadm
-	$(BIN)/python -m pytest -m kube -n 3 --dist loadfile --ignore $(RESTARTS_API_SERVER)
-	$(BIN)/python -m pytest $(RESTARTS_API_SERVER)
+	$(MAKE) --no-print-directory test-kube TESTS=--ignore=$(RESTARTS_API_SERVER)
+	$(MAKE) --no-print-directory test-kube TESTS=$(RESTARTS_API_SERVER)
 
 # The host tests that discover hosts over SSH, in a network namespace without a default route. Needs root.
 test-discovery: $(DEV) lab-hosts
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts and discovery $(ONLY)" tests/labs/hosts'
+
+# The tests on Kubernetes, in such a namespace too, because they run Helm. Needs root, and a lab that is not running yet.
+# GOGC makes Kubernetes collect garbage less often. One file: make test-kube TESTS=FILE
+test-kube: JOBS := 3
+test-kube: lab-kube
+	GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "kube $(ONLY)" -n $(JOBS) --dist loadfile $(TESTS)'
 
 # The tests on control planes made by kubeadm, in such a namespace too. Needs root. One file: make test-kubeadm TESTS=FILE
 test-kubeadm: lab-kubeadm

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -45,8 +46,10 @@ def test_upgrade_replaces_pods_in_order_and_a_missing_image_can_be_undone(
         assert {
             row.reading.status.version for row in console.session.fresh(5).rows if row.reading.status
         } == {NEWER}
-        # An image that cannot be pulled takes down one follower, and undo brings it back.
-        failed = console.session.execute(console.prepare("upgrade", version="3.6.99"))
+        # If the image disappears after the check, one follower goes down, and undo brings it back.
+        plan = console.prepare("upgrade", version="3.6.99")
+        assert plan.steps[0].verb == "image.pull"
+        failed = console.session.execute(replace(plan, steps=plan.steps[1:]))
         assert (
             failed.outcome is Outcome.FAILED and "etcd:v3.6.99" in failed.message.rpartition("has failed")[2]
         )
