@@ -23,6 +23,8 @@ READY = Dependent("api", "n1", Readiness.READY, run="1", can_restart=True)
 STARTING = replace(READY, readiness=Readiness.NOT_READY, detail="starting")
 CRASHED = replace(STARTING, run="", detail="crashed")
 DISCONNECTED = replace(STARTING, is_disconnected=True)
+POD = Dependent("pod", "n1", Readiness.READY, run="1", probe_time=300)
+UNREADY_POD = replace(POD, readiness=Readiness.NOT_READY)
 
 
 class Provider(stubs(ControlsDependents)):
@@ -190,3 +192,24 @@ def test_wait_can_be_cancelled(clock):
     clock.at(5, cancel.set)
     with cancellable_by(cancel), pytest.raises(StepCancelled):
         run(dependents.wait_step([READY]), Provider(lambda _: STARTING))
+
+
+@pytest.mark.parametrize("before", [POD, UNREADY_POD])
+def test_pod_gets_the_time_that_its_probe_needs(clock, before):
+    provider = Provider(lambda _: POD if clock.now >= 290 else UNREADY_POD)
+    assert (run(dependents.wait_step([before]), provider), clock.now) == ("pod n1 is ready", 290)
+
+
+def test_unready_pod_fails_the_plan_only_if_it_could_be_ready(clock):
+    provider, no_quorum = Provider(lambda _: UNREADY_POD), simple(down=(2, 3))
+    assert "did not wait" in run(dependents.wait_step([UNREADY_POD]), provider, no_quorum)
+    assert "warning" in run(dependents.wait_step([POD]), provider, no_quorum)
+    with pytest.raises(NodeError, match="pod n1 is not ready"):
+        run(dependents.wait_step([POD]), provider)
+
+
+@pytest.mark.parametrize(("is_new", "first"), [(True, "WAIT n2 n3, "), (False, "")])
+def test_last_ready_pod_waits_for_pods_that_have_just_started(is_new, first):
+    provider = Provider(lambda node: POD if node == "n1" else replace(UNREADY_POD, is_new=is_new))
+    plan = with_dependents(plan_of("node.restart n1"), provider, simple())
+    assert outline(plan) == f"{first}node.restart n1, WAIT n1"

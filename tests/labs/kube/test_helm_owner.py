@@ -1,15 +1,20 @@
 """After a plan, the StatefulSet's owner can apply it again, and the printed values keep the change."""
 
+import contextlib
 import json
 import re
 import shlex
 import shutil
+import subprocess
+import sys
 
 import pytest
 import yaml
 
+from tests.labs.kube.helm.client import FAILURES
 from tests.labs.kube.helm.release import NAME, PASSWORD
-from tests.labs.kube.support import as_printed
+from tests.labs.kube.support import as_printed, console_on
+from tests.support.kube import wait_until
 from tests.support.releases import BUILT
 
 pytestmark = [pytest.mark.kube, pytest.mark.long, pytest.mark.timeout(1800)]
@@ -66,8 +71,9 @@ def test_settings_keep_the_service_ready_and_survive_an_upgrade(helm, variant):
 @pytest.mark.parametrize("variant", ["staying", "probing"])
 def test_scaling_restarts_no_pod_and_warns_about_the_next_upgrade(helm, variant):
     before = helm.install(variant, 1).client.ready()
-    output = helm.do("scale", "3")
-    assert output.count("the next `helm upgrade` would remove 2 of 3 members") == 2
+    warning = "the next `helm upgrade` would remove 2 of 3 members"
+    assert warning in helm.cli("scale", "3", "db", "--dry-run").stdout
+    assert warning in (output := helm.do("scale", "3"))
     assert_handed_over(helm)
     assert before.items() < helm.client.ready().items()
     helm.upgrade(*printed_flags(output))
@@ -79,14 +85,19 @@ def test_values_of_a_subchart_have_its_prefix(helm):
     values, parent = yaml.safe_load(helm.helm("get", "values", "db", "-o", "yaml")), helm.root / "parent"
     shutil.copytree(helm.chart, parent / "charts" / "etcd")
     values["extraEnvVars"] = [{"name": "OF_PARENT", "value": "1"}]
-    (parent / "Chart.yaml").write_text("{apiVersion: v2, name: parent, version: 1.0.0}")
+    (parent / "Chart.yaml").write_text(
+        "{apiVersion: v2, name: parent, version: 1.0.0, dependencies: [{name: etcd, version: '*'}]}"
+    )
     (parent / "values.yaml").write_text(yaml.safe_dump({"etcd": values}))
     helm.chart = parent
     helm.upgrade("--reset-values")
-    helm.repair("settings", "set", "quota-backend-bytes=3GiB", "log-level=warn", "--override", "db")
+    output = helm.repair("settings", "set", "quota-backend-bytes=3GiB", "log-level=warn", "--override", "db")
+    assert "etcd.logLevel=warn" in printed_flags(output)
     helm.upgrade()
+    warning = f"would downgrade etcd from {BUILT['3.6']} to {BUILT['3.5']}"
+    assert warning in helm.cli("upgrade", BUILT["3.6"], "db", "--dry-run").stdout
     output = helm.repair("upgrade", BUILT["3.6"], "--override", "db")
-    assert output.count(f"would downgrade etcd from {BUILT['3.6']} to {BUILT['3.5']}") == 2
+    assert warning in output
     changed = container(helm)
     helm.upgrade(*printed_flags(output))
     assert (container(helm)["image"], rendered_variables(helm)) == (
@@ -124,3 +135,65 @@ def test_denied_request_names_the_flag_for_the_root_password(helm, variant):
     flag = re.search(r"--password-secret [^\s,]+", denied.stderr)[0].split()
     assert PASSWORD not in helm.do("compact", "--keep", "0", *flag)
     assert "has no password in typo" in helm.cli("status", "db", flag[0], f"{NAME}/typo").stderr
+
+
+def test_cancelled_and_killed_upgrade_is_handed_over_once_it_is_resumed(helm):
+    def interrupt(how, *words):
+        command = [sys.executable, "-m", "etcdtui", *words, "db", "--yes"]
+        before = set(helm.client.ready().values())
+        with subprocess.Popen(command, env=helm.cli.environ(), stderr=subprocess.PIPE, text=True) as process:
+            wait_until(lambda: before - set(helm.client.ready().values()), "a pod is replaced", 300, 0.2)
+            how(process)
+            return process.communicate()[1]
+
+    helm.install("staying")
+    helm.repair("snapshot", "save")
+    errors = interrupt(subprocess.Popen.terminate, "upgrade", BUILT["3.6"])
+    assert "keeps updateStrategy OnDelete" in errors
+    assert_handed_over(helm, "OnDelete")
+    helm.wait_ready(3)
+    interrupt(subprocess.Popen.kill, "resume", re.search(r"resume (\w{12})", errors)[1])
+    helm.wait_ready(3)
+    (plan,) = helm.cli.json("plans", "db", "-o", "json")
+    wait_until(
+        lambda: not helm.cli("resume", plan["id"], "db", "--dry-run").returncode, "the locks expire", 180, 5
+    )
+    output = helm.do("resume", plan["id"])
+    assert_handed_over(helm)
+    helm.assert_manageable(3, *printed_flags(output))
+    assert BUILT["3.6"] in container(helm)["image"]
+
+
+def test_unready_pods_do_not_block_raising_the_quota(helm):
+    helm.install(
+        "staying", 3, "--set-json", 'extraEnvVars=[{"name":"ETCD_QUOTA_BACKEND_BYTES","value":"2000000"}]'
+    )
+
+    def is_full():
+        for address in (pods := helm.client.ready()).values():
+            with contextlib.suppress(*FAILURES):
+                helm.client.call(address, "kv/put", key="AAAA", value="A" * 500_000)
+        return not pods
+
+    wait_until(is_full, "NOSPACE makes all pods unready", 300, 1)
+    assert "an alarm is active" in helm.repair("settings", "set", "quota-backend-bytes=1GiB")
+    assert_handed_over(helm)
+    helm.assert_intact(3)
+
+
+def test_server_side_apply_of_the_old_manifests_succeeds(place, tmp_path, monkeypatch):
+    applied = []
+
+    def apply(_, objects):
+        applied.extend(objects)
+        place.run("apply", "--server-side", "-f", "-", stdin=yaml.safe_dump_all(objects))
+
+    monkeypatch.setattr(type(place), "apply", apply)
+    place.config_files(1)
+    place.wait_ready(1)
+    with console_on(place, tmp_path) as console:
+        console.ready(1)
+        console.do("scale", voters=3)
+        console.do("settings-set", settings="log-level=warn")
+    place.apply(list(applied))
+    assert place.get("sts", "etcd")["spec"]["replicas"] == 1

@@ -60,11 +60,14 @@ def values_to_keep(
     changed = {name for name in {*current, *declared} if current.get(name, "") != declared.get(name, "")}
     for name in sorted(changed - extra - _JOIN_VARIABLES):
         key = _VALUE_OF_VARIABLE.get(name, "")
+        if release and key == "logLevel" and key not in release.values:
+            # Older charts have no such value.
+            key = ""
         if release or (is_known and key):
             shown = _hide({"name": name, "value": current.get(name, "")})["value"]
             keep(
                 f"{name}={shown}" if shown else f"no {name}",
-                key if not release or key in release.values else "",
+                key,
                 shown,
             )
     if changed & extra:
