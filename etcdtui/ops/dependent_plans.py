@@ -13,6 +13,7 @@ from etcdtui.ops.dependents import RESET, RESTART, WAIT, labels, read_dependents
 from etcdtui.ops.engine.plan import AFTERWARDS, Plan, Step
 from etcdtui.ops.reconfigure import Restart
 from etcdtui.ops.recovery.actions import WATCHER_NOTES
+from etcdtui.ops.recovery.checks import NEW_CLUSTER
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import ControlsDependents, MayNeedKubelet
 from etcdtui.providers.orchestrated import Orchestrated
@@ -127,6 +128,10 @@ def _with_waits(
             down -= affected
             # A node that brings back the quorum repairs the dependents of the other nodes too.
             pending |= affected if state.leader_id is not None else set(dependents) - down
+        is_founded = step.verify is not None and step.verify.name == NEW_CLUSTER
+        if is_founded and not done and any(d.is_pod for d in pending):
+            # A start script can run etcd briefly before the real start, which would fail the next checks.
+            waits[index + 1], pending = pending, set()
         if step.verb == "alarm.disarm":
             pending |= {d for d in dependents if d.is_pod} - down
     if pending:

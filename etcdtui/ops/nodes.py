@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, TypeGuard
 
-from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
+from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
@@ -270,6 +270,9 @@ def plan_start_node(request: Request) -> Plan:
     is_waiting = awaits_kubelet(request.provider, node)
     if node.run_state.has_process and not is_waiting:
         raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
+    if isinstance(request.provider, Orchestrated) and node.run_state is RunState.FAILED:
+        text = f"{sanitize(node.name)} fails whenever Kubernetes starts it{node_detail(node)}"
+        raise NodeError(text, "fix the cause and restart it, or replace the member")
     check = check_start(request.provider, request.state, node.name)
     check = check_votes(request.provider, request.state, check)
     steps = (with_data(start_step(request.provider, row, node, guard=not is_waiting), check),)

@@ -333,7 +333,19 @@ class ActionService:
             cancel=cancel,
             lock=self._lock,
             store=self.store,
+            check_data=self._recheck_data if self._has_pods_at_risk(plan) else None,
         )
+
+    def _has_pods_at_risk(self, plan: Plan) -> bool:
+        """Return whether a plan may start pods whose scripts can delete their data."""
+        provider = self._session.provider
+        is_risky = guards.depends_on_data(plan) and not only_reads(plan.steps)
+        return is_risky and isinstance(provider, Orchestrated) and provider.manages_members()
+
+    def _recheck_data(self, state: ClusterState) -> ClusterState:
+        loss = self._session.check_data(state, "planning").data_loss
+        # Reading the volumes can take a while, and the quorum guards need a recent state.
+        return replace(self._session.settled(fresh=True), data_loss=loss)
 
     def _undo_failed(
         self, plan: Plan, result: Result, progress: Callable[[runner.Progress], None] | None

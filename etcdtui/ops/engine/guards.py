@@ -168,9 +168,9 @@ def _settled(args: Args, state: ClusterState) -> Answer:
 
 _SAVING_VERBS = frozenset({"snapshot.save", "backup.save"})
 _STARTING_VERBS = frozenset({"node.start", "nodes.start"})
+_RESTARTING_VERBS = frozenset({"node.restart", "node.kill", "node.renew", "node.reconfigure"})
 _ENDANGERING_VERBS = frozenset({
-    *_SAVING_VERBS, *_STARTING_VERBS, *_MEMBERSHIP_VERBS,
-    "node.restart", "node.kill", "node.renew", "node.reconfigure", "member.update", "data.shelve",
+    *_SAVING_VERBS, *_STARTING_VERBS, *_MEMBERSHIP_VERBS, *_RESTARTING_VERBS, "member.update", "data.shelve",
 })  # fmt: skip
 """Once a node starts, the leader can overwrite its data, and the start script of a pod can delete it."""
 
@@ -183,6 +183,11 @@ def depends_on_data(plan: Plan) -> bool:
 
 
 _REBUILDS = ("restore", "recover-quorum", "salvage")
+
+
+def restarts_with_data(plan: Plan, step: Step) -> bool:
+    """Return whether a step in the middle of a plan needs `data_loss_checks` again."""
+    return plan.action not in _REBUILDS and step.verb in _RESTARTING_VERBS
 
 
 def data_loss_checks(plan: Plan, state: ClusterState) -> tuple[Check, ...]:

@@ -134,6 +134,7 @@ def run(
     executors: Mapping[str, Executor] = EXECUTORS,
     lock: ChangeLock | None = None,
     store: PlanStore | None = None,
+    check_data: Callable[[ClusterState], ClusterState] | None = None,
 ) -> Result:
     """Execute a reviewed plan, blocking until it finishes.
 
@@ -146,6 +147,7 @@ def run(
         executors: the executor for each step verb.
         lock: prevents other consoles from changing the cluster at the same time. None disables locking.
         store: persists the plan so that it can be resumed after an interruption. None disables this.
+        check_data: updates `ClusterState.data_loss` before the first step and before each restart.
 
     Raises:
         PlanStale: the endpoints belong to another cluster, or a member is gone. Nothing was changed.
@@ -158,7 +160,7 @@ def run(
         with one_plan_per_cluster(plan):
             log = PlanLog(plan, context, store)
             stop = cancel or threading.Event()
-            run = _Run(plan, context, log, override, progress, stop, executors, accept_data_loss)
+            run = _Run(plan, context, log, override, progress, stop, executors, accept_data_loss, check_data)
             result = run.all(None if only_reads(plan.steps) else lock)
             return log.end(replace(result, next_steps=(*result.next_steps, *run.owner_tasks)))
     except GuardRefused as error:
@@ -193,6 +195,7 @@ class _Run:
     cancel: threading.Event
     executors: Mapping[str, Executor]
     accept_data_loss: bool = False
+    check_data: Callable[[ClusterState], ClusterState] | None = None
     lock: HeldLock | None = None
     index: int = 0
     has_begun: bool = False
@@ -326,6 +329,9 @@ class _Run:
         if foreign := foreign_data(self.context.provider, self.plan, step, self.state):
             self._refuse(step, foreign)
         checks = guards.step_checks(self.plan, self.index)
+        if self.check_data and (not self.index or guards.restarts_with_data(self.plan, step)):
+            self.state = self.check_data(self.state)
+            checks += guards.data_loss_checks(self.plan, self.state) if self.index else ()
         if not self.index:
             checks = (*guards.state_checks(self.plan, self.state), *checks)
         return [v for c in checks if not (v := guards.evaluate(c, self.state)).ok]

@@ -611,7 +611,9 @@ class KubeProvider(KubePods):
         """See `HasOwner.end_plan`."""
         from etcdtui.providers.kube.statefulset.handover import hand_over
 
-        return concat_unique([hand_over(kube) for kube in self.siblings.all()])
+        return concat_unique(
+            [(*kube.lifecycle.resume_scripts(), *hand_over(kube)) for kube in self.siblings.all()]
+        )
 
     def _owner_advice(self) -> OwnerAdvice:
         from etcdtui.providers.kube.statefulset.owner_advice import OwnerAdvice

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Literal
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.cluster import ClusterState, DataLoss, Route, RunState
+from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, RunState
 from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.diagnosis import held_before
@@ -178,9 +178,7 @@ class DataLossWatcher:
         for name, row in voting_rows(state).items():
             if row.node is None or row.node.unreachable or row.node.run_state is RunState.UNKNOWN:
                 continue
-            is_suspect = state.leader_id is None or (row.member is not None and row.member.never_joined)
-            is_stopped = row.node.run_state is RunState.STOPPED
-            if not has_pods or (depth == "planning" and is_suspect and is_stopped):
+            if not has_pods or _is_pod_worth_reading(state, row, depth):
                 names.append(name)
 
         def read(name: str) -> None:
@@ -193,6 +191,19 @@ class DataLossWatcher:
         if time.monotonic() >= deadline:
             self._retry_soon()
         return dict(disks)
+
+
+def _is_pod_worth_reading(state: ClusterState, row: EndpointRow, depth: Depth) -> bool:
+    """Return whether to read a pod's data. That needs pods/exec, and a helper pod if the pod does not run."""
+
+    def is_suspect(voter: EndpointRow) -> bool:
+        return state.leader_id is None or (voter.member is not None and voter.member.never_joined)
+
+    if row.node is not None and row.node.run_state.has_ended:
+        return depth == "planning" and is_suspect(row)
+    return depth != "quiet" and (
+        bool(state.revision_gaps) or any(map(is_suspect, voting_rows(state).values()))
+    )
 
 
 def _store(evidence: Evidence, loss: DataLoss | None) -> None:

@@ -10,9 +10,11 @@ from pathlib import Path
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError, os_errors
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
+from etcdtui.model.cluster import RunState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.environment import restorable
 from etcdtui.model.health import Finding
+from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
 from etcdtui.model.membership import initial_cluster_flag, member_id, restore_flags
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, download, inspect, measure
@@ -30,6 +32,7 @@ from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
 from etcdtui.providers.kube.statefulset.scripts import MEMBER_ID, REMOVAL_LOG
+from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state, run_of
 from etcdtui.providers.sole_member import COMMIT, commit_arguments, isolation_flags
 
 NOTE = "as-it-started"
@@ -132,6 +135,8 @@ class DataDir:
         self._lifecycle = lifecycle
         self._scaling = scaling
         self._pods = HelperPods(client)
+        self._crashed: dict[str, StoredData] = {}
+        """The data of crashed pods, by `run_of`."""
 
     def describe_archive(self, node: str, archive_id: str) -> str:
         place = self._pods.place(node)
@@ -384,14 +389,33 @@ class DataDir:
     # -- data of a stopped node ---------------------------------------------------------
 
     def inspect_data(self, node: str) -> StoredData:
-        """Inspect the data on a stopped pod's volume through a helper pod; see `DataInspectable`."""
+        """Inspect the data on a pod's volume, through a helper pod unless it runs; see `DataInspectable`."""
         place = self._pods.place(node)
         pvcs = self._client.state().etcd.pvc_names(node)
         if not set(pvcs) <= self._client.pvc_uids().keys():
             return StoredData(place.data_dir)
         if not self._pods.has_shell():
             raise self._pods.no_shell_error()
+        state = self._client.refresh()
+        # The scripts of such a pod can delete its data, so it must be known before the pod restarts.
+        if state.etcd.joins_itself and node in state.etcd.wanted and node in state.pods:
+            return self._inspect_in_use(node, state)
         return self._inspect(self._pods.create(node))
+
+    def _inspect_in_use(self, node: str, state: StatefulSetState) -> StoredData:
+        pod, container = state.pods[node], state.etcd.container
+        status, run = pod_state(pod, container), run_of(pod, container)
+        if status.run_state is RunState.RUNNING:
+            return self._inspect(Helper(node, node, self._pods.place(node), container))
+        if status.run_state is not RunState.FAILED or status.waiting_reason in IMAGE_PULL_ERRORS:
+            raise NodeError(f"{node}: its data cannot be read before its pod has started")
+        if run not in self._crashed:
+            helper = self._pods.create_reader(node, status.machine)
+            try:
+                self._crashed[run] = self._inspect(helper)
+            finally:
+                self._client.delete_helpers(helper.pod, wait=False)
+        return self._crashed[run]
 
     def data_files(self, node: str) -> ShellFiles:
         """Return the database and WAL files on a stopped pod's volume; see `ManagesNodes`."""

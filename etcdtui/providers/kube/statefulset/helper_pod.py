@@ -330,6 +330,20 @@ class HelperPods:
         manifest["metadata"]["name"] = f"{manifest['metadata']['name']}-trial"
         return self._start(manifest, node, place)
 
+    def create_reader(self, node: str, machine: str) -> Helper:
+        """Start a helper pod that mounts the PVCs of an existing pod, read-only. Raises ProviderError."""
+        reader = self._client.reader()
+        data = reader.api.get(reader.set_path)
+        place = self.place(node, data)
+        manifest = helper_pod(data, node, place, self._client.profile.helper_image)
+        manifest["metadata"]["name"] += "-reader"
+        # Pods can share a ReadWriteOnce volume only on one machine.
+        manifest["spec"]["nodeName"] = machine
+        for container in manifest["spec"]["containers"]:
+            mounts = container["volumeMounts"]
+            container["volumeMounts"] = [{**mount, "readOnly": mount in place.mounts} for mount in mounts]
+        return self._start(manifest, node, place)
+
     def _start(self, manifest: JsonView, node: str, place: DataPlace) -> Helper:
         name, path = manifest["metadata"]["name"], f"{self._client.reader().core}/pods"
         existing = self._client.helpers().get(name)

@@ -15,6 +15,7 @@ from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
+from etcdtui.providers.kube.statefulset.disaster_recovery import DisasterRecovery
 from etcdtui.providers.kube.statefulset.image_scripts import ImageScripts
 from etcdtui.providers.kube.statefulset.pre_stop import PreStop
 from etcdtui.providers.kube.statefulset.provider_base import (
@@ -47,6 +48,14 @@ class Lifecycle:
         self._client = client
         self.scripts = ImageScripts(client)
         self.pre_stop = PreStop(client, self.scripts)
+        self._disaster_recovery = DisasterRecovery(client, self.scripts)
+
+    def resume_scripts(self) -> tuple[str, ...]:
+        """Let the image's scripts act again after a plan, and return notes for the operator."""
+        if not self._client.state().etcd.joins_itself:
+            return ()
+        self.pre_stop.unblock()
+        return self._disaster_recovery.resume()
 
     # -- start -----------------------------------------------------------------------------
 
@@ -70,7 +79,7 @@ class Lifecycle:
         if count < state.etcd.replicas:
             return f"nothing: StatefulSet {state.etcd.name} starts {node} automatically"
         self._require_next(state.etcd, count)
-        return self.describe_replicas(count, state.etcd.size)
+        return self._disaster_recovery.describe() + self.describe_replicas(count, state.etcd.size)
 
     def start_node(self, node: str) -> str:
         """Increase the replicas to include the node, and return a summary.
@@ -78,6 +87,7 @@ class Lifecycle:
         Raises NodeError if a node with a lower ordinal must be started first.
         """
         require_creation(self._client.refresh())
+        self._disaster_recovery.suspend(node)
         etcd, count = self._client.reader().read_set(), self._client.count_with(node)
         if count <= etcd.replicas:
             return f"{node}: the StatefulSet is already starting it"
@@ -203,13 +213,14 @@ class Lifecycle:
         return f"{node}: pod deleted with a grace period of 1 s"
 
     def _describe_recreation(self, node: str, doing: str, body: str = "") -> str:
-        before = self.pre_stop.describe(node, doing=doing)
+        before = self._disaster_recovery.describe() + self.pre_stop.describe(node, doing=doing)
         require_creation(self._client.state())
         self._client.require_permissions(permissions.DELETE_POD)
         return before + short_call("DELETE", self._client.pod_path(node), body)
 
     def _recreate(self, node: str, **options: int) -> None:
         require_creation(self._client.refresh_all())
+        self._disaster_recovery.suspend(node)
         self.pre_stop.block(node)
         self._client.delete_pod(node, **options)
 
@@ -241,13 +252,15 @@ class Lifecycle:
         """
         state = self._state_with_data_dir()
         self._require_all_stoppable(state)
-        block = self.pre_stop.describe(*state.etcd.wanted)
+        block = self._disaster_recovery.describe() + self.pre_stop.describe(*state.etcd.wanted)
         return block + self.describe_replicas(0, state.etcd.size) + self._deletion(*state.pods)
 
     def stop_all(self) -> str:
         """Scale to 0 replicas, record the previous count, and wait until the pods are gone."""
         self._client.refresh()
         self._require_all_stoppable(state := self._state_with_data_dir())
+        # Someone else may start the pods again.
+        self._disaster_recovery.suspend()
         etcd = self._client.reader().read_set()
         if etcd.replicas:
             self.pre_stop.block(*etcd.wanted)
@@ -289,12 +302,13 @@ class Lifecycle:
     def describe_start_all(self) -> str:
         state = self._client.state()
         empty = "; all PVCs are gone: etcd starts with an empty database" if state.all_lost else ""
-        return self.describe_replicas(state.etcd.size) + empty
+        return self._disaster_recovery.describe() + self.describe_replicas(state.etcd.size) + empty
 
     def start_all(self) -> str:
         """Restore the previous number of replicas. Raises ProviderError if some volumes are gone."""
         if why := self.start_blocked_reason():
             raise ProviderError(why, RECOVER_HINT)
+        self._disaster_recovery.suspend()
         etcd = self._client.reader().read_set()
         if etcd.replicas >= etcd.size:
             return f"{etcd.name}: already scaled to {etcd.replicas} replicas"

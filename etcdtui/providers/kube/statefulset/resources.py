@@ -62,6 +62,7 @@ def startup_signature(container: Json, *, joining: bool) -> tuple[str, ...]:
     text = " ".join((str(container.get("image", "")), *command_of(container)))
     variables = {str(variable["name"]): str(variable) for variable in container.get("env") or ()}
     if not joining:
+        variables.pop(DISASTER_RECOVERY, None)
         for name in ("initial-cluster", "initial-cluster-state"):
             text = changed_script(text, name, None)
             variables.pop(variable_of(name), None)
@@ -73,6 +74,8 @@ def startup_signature(container: Json, *, joining: bool) -> tuple[str, ...]:
 CLIENT, PEER = 2379, 2380
 MANAGED_BY, MANAGER = "app.kubernetes.io/managed-by", "etcdtui"
 """The managed-by label and etcdtui's value for it, which is also the field manager for server-side apply."""
+DISASTER_RECOVERY = "ETCD_DISASTER_RECOVERY"
+"""The variable that lets Bitnami's start script restore a snapshot automatically."""
 HELPER_POD_LABEL = "etcdtui/helper"
 """The label that marks helper pods. Its value is the name of the StatefulSet."""
 
