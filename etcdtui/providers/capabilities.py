@@ -263,6 +263,39 @@ class HasHosts(Protocol):
         """Delete the temporary directory of `stage_restore`. Idempotent."""
 
 
+class Installation(Protocol):
+    """The etcd binary of a host."""
+
+    def other_users(self) -> Mapping[str, str]:
+        """Return the other clusters' services that use the binary, with their running versions if known."""
+
+    def task_after_change(self, version: str) -> str:
+        """Return how to keep the tool that installed etcd from reverting the version. May be empty."""
+
+    def runs_installed_binary(self) -> bool:
+        """Return whether the member is running, and its binary has not been replaced since it started."""
+
+    def describe_command(self, command: str) -> str:
+        """Describe `run_command`."""
+
+    def run_command(self, command: str, version: str, waiting: Callable[[str], None]) -> str:
+        """Run a shell command as root, unless it has already installed the version.
+
+        Args:
+            waiting: receives the progress. If it raises, the command keeps running.
+
+        Raises NodeError if the command fails, or if the binary has another version afterwards.
+        """
+
+
+@runtime_checkable
+class HasInstallations(Protocol):
+    """A provider whose etcd binaries may be managed by a package or another tool."""
+
+    def installation(self, node: str) -> Installation:
+        """Return the installation on a node, without contacting it."""
+
+
 @runtime_checkable
 class HasDependents(Protocol):
     """A provider that knows clients of its members and can check them, in read-only mode too."""
@@ -369,6 +402,13 @@ def offline_tools(provider: Provider) -> HasOfflineTools:
     """Return the provider if it has this capability. Raises NotOffered."""
     if not isinstance(provider, HasOfflineTools):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot run etcd's tools on a node")
+    return provider
+
+
+def installations(provider: Provider) -> HasInstallations:
+    """Return the provider if it has this capability. Raises NotOffered."""
+    if not isinstance(provider, HasInstallations):
+        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot run an install command")
     return provider
 
 

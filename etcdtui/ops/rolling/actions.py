@@ -30,7 +30,13 @@ from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
-from etcdtui.ops.rolling.checks import ALL_RUN, DOWNGRADE_GATES, UPGRADE_GATES, check_settings
+from etcdtui.ops.rolling.checks import ALL_RUN, DOWNGRADE_GATES, UPGRADE_GATES, check_crls, check_settings
+from etcdtui.ops.rolling.installations import (
+    COMMAND_FIELDS,
+    failure_sentences,
+    given_commands,
+    with_installations,
+)
 from etcdtui.ops.rolling.steps import cancel_sentences, cancel_steps, enable_steps, stale_downgrade
 from etcdtui.ops.start_all import plan_start_all
 from etcdtui.providers.capabilities import HasHosts, HasOfflineTools, has_hosts, is_managed, managed, on_hosts
@@ -93,6 +99,7 @@ def _version_fields(
             help="SHA-256 of the tarball, from the release's SHA256SUMS; required for a URL",
             offered=has_hosts,
         ),
+        *COMMAND_FIELDS,
         PAUSE_FIELD,
     )
 
@@ -185,18 +192,27 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
     if _tarball(request):
         on_hosts(request.provider)
     text = str(request.options.get("version") or (choices[-1] if choices else ""))
+    if isinstance(provider, HasHosts):
+        text = text.removeprefix("v")
     installed = [release.version for release in provider.releases()]
     fetched = isinstance(provider, Orchestrated) and text != "" and provider.can_fetch(text)
-    if text not in installed and not fetched and not (text and _tarball(request)):
+    source = given_commands(request).install or _tarball(request)
+    if text not in installed and not fetched and not (text and source):
         _require_switchable(request, text)
         problem = f"etcd {sanitize(text)} is not available" if text else "no other etcd is available"
-        more = "; or give its tarball as `release`" if isinstance(provider, HasHosts) else ""
+        more = (
+            "; or give its tarball as --release, which is copied to the hosts"
+            if isinstance(provider, HasHosts)
+            else ""
+        )
         if not isinstance(provider, HasHosts | Orchestrated):
             more = f"; unpack a release of etcd into a directory in {paths.cache_dir() / 'etcd'}"
         raise UsageError(problem, f"available: {', '.join(installed) or 'none'}{more}")
     version = parse_version(text)
     if version is None:
         raise UsageError(f"{sanitize(text)} is not an etcd version")
+    if given_commands(request).install and text != str(version):
+        raise UsageError(f"{sanitize(text)}: expected the version as etcd reports it, such as 3.5.32")
     return text, version
 
 
@@ -216,7 +232,7 @@ def _tarball(request: Request) -> str:
 def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
     """Return the step that installs a release where it is missing and checks that all nodes can use it."""
     provider = request.provider
-    if not isinstance(provider, HasHosts):
+    if not isinstance(provider, HasHosts) or given_commands(request).install:
         return ()
     source, digest = _tarball(request), str(request.options.get("sha256") or "").lower()
     title = f"install etcd {version}" if source else f"check that etcd {version} is installed"
@@ -302,6 +318,7 @@ def plan_upgrade(request: Request) -> Plan:
     text, target = _target_version(request, upgrade_choices(request))
     _require_gates(upgrade_gates(request.state, target))
     settings = check_settings(request, target)
+    check_crls(request, target)
     if is_stopped(request):
         names = [node.name for node in request.state.nodes]
         checks = (*_install_steps(request, text), *_v2_checks(request, names, target))
@@ -313,7 +330,7 @@ def plan_upgrade(request: Request) -> Plan:
         *_install_steps(request, text),
         *checks,
         *cancel_steps(request.state, target, rolling),
-        *rolling_steps.steps(request.provider, rolling, text),
+        *rolling_steps.steps(request.provider, rolling, text, given_commands(request)),
     )
     steps = with_guard(rolled, Check(UPGRADE_GATES, {"version": text}))
     consequences = (
@@ -323,11 +340,11 @@ def plan_upgrade(request: Request) -> Plan:
         *upgrade_notes(request.state, target),
         *rolling_steps.order_sentences(rolling),
         *_check_restart(request, rolling, changes_version=True),
-        "if a step fails, the plan stops; undoing it switches the node back to its previous version",
+        *failure_sentences(given_commands(request)),
         "save a snapshot first: once all members are upgraded, only a restore can revert it",
         *nodes.owner_remarks(request.provider),
     )
-    return make_plan(
+    plan = make_plan(
         request,
         UPGRADE.id,
         f"upgrade {sanitize(request.state.name)} to etcd {text}",
@@ -336,6 +353,7 @@ def plan_upgrade(request: Request) -> Plan:
         tuple(row for row, _ in rolling.pairs),
         dangerous=True,
     )
+    return with_installations(plan, request, target)
 
 
 UPGRADE = Action(
@@ -346,6 +364,7 @@ UPGRADE = Action(
     examples=(
         "upgrade 3.6.17 prod --dry-run",
         "upgrade 3.6.17 prod --release etcd-v3.6.17-linux-amd64.tar.gz",
+        "upgrade 3.6.17 prod --install-command 'dnf install -y etcd-3.6.17'",
     ),
     scope=Scope.CLUSTER,
     offered=is_managed,
@@ -375,7 +394,7 @@ def plan_downgrade(request: Request) -> Plan:
     if not choices and not request.options.get("version"):
         _require_switchable(request, "")
         installs = isinstance(request.provider, HasHosts)
-        how = "name the version, and give its tarball as `release`" if installs else "put one on PATH"
+        how = "name the version, and give its tarball as --release" if installs else "put one on PATH"
         raise UsageError("no older etcd is available", how)
     text, target = _target_version(request, choices)
     _require_gates(downgrade_gates(request.state, target))
@@ -385,9 +404,9 @@ def plan_downgrade(request: Request) -> Plan:
         *_install_steps(request, text),
         *cancel_steps(request.state, target, rolling),
         *(enable_steps(target) if needs_api(request.state, target) else ()),
-        *rolling_steps.steps(request.provider, rolling, text),
+        *rolling_steps.steps(request.provider, rolling, text, given_commands(request)),
     )
-    return make_plan(
+    plan = make_plan(
         request,
         DOWNGRADE.id,
         f"downgrade {sanitize(request.state.name)} to etcd {text}",
@@ -401,12 +420,14 @@ def plan_downgrade(request: Request) -> Plan:
             *_downgrade_sentences(request.state, target),
             *rolling_steps.order_sentences(rolling),
             *_check_restart(request, rolling, changes_version=True),
+            *(failure_sentences(commands) if (commands := given_commands(request)).install else ()),
             "save a snapshot first, in case the older etcd does not start on the data",
             *nodes.owner_remarks(request.provider),
         ),
         tuple(row for row, _ in rolling.pairs),
         dangerous=True,
     )
+    return with_installations(plan, request, target)
 
 
 def _downgrade_sentences(state: ClusterState, target: Version) -> tuple[str, ...]:

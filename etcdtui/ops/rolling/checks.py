@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Mapping
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.quorum import TRANSFER_LAG, is_healthy_voter, quorum_status, raft_lag
 from etcdtui.model.settings.setting import Setting, variable_of
@@ -27,6 +28,7 @@ from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
 from etcdtui.providers.capabilities import managed
+from etcdtui.providers.node_config import HasNodeConfig
 
 NODE_FAILURE_GRACE = 20.0
 """Seconds that a node must stay failed before its service manager is assumed to have given up."""
@@ -324,6 +326,28 @@ def check_settings(request: Request, target: Version) -> tuple[str, ...]:
         )
     text = _by_nodes({name: ignored(settings, target) for name, settings in given.items()})
     return (f"warning: etcd {to} ignores settings of {text}",) if text else ()
+
+
+def check_crls(request: Request, target: Version) -> None:
+    """Raise GuardRefused if the upgrade reaches etcd 3.6, which reads a CRL only in DER format."""
+    provider, low = request.provider, lowest(request.state)
+    if low is None or not low.minor < (3, 6) <= target.minor or not isinstance(provider, HasNodeConfig):
+        return
+    in_pem = {}
+    for node in request.state.nodes:
+        # The restart check reports a node that cannot be read.
+        with contextlib.suppress(ProviderError):
+            config = provider.node_config(node.name)
+            in_pem[sanitize(node.name)] = tuple(
+                f"{name} {sanitize(config.settings.get(name), 200)}"
+                for name, file in config.files.items()
+                if name.endswith("crl-file") and b"-----BEGIN" in file.pem
+            )
+    if text := _by_nodes(in_pem):
+        raise GuardRefused(
+            f"etcd {target.minor} rejects all clients or peers if their CRL is in PEM format: {text}",
+            "convert the file with `openssl crl -outform DER` first; the running etcd reads DER too",
+        )
 
 
 def _by_nodes(by_node: Mapping[str, tuple[str, ...]]) -> str:

@@ -2,15 +2,29 @@
 
 from __future__ import annotations
 
-from etcdtui.errors import DeadlineExceeded, NodeError, ProviderError, Refused, Unreachable
+from etcdtui.errors import DeadlineExceeded, GuardRefused, NodeError, ProviderError, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import minor_version
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Lock, executor, report_progress
-from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.engine.executors import (
+    CALL_TIMEOUT,
+    EXECUTORS,
+    Context,
+    Lock,
+    executor,
+    raise_if_cancelled,
+    report_progress,
+    startable,
+    stop,
+)
+from etcdtui.ops.engine.guards import evaluate
+from etcdtui.ops.engine.plan import Args, Check
+from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling.checks import leads
-from etcdtui.providers.capabilities import managed, offline_tools, on_hosts
+from etcdtui.polling import wait_until
+from etcdtui.providers.base import STOP_TIMEOUT
+from etcdtui.providers.capabilities import installations, managed, offline_tools, on_hosts
 from etcdtui.providers.orchestrated import orchestrated
 
 
@@ -68,8 +82,34 @@ def _install(args: Args, context: Context) -> str:
 
 @executor("node.renew")
 def _upgrade(args: Args, context: Context) -> str:
-    """Restart a node with another version of etcd. Args: ``node``, ``version``, optionally ``image``."""
+    """Restart a node with another etcd. Args: ``node``, ``version``; optionally ``image`` or ``command``."""
+    if "command" in args:
+        return _upgrade_with_command(args, context)
     return orchestrated(context.provider).upgrade_node(args["node"], args.get("image") or args["version"])
+
+
+def _upgrade_with_command(args: Args, context: Context) -> str:
+    """Run the command while etcd is up, so that a slow or failed download costs no vote."""
+    node = args["node"]
+    installation = installations(context.provider).installation(node)
+    quorum = Check("quorum-after-loss", {"nodes": [node], "doing": "restarting"})
+    is_overridden = not evaluate(quorum, context.state()).ok
+
+    def waiting(text: str) -> None:
+        report_progress(text)
+        raise_if_cancelled(f"the command still running on {sanitize(node)}, where it may restart etcd")
+
+    installed = installation.run_command(args["command"], args["version"], waiting)
+    if installation.runs_installed_binary():
+        return f"{installed}, which is running already"
+    # The command may have changed the settings, and another member may have failed while it ran.
+    check_restart(context.provider, context.settled(fresh=True), [node])
+    if not is_overridden and not wait_until(lambda: evaluate(quorum, context.fresh()).ok, CALL_TIMEOUT, 0.5):
+        reason = evaluate(quorum, context.state()).reason
+        raise GuardRefused(f"{installed}, but {reason}", "resume the plan when the others are healthy")
+    stop(startable(context.provider), node, STOP_TIMEOUT)
+    context.fresh()
+    return f"{installed}; {EXECUTORS['node.start'](args, context)}"
 
 
 @executor("data.check-v2", Lock.NONE)

@@ -16,8 +16,9 @@ from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.ops.rolling import executors  # noqa: F401  # registers the verbs of these steps
 from etcdtui.ops.rolling.checks import is_healthy
+from etcdtui.ops.rolling.installations import Commands
 from etcdtui.providers.base import Provider, RestartsInPlace
-from etcdtui.providers.capabilities import ManagesNodes, managed
+from etcdtui.providers.capabilities import ManagesNodes, installations, managed
 from etcdtui.providers.orchestrated import Orchestrated
 
 MIN_HEALTHY_PERIOD = 5.0
@@ -90,7 +91,9 @@ def _rank(state: ClusterState, row: EndpointRow) -> int:
     return 1 if row.state is State.LEARNER else 2
 
 
-def steps(provider: Provider, rolling: RollingPlan, version: str = "") -> tuple[Step, ...]:
+def steps(
+    provider: Provider, rolling: RollingPlan, version: str = "", commands: Commands | None = None
+) -> tuple[Step, ...]:
     """Return the steps for all nodes. If `version` is set, each node is also switched to that version."""
     plan_steps: list[Step] = []
     for number, (row, node) in enumerate(rolling.pairs):
@@ -100,7 +103,7 @@ def steps(provider: Provider, rolling: RollingPlan, version: str = "") -> tuple[
         if row.state is State.LEADER and rolling.transferee is not None:
             plan_steps.append(move_step(row, rolling.transferee))
         change = _NodeChange(provider, row, node, exclude, rolling.stable_for)
-        plan_steps += [_pin_to_member(step, row.member_id) for step in change.steps(version)]
+        plan_steps += [_pin_to_member(step, row.member_id) for step in change.steps(version, commands)]
     return tuple(plan_steps)
 
 
@@ -135,8 +138,8 @@ class _NodeChange:
     """IDs of other members that do not have to be healthy during the restart."""
     stable_for: float
 
-    def steps(self, version: str) -> list[Step]:
-        """Return one step for a pod or static pod. Otherwise return stop, switch and start steps."""
+    def steps(self, version: str, commands: Commands | None) -> list[Step]:
+        """Return one step for a pod, a static pod or a command. Otherwise stop, switch and start."""
         provider, node = self.provider, self.node
         if isinstance(provider, Orchestrated) and node.run_state is not RunState.STOPPED:
             return [self._upgrade(provider, version) if version else self._restart(provider)]
@@ -148,6 +151,8 @@ class _NodeChange:
             return [*node_steps, self._start()]
         releases = managed(provider)
         before = releases.node_release(node.name)
+        if commands and commands.install and before != version:
+            return [self._install(commands, version, before)]
         undo = switch_step(releases, node, before, None) if before else None
         node_steps.append(switch_step(releases, node, version, undo, start=running))
         # To switch back, the node must be stopped again.
@@ -183,6 +188,29 @@ class _NodeChange:
     def _restart(self, provider: RestartsInPlace) -> Step:
         settled = self._settled("", run=self.node.run)
         return nodes.restart_step(provider, self.row, self.node, self._guards("restarting"), settled)
+
+    def _install(self, commands: Commands, version: str, before: str) -> Step:
+        step = self._command_step(commands.install, version)
+        # An earlier command may have installed a version that the member never ran.
+        before = status.version if (status := self.row.reading.answer) else before
+        if not commands.undo or not before:
+            return step
+        undo = self._command_step(commands.undo, before)
+        return replace(step, undo=replace(undo, guards=(_can_switch_back(before), undo.guards[0])))
+
+    def _command_step(self, command: str, version: str) -> Step:
+        call = installations(self.provider).installation(self.node.name).describe_command(command)
+        return Step(
+            verb="node.renew",
+            args={"node": self.node.name, "version": version, "command": command},
+            title=f"install etcd {sanitize(version)} on {sanitize(self.node.name)}",
+            call=f"{call}; restart etcd unless the command did",
+            guards=self._guards("restarting"),
+            verify=self._settled(version),
+            verify_timeout=SETTLE_TIMEOUT,
+            # The command may have failed after it restarted etcd.
+            again=True,
+        )
 
     def _upgrade(self, provider: Orchestrated, version: str) -> Step:
         """Return a single step that switches the version and restarts, so that its undo is also one step."""

@@ -12,7 +12,7 @@ from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.events import Severity
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.model.versions import version_key
-from etcdtui.providers.capabilities import Release
+from etcdtui.providers.capabilities import Installation, Release
 from etcdtui.providers.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 
@@ -109,7 +109,7 @@ class NodeCapabilities:
         return self._describe(node, "start")
 
     def describe_start_with(self, node: str, version: str) -> str:
-        """Describe the start command. It runs etcd through a symlink, so it is the same for every version."""
+        """Describe the start command. The path of etcd is the same for every version."""
         del version
         return self.describe_start(node)
 
@@ -255,7 +255,7 @@ class NodeCapabilities:
             ", ".join(host.name for host in self._connected_hosts()),
         )
         if not source:
-            return f"{names}: look for etcd {version} and the symlink to the current version"
+            return f"{names}: look for etcd {version} next to the current version"
         checksum = f", SHA-256 {release.sha256}" if release.sha256 else ""
         return f"{names}: copy {source}{checksum} over SFTP; tar -xzf it next to the current version"
 
@@ -264,6 +264,16 @@ class NodeCapabilities:
 
         cache = paths.data_dir() / "releases"
         return install_everywhere(self._installed(), release_at(version, source, sha256), cache, report)
+
+    def installation(self, node: str) -> Installation:
+        from etcdtui.providers.ssh.host.installation import HostInstallation
+
+        host = self._host(node)
+        address = host.connection.hop.host
+        members = [
+            other.latest.pid for other in self.hosts().values() if other.connection.hop.host == address
+        ]
+        return HostInstallation(host.releases, members)
 
     def node_release(self, node: str) -> str:
         try:

@@ -83,11 +83,11 @@ def assert_laid(machine: Machine) -> None:
     assert modes == ["640 root:kv", "640 root:kv", "640 root:kv", "700 kv:kv"]
 
 
-def tarball(folder: Path, version: str = VERSION) -> ReleasePlan:
+def tarball(folder: Path, version: str = VERSION, *more_tools: str) -> ReleasePlan:
     """Build a release tarball from a real etcd. Defaults to the version under test."""
     path = folder / f"etcd-v{version}-linux-amd64.tar.gz"
     with tarfile.open(path, "w:gz", compresslevel=1) as tar:
-        for tool in ("etcd", "etcdctl"):
+        for tool in ("etcd", "etcdctl", *more_tools):
             tar.add(etcd_binary(version, tool), f"etcd-v{version}-linux-amd64/{tool}")
     return ReleasePlan(version, Source.TARBALL, str(path))
 

@@ -93,7 +93,7 @@ PACKAGED = replace(
     RHEL,
     name="packaged",
     files={path: text.replace("/opt/etcd/etcd", "/usr/bin/etcd") for path, text in RHEL.files.items()},
-    refused={"upgrade": "not started through a link"},
+    refused={"upgrade": "belongs to the package etcd-server"},
 )
 
 SUPERVISORD = Layout(

@@ -1,10 +1,11 @@
-"""Manages etcd versions on a host. They are installed side by side, and a symlink selects the active one."""
+"""Manages etcd versions on a host. They are unpacked side by side, then linked or copied into place."""
 
 from __future__ import annotations
 
 import http.client
 import lzma
 import posixpath
+import shlex
 import tarfile
 import urllib.error
 import urllib.request
@@ -18,18 +19,21 @@ from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.bootstrap import HostsBootstrap, ReleasePlan
 from etcdtui.model.bootstrap import Source as ReleaseSource
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.model.versions import parse_version
+from etcdtui.model.versions import parse_version, version_key
 from etcdtui.providers import v2store
 from etcdtui.providers.certs.client import client_context
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files, InstallRecord, sha256
+from etcdtui.providers.ssh.host.packages import PACKAGE_OF, example_command
+from etcdtui.providers.ssh.host.plain_binary import REPLACE, VERSIONS_DIR
 from etcdtui.providers.ssh.host.supervision import Action
-from etcdtui.providers.ssh.host.tools import PROGRAM
+from etcdtui.providers.ssh.host.tools import PROGRAM, tool_arguments
 from etcdtui.providers.ssh.host.unit import start_of
 
 FETCH_TIMEOUT = 30.0
 """A download fails after this many seconds without data."""
+FIND_TIMEOUT = 30.0
 UNPACK_TIMEOUT = 120.0
 HOST_FETCH_TIMEOUT = 600.0
 CHUNK = 1 << 18
@@ -41,13 +45,25 @@ TARBALL_DIR = ".cache/etcdtui"
 # binary itself may also be the link, for example /usr/local/bin/etcd to /opt/etcd-v3.5.1/etcd.
 _FIND = (
     PROGRAM
+    + PACKAGE_OF
     + r"""
 program=$(command -v -- "$1") || { echo "there is no $1" >&2; exit 1; }
 is_etcd "$program" || { echo "$program is not etcd, and is not run to find out more" >&2; exit 1; }
 link=$(link_to "$program") ending=
 [ "$link" != "$program" ] || ending=/etcd
 echo "current $(version "$program") $program"
-[ -n "$link" ] || exit 0
+binary=$(readlink -f -- "$program")
+package=$(package_of "${link:-$binary}")
+[ -z "$package" ] || { echo "package $package"; exit 0; }
+if [ -z "$link" ]; then
+    echo "binary $binary"
+    ours "${binary%/*}" || { echo exposed; exit 0; }
+    for each in "${binary%/*}/$2"/*/etcd; do
+        found=$(version "$each") && [ "$each" = "${binary%/*}/$2/v$found/etcd" ] &&
+            echo "release $found ${each%/*}"
+    done
+    exit 0
+fi
 echo "link $link"
 real=$(dirname "$(readlink -f "$program")") owner=$(stat -Lc %u -- "$program")
 # Other accounts may add binaries here. Accept only trusted ones, or those of the owner of the running one.
@@ -141,12 +157,20 @@ class ReleaseFolder:
     """The version that the next start uses."""
     program: str = ""
     link: str = ""
-    """The symlink that selects the version; empty if there is none, so the version cannot be switched."""
+    """The symlink that selects the version; empty if there is none."""
     releases: dict[str, str] = field(default_factory=dict)
-    """The possible link targets, by version."""
+    """The possible link targets, or the directories to copy a plain binary from, by version."""
+    binary: str = ""
+    """The real path of a plain binary, which neither a symlink nor a package manages."""
+    is_exposed: bool = False
+    """Whether other accounts can write to the directory of `binary`, and so could redirect root's writes."""
+    package: str = ""
+    """The install tool and the name of the package that owns etcd, such as ``apt-get etcd-server``."""
 
     def directory_for(self, version: str) -> str:
         """Return the directory for a version that is not installed yet, named like the current one."""
+        if self.binary:
+            return f"{posixpath.dirname(self.binary)}/{VERSIONS_DIR}/v{version}"
         path = self.releases.get(self.current, self.link)
         parent, _, name = (path.rpartition("/")[0] if self.link == self.program else path).rpartition("/")
         return f"{parent}/{name.replace(self.current, version) if self.current in name else f'v{version}'}"
@@ -178,22 +202,30 @@ class Releases:
         if host.etcd.manager is ServiceManager.SYSTEMD:
             # Use the command of the next start, because a drop-in may be newer than the running process.
             argv = start_of(host.probe(full=True).unit, host.text).argv or argv
-        program = argv[0] if argv and "/" in argv[0] else host.etcd.binary or "etcd"
+        program = argv[0] if argv and "/" in argv[0] else tool_arguments(host)[0]
         program = posixpath.join(host.etcd.cwd, program) if "/" in program else program
-        result = host.shell.run_privileged(["sh", "-c", _FIND, "sh", program])
-        current = current_path = link = ""
+        result = host.shell.run_privileged(
+            ["sh", "-c", _FIND, "sh", program, VERSIONS_DIR], timeout=FIND_TIMEOUT
+        )
+        facts: dict[str, str] = {}
         releases: dict[str, str] = {}
         for line in checked(result, f"{host.name}: its etcd").text.split("\n"):
             word, _, rest = line.partition(" ")
             version, _, path = rest.partition(" ")
-            if word == "current":
-                current, current_path = version, path
-            elif word == "link":
-                link = rest
-            elif word == "release" and parse_version(version) is not None:
+            facts[word] = rest
+            if word == "release" and parse_version(version) is not None:
                 releases[version] = path
-        self._found = ReleaseFolder(current, current_path, link, releases)
+        current, _, program = facts.get("current", "").partition(" ")
+        link, binary, package = (facts.get(word, "") for word in ("link", "binary", "package"))
+        if current and not link:
+            # The running etcd may be older than its binary, and then only needs a restart.
+            releases.setdefault(current, program)
+        self._found = ReleaseFolder(current, program, link, releases, binary, "exposed" in facts, package)
         return self._found
+
+    def last_found(self) -> ReleaseFolder:
+        """Return the cached result of `find`."""
+        return self._found or self.find()
 
     def describe_v2_check(self) -> str:
         """Return the command of `check_v2_store`, without the script around it."""
@@ -210,33 +242,67 @@ class Releases:
 
     def describe_switch(self, version: str) -> str:
         """Describe the command that `switch` runs, based on the last result of `find`."""
-        folder = self._found or self.find()
-        if folder.current == version and not folder.link:
+        folder = self.last_found()
+        if folder.current == version and not (folder.link or folder.binary):
             return f"nothing, {self.host.name} already starts with etcd {version}"
-        self.require_link(folder)
+        self.require_switchable(folder, version)
+        if folder.binary:
+            return self.host.shell.describe(
+                f"cp and mv etcd, etcdctl and etcdutl from {folder.directory_for(version)} to "
+                f"{posixpath.dirname(folder.binary)}, unless etcd has this version; the replaced files are "
+                f"kept in {VERSIONS_DIR}"
+            )
         return self.host.shell.describe(f"ln -sfn {folder.target_for(version)} {folder.link}")
 
     def switch(self, version: str) -> str:
-        """Point the link to another version. The running etcd is not restarted."""
+        """Point the link to another version, or replace a plain binary. The running etcd is not restarted."""
         name, folder = self.host.name, self.find()
         if folder.current == version:
             return f"{name}: already starts with etcd {version}"
-        self.require_link(folder)
+        self.require_switchable(folder, version)
         if version not in folder.releases:
             installed = ", ".join(folder.releases) or "none"
-            raise NodeError(f"{name}: there is no etcd {version} beside {folder.link}", f"found: {installed}")
+            raise NodeError(
+                f"{name}: there is no etcd {version} beside {folder.link or folder.binary}",
+                f"found: {installed}",
+            )
+        if folder.binary:
+            old = folder.directory_for(folder.current)
+            argv = ["sh", "-c", REPLACE, "sh", folder.binary, folder.releases[version], old]
+            checked(self.host.shell.sudo(argv, timeout=UNPACK_TIMEOUT), name)
+            return f"{name}: {folder.binary} is etcd {version} now; the previous version is in {old}"
         checked(
             self.host.shell.sudo(["sh", "-c", _SWITCH, "sh", folder.releases[version], folder.link]), name
         )
         return f"{name}: {folder.link} points to etcd {version} now"
 
-    def require_link(self, folder: ReleaseFolder) -> None:
-        """Raise NodeError if etcd is not started through a link, so that its version cannot be switched."""
-        if not folder.link:
+    def require_switchable(self, folder: ReleaseFolder, version: str) -> None:
+        """Raise NodeError if etcdtui may not change the version itself."""
+        if folder.link or (version and folder.current == version):
+            return
+        subject = f"{self.host.name}: its etcd {sanitize(folder.program)}"
+        other_way = "or give a command that installs the version as --install-command"
+        if folder.package:
+            tool, _, package = sanitize(folder.package, 100).partition(" ")
+            is_older = version_key(version) < version_key(folder.current)
+            example = shlex.quote(example_command(tool, package, sanitize(version), is_older=is_older))
             raise NodeError(
-                f"{self.host.name}: its etcd {sanitize(folder.program)} is not started through a link",
-                "upgrade the package on the host and restart etcd; or start etcd as /opt/etcd/etcd, "
-                "where /opt/etcd is a link to the folder of a release",
+                f"{subject} belongs to the package {package}",
+                f"give the command to run on each host, for example --install-command {example}",
+            )
+        if not folder.current:
+            raise NodeError(
+                f"{subject} does not report its version", f"check its owner and mode, {other_way}"
+            )
+        if folder.current in folder.binary:
+            raise NodeError(
+                f"{subject} has the version in its path and is not started through a link",
+                f"start it as /opt/etcd/etcd, with /opt/etcd as a link to that directory, {other_way}",
+            )
+        if folder.is_exposed:
+            raise NodeError(
+                f"{subject} is in a directory that other accounts than root can change",
+                f"`chown root` and `chmod go-w` the directory and its parents, {other_way}",
             )
 
     def install(
@@ -362,14 +428,13 @@ def install_everywhere(
     """
     version, folders = release.version, find_everywhere(hosts)
     for releases, folder in folders.items():
-        if folder.current != version:
-            releases.require_link(folder)
+        releases.require_switchable(folder, version)
     lacking = [host for host, folder in folders.items() if version not in (folder.current, *folder.releases)]
     names = ", ".join(host.host.name for host in lacking or hosts)
     if not lacking:
         return f"etcd {version} is installed on {names}"
     if not release.where:
-        raise NodeError(f"{names}: etcd {version} is not installed", "give its tarball or URL as `release`")
+        raise NodeError(f"{names}: etcd {version} is not installed", "give its tarball or URL as --release")
     tarball = local_tarball(release, cache, report)
 
     def install(releases: Releases) -> str:

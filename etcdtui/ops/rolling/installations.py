@@ -1,0 +1,124 @@
+"""The parts of a version change that depend on how etcd was installed on the hosts."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from typing import NamedTuple
+
+from etcdtui.errors import UsageError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.text import sanitize
+from etcdtui.model.versions import Version, parse_version
+from etcdtui.ops.engine.action import Field, Kind, Request
+from etcdtui.ops.engine.audit import without_secrets
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import AFTERWARDS, Args, Check, Plan, with_guard
+from etcdtui.providers.capabilities import HasInstallations, has_hosts, installations
+
+MAX_COMMAND_LENGTH = 700
+"""The review must show the whole command, even if quoting makes it five times as long."""
+COMMAND_FIELDS = (
+    Field(
+        name="install_command",
+        label="Install command",
+        kind=Kind.TEXT,
+        help="if a package owns etcd: the command that installs the version, run as root on each host",
+        offered=has_hosts,
+    ),
+    Field(
+        name="undo_command",
+        label="Undo command",
+        kind=Kind.TEXT,
+        help="the command that reinstalls the current version, run only if you undo the plan",
+        offered=has_hosts,
+    ),
+)
+
+
+class Commands(NamedTuple):
+    """The operator's shell commands. Both are empty if etcdtui installs the version."""
+
+    install: str = ""
+    undo: str = ""
+
+
+def given_commands(request: Request) -> Commands:
+    """Return the validated commands. Raises UsageError or NotOffered."""
+    commands = Commands(*(str(request.options.get(field.name) or "") for field in COMMAND_FIELDS))
+    if not any(commands):
+        return commands
+    installations(request.provider)
+    if not commands.install:
+        raise UsageError("--undo-command needs --install-command")
+    if request.options.get("release") or request.options.get("sha256"):
+        raise UsageError("--install-command cannot be combined with --release or --sha256")
+    for field, command in zip(COMMAND_FIELDS, commands, strict=True):
+        hint = "put it into a script on the hosts, and give the script's path"
+        if not command.isprintable() or len(command) > MAX_COMMAND_LENGTH:
+            raise UsageError(
+                f"{field.label}: expected one line of up to {MAX_COMMAND_LENGTH} characters", hint
+            )
+        if without_secrets(command) != command:
+            raise UsageError(
+                f"{field.label}: it seems to contain a password, which the plan would store", hint
+            )
+    return commands
+
+
+def failure_sentences(commands: Commands) -> tuple[str, ...]:
+    """Describe when the plan stops, and how to go back."""
+    if not commands.install:
+        return ("if a step fails, the plan stops; undoing it switches the node back to its previous version",)
+    return (
+        "the command runs as root and cannot prompt; if it fails or installs another version, the plan stops "
+        "at that host",
+        "the package may restart etcd before its version can be checked, so name the exact version in the "
+        "command",
+        f"undoing the plan runs `{commands.undo}`"
+        if commands.undo
+        else "warning: without --undo-command this plan cannot be undone; to go back, make a new plan with a "
+        "command for the previous version",
+    )
+
+
+def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
+    """Add the effects on other etcd services of the same binary, and on the tool that installed it."""
+    provider = request.provider
+    # A diagnosis has no reader. It only asks whether the action is possible.
+    if not isinstance(provider, HasInstallations) or request.reader is None:
+        return plan
+    changing = (step for step in plan.steps if step.verb in ("release.switch", "node.renew"))
+    hosts = {name: provider.installation(name) for name in sorted(step.args["node"] for step in changing)}
+    with ThreadPoolExecutor(thread_name_prefix="etcdtui-release") as pool:
+        users = list(pool.map(lambda host: host.other_users(), hosts.values()))
+        tasks = list(pool.map(lambda host: host.task_after_change(str(target)), hosts.values()))
+    names_by_user: dict[tuple[str, Version | None], list[str]] = {}
+    for name, versions in zip(hosts, users, strict=True):
+        for service, version in versions.items():
+            names_by_user.setdefault((service, parse_version(version)), []).append(sanitize(name))
+    steps, warnings = plan.steps, []
+    for (service, runs), names in names_by_user.items():
+        if runs == target:
+            continue
+        text = f"{service} on {', '.join(names)} uses the same binary"
+        warnings.append(f"warning: {text}, and gets etcd {target} at its next start; it was not checked")
+        setting = f"`unit: {service}`" if service.endswith(".service") else "its `pid_file`"
+        tasks.append(f"run the same {plan.action} for {service}, with a profile that has {setting}")
+        if runs is not None and target[1] - runs[1] not in (0, 1):
+            way = (
+                "upgrade it first" if runs < target else "if you override this, downgrade it right afterwards"
+            )
+            reason = f"{text} and runs etcd {runs}, so it cannot restart with {target}; {way}"
+            steps = with_guard(steps, Check("shared-binary", {"reason": reason}))
+    afterwards = (AFTERWARDS + task for task in dict.fromkeys(tasks) if task)
+    return replace(plan, steps=steps, consequences=(*warnings, *plan.consequences, *afterwards))
+
+
+@guard("shared-binary")
+def _shared_binary(args: Args, _state: ClusterState) -> Answer:
+    """Refuse a binary on which another etcd would fail. Args: ``reason``.
+
+    It can be overridden, because one of two clusters has to be downgraded first.
+    """
+    return Answer(False, args["reason"], True)

@@ -1,0 +1,46 @@
+"""Asks a host's package manager which package owns a file, and proposes the command for another version."""
+
+from __future__ import annotations
+
+import shlex
+
+PACKAGE_OF = r"""
+package_of() {
+    local path name
+    path=$(readlink -f -- "${1%/*}/")/${1##*/}
+    # With a merged /usr, the package may list /bin/etcd for /usr/bin/etcd, or the reverse.
+    set -- "$1" "$path"
+    [ ! "$(dirname "${path#/usr}")" -ef "${path%/*}" ] || set -- "$@" "${path#/usr}"
+    name=$(dpkg-query -S "$@" 2>/dev/null | sed -n 's/^\([^ :,]*\)[:,].*/\1/p' | head -n 1)
+    [ -z "$name" ] || { echo "apt-get $name"; return; }
+    for path; do
+        if name=$(rpm -qf --qf '%{NAME}\n' "$path" 2>/dev/null); then
+            echo "$(basename "$(command -v dnf || command -v zypper || echo yum)") $name" | head -n 1
+            return
+        fi
+        name=$(PATH=$PATH:/sbin apk info -W "$path" 2>/dev/null |
+            sed -n 's/.* is owned by \(.*\)-[^-]*-r[0-9]*$/\1/p')
+        [ -z "$name" ] || { echo "apk $name"; return; }
+        if name=$(pacman -Qqo "$path" 2>/dev/null); then echo "pacman $name"; return; fi
+    done
+}
+"""
+"""Defines ``package_of PATH``, which prints the install tool and the package, or nothing."""
+
+# dpkg asks about a changed /etc/default/etcd even with -y.
+_APT = "apt-get install -y -o Dpkg::Options::=--force-confold"
+_COMMANDS = {
+    "apt-get": (f"{_APT} NAME=VERSION-*", f"{_APT} --allow-downgrades NAME=VERSION-*"),
+    "dnf": ("dnf install -y NAME-VERSION", "dnf downgrade -y NAME-VERSION"),
+    "yum": ("yum install -y NAME-VERSION", "yum downgrade -y NAME-VERSION"),
+    "zypper": ("zypper -n install NAME=VERSION", "zypper -n install --oldpackage NAME=VERSION"),
+    "apk": ("apk add NAME~VERSION",) * 2,
+    "pacman": ("pacman -U --noconfirm /var/cache/pacman/pkg/NAME-VERSION-*.zst",) * 2,
+}
+"""The commands for an upgrade and a downgrade."""
+
+
+def example_command(tool: str, package: str, version: str, *, is_older: bool) -> str:
+    """Return a command that installs exactly this version without prompting."""
+    command = _COMMANDS.get(tool, _COMMANDS["apt-get"])[is_older]
+    return command.replace("VERSION", shlex.quote(version or "VERSION")).replace("NAME", shlex.quote(package))
