@@ -17,7 +17,12 @@ from tests.providers.ssh.stage import run_to_its_end
 
 @pytest.mark.parametrize(
     ("name", "command"),
-    [("k3s", "k3s certificate rotate"), ("RKE2", "rke2 certificate rotate"), ("k0s", "k0s start")],
+    [
+        ("k3s", "k3s certificate rotate"),
+        ("RKE2", "rke2 certificate rotate"),
+        ("k0s", "k0s start.*keeps the CA"),
+        ("kOps", "--instance-group-roles=control-plane --force --yes"),
+    ],
 )
 def test_distribution_is_refused_with_its_own_command(name, command):
     host = SimpleNamespace(name="n1", etcd=SimpleNamespace(supervisor=supervisor_named(name)))

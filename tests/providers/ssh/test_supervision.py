@@ -326,7 +326,7 @@ def test_manifest_of_the_running_etcd_manager_pod_is_selected() -> None:
         text = f"{PROCESS}{about}called kube-system_etcd-manager-{name}-cp-1_{'1a' * 16}\n"
         detected = detect(parse_probe(text), SshHost(), DetectedService(), lambda path: files.get(path, ""))
         assert detected.manifest == f"/m/etcdmanager-{name}.manifest"
-        assert "kops update cluster" in detected.refusal(Action.UPGRADE)[1]
+        assert "kops update cluster --yes" in detected.refusal(Action.UPGRADE)[1]
 
 
 def test_unit_name_is_escaped_for_its_dbus_path() -> None:

@@ -21,7 +21,7 @@ from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
 from etcdtui.providers.ssh.host.manifest import command_in
 from etcdtui.providers.ssh.host.pod_probes import describe_moved_probes, with_moved_probes
 from etcdtui.providers.ssh.host.probe import stopped_manifest
-from etcdtui.providers.ssh.host.supervision import Action
+from etcdtui.providers.ssh.host.supervision import KOPS_APPLY, Action
 
 COMMAND_LINE = "command line"
 """Takes the place of a path for a process that was started manually."""
@@ -30,7 +30,7 @@ _BELONGS = {
     "RKE2": "set `etcd-arg` in /etc/rancher/rke2/config.yaml, and restart one server at a time",
     "k0s": "set spec.storage.etcd.extraArgs in k0s.yaml, and restart one controller at a time",
     "OpenShift": "its etcd operator writes the settings: see `oc edit etcd cluster`",
-    "kOps": "set `manager.env` in `etcdClusters` of the cluster, then run `kops update cluster`",
+    "kOps": f"set `manager.env` in `etcdClusters` {KOPS_APPLY}",
     "runit service": "edit its `run` script, then run `etcdtui rolling-restart`",
     "supervisord program": "edit its [program] section, then `supervisorctl update` one host at a time",
 }

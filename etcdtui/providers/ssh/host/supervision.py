@@ -84,6 +84,9 @@ def _restarting(name: str, above: str, start: str, stop: str) -> Supervisor:
 
 
 _K0S = "/var/lib/k0s/pki"
+KOPS_ROLL = "`kops rolling-update cluster --instance-group-roles=control-plane --force --yes`"
+"""Without --yes, kOps only shows a preview. Without the role, it replaces the workers too."""
+KOPS_APPLY = f"with `kops edit cluster`, then run `kops update cluster --yes` and {KOPS_ROLL}"
 
 
 def _rancher(name: str) -> tuple[str, ...]:
@@ -99,7 +102,9 @@ SUPERVISORS = (
             Action.START: "run `k0s start` there", Action.STOP: "run `k0s stop` there",
             Action.KILL: "run `k0s stop` there",
             Action.UPGRADE: "upgrade k0s, which bundles etcd",
-            Action.CONFIGURE: "`k0s etcd leave`, then `k0s reset`",
+            Action.CONFIGURE: "to restore, use `k0s restore` with an archive of `k0s backup`; to remove a "
+            "controller while the others have quorum, run `k0s etcd leave --peer-address ITS_IP`, then on it "
+            "`k0s stop` and `k0s reset`, which deletes its data",
         },
     ),
     Supervisor(
@@ -129,8 +134,10 @@ SUPERVISORS = (
     Supervisor(
         name="kOps", manifest=r"/etcd-?manager",
         instead={
-            Action.UPGRADE: "change `etcdClusters` of the cluster, then `kops update cluster`",
-            Action.CONFIGURE: "its etcd-manager configures the members: see `etcd-manager-ctl`",
+            Action.UPGRADE: f"set `version` in `etcdClusters` {KOPS_APPLY}",
+            Action.CONFIGURE: "its etcd-manager configures the members; to restore, run "
+            "`etcd-manager-ctl --backup-store=STORE restore-backup NAME`, then restart etcd-manager on "
+            "every control plane node",
         },
     ),
     Supervisor(

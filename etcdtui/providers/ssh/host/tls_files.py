@@ -13,6 +13,7 @@ from etcdtui.providers.certs.parse import load
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.node_config import read_config
+from etcdtui.providers.ssh.host.supervision import KOPS_ROLL
 from etcdtui.providers.ssh.host.tls_content import TLS_CONTENT
 
 KUBEADM = "/etc/kubernetes/pki/etcd"
@@ -21,9 +22,11 @@ _OWNERS = {
     "systemctl start k3s`; for the CA, `k3s certificate rotate-ca`",
     "RKE2": "on each server run `systemctl stop rke2-server && rke2 certificate rotate --service etcd && "
     "systemctl start rke2-server`; for the CA, `rke2 certificate rotate-ca`",
-    "k0s": "on each controller run `k0s stop && k0s start`: k0s reissues them when it starts",
+    "k0s": "on one controller at a time, run `k0s stop && k0s start`, which reissues them but keeps the CA; "
+    "k0s has no command for the CA: see docs.k0sproject.io/stable/troubleshooting/certificate-authorities",
     "OpenShift": "its etcd operator rotates them: see `oc get secrets -n openshift-etcd`",
-    "kOps": "its etcd-manager reissues them when it starts: run `kops rolling-update cluster --force`",
+    "kOps": f"its etcd-manager renews them when it starts: run {KOPS_ROLL}, with --cloudonly if the API is "
+    "down; for the CA, see `kops create keypair` in kops.sigs.k8s.io/operations/rotate-secrets",
 }
 _KUBEADM_NAMES = {
     f"{KUBEADM}/server.crt": "etcd-server",
