@@ -92,6 +92,9 @@ class EtcdReader(Protocol):
         Raises NotPermitted if the API is on but does not list them, or Refused if that is unknown.
         """
 
+    def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
+        """Like `v2_keys`, for one directory and with the values. Needs no quorum."""
+
     def certificate(self, timeout: float) -> bytes:
         """Return the endpoint's certificate in DER format; empty without TLS. Raises Unreachable."""
 
@@ -209,7 +212,7 @@ VERBATIM_READS, VERBATIM_CHANGES = ("ask", "follow"), ("change", "keep_alive")
 """The read-only and the mutating methods of `Verbatim`."""
 READ_CALLS: tuple[str, ...] = (
     "target", "status", "member_list", "alarms", "get", "read_range", "watch", "lease_ttl",
-    "hash_kv", "snapshot", "metrics", "v2_keys", "certificate", "on_disconnect", "close",
+    "hash_kv", "snapshot", "metrics", "v2_keys", "v2_values", "certificate", "on_disconnect", "close",
 )  # fmt: skip
 """The attributes that a read-only console can access."""
 WRITE_CALLS = tuple(name for name in dir(EtcdWriter) if name[0] != "_" and name not in READ_CALLS)

@@ -220,7 +220,10 @@ class CtlEndpoint:
         return MetricsResponse(self._published(timeout).encode())
 
     def v2_keys(self, timeout: float) -> tuple[str, ...]:
-        del timeout
+        return tuple(self.v2_values("/", timeout))
+
+    def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
+        del directory, timeout
         raise Refused("v2 keys cannot be listed through etcdctl", self._instead)
 
     def certificate(self, timeout: float) -> bytes:

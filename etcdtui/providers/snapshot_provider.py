@@ -78,6 +78,9 @@ class SnapshotEndpoint:
     def v2_keys(self, _timeout: float) -> tuple[str, ...]:
         return ()
 
+    def v2_values(self, _directory: str, _timeout: float) -> dict[str, str]:
+        return {}
+
     def certificate(self, _timeout: float) -> bytes:
         return b""
 

@@ -29,6 +29,7 @@ from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.owner_plans import with_owner_warnings
+from etcdtui.ops.patroni import with_patroni
 from etcdtui.ops.reach import plan_within_reach, require_nodes
 from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
@@ -154,6 +155,7 @@ class ActionService:
         )
         plan = with_owner_warnings(plan, session.provider, state)
         plan = guards.record_timeout(with_dependents(plan, session.provider, state), state)
+        plan = with_patroni(plan, state, session.reader)
         if action_id not in _REBUILDING_ACTIONS:
             self._check_data(plan, state)
         public = engine_action.without_secret_values(action, values)
@@ -387,6 +389,7 @@ class ActionService:
         rest = nodes.stopped_first(rest, state, self._session.provider)
         rest = check_resumed(rest, self._session.provider, state)
         rest = with_dependents(rest, self._session.provider, state, interrupted.executed)
+        rest = with_patroni(rest, state, self._session.reader)
         self._check_data(rest, state)
         return guards.record_timeout(guard_resume(rest, interrupted, self._session.provider), state)
 
@@ -404,6 +407,7 @@ class ActionService:
         undo = resume.undo_plan(interrupted, state, uuid.uuid4().hex[:12])
         undo = nodes.stopped_first(undo, state, self._session.provider)
         undo = with_dependents(undo, self._session.provider, state)
+        undo = with_patroni(undo, state, self._session.reader)
         self._check_data(undo, state)
         return guards.record_timeout(guard_undo(undo, interrupted, state, self._session.provider, key), state)
 

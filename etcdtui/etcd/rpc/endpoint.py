@@ -209,9 +209,12 @@ class Endpoint:
             raise Refused(f"{self.target.url} returned no metrics: {reason}") from None
 
     def v2_keys(self, timeout: float) -> tuple[str, ...]:
-        from etcdtui.etcd.rpc.v2_keys import list_keys
+        return tuple(sorted(self.v2_values("/", timeout)))
 
-        return list_keys(self.target, timeout)
+    def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
+        from etcdtui.etcd.rpc.v2_keys import read_values
+
+        return read_values(self.target, directory, timeout)
 
     def certificate(self, timeout: float) -> bytes:
         if self.target.tls is None:

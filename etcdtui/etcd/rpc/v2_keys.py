@@ -13,19 +13,20 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 
 
-def list_keys(target: Target, timeout: float) -> tuple[str, ...]:
-    """See `EtcdReader.v2_keys`."""
-    with contextlib.closing(MetricsConnection(target, "/v2/keys/?recursive=true")) as connection:
+def read_values(target: Target, directory: str, timeout: float) -> dict[str, str]:
+    """See `EtcdReader.v2_values`."""
+    with contextlib.closing(MetricsConnection(target, f"/v2/keys{directory}?recursive=true")) as connection:
         try:
-            keys, nodes = [], [read_json(connection.read(timeout).metrics)["node"]]
+            values, nodes = {}, [read_json(connection.read(timeout).metrics)["node"]]
             while nodes:
                 node = nodes.pop()
                 nodes += node.get("nodes", ())
-                keys += [] if node.get("dir") else [str(node["key"])]
+                if not node.get("dir"):
+                    values[str(node["key"])] = str(node.get("value", ""))
         except (OSError, HTTPException, ValueError, KeyError, TypeError, AttributeError) as error:
             if connection.status == HTTPStatus.NOT_FOUND:
-                return ()
+                return {}
             # With the status OK, the list was too long.
             kind = NotPermitted if connection.status in (HTTPStatus.OK, HTTPStatus.UNAUTHORIZED) else Refused
             raise kind(f"{target.url} did not list its v2 keys: {sanitize(str(error), 160)}") from None
-    return tuple(sorted(keys))
+    return values

@@ -1,0 +1,100 @@
+"""Finds the Patroni clusters in a member's keys, without quorum and with a limited number of requests."""
+
+from __future__ import annotations
+
+import contextlib
+import heapq
+import time
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from etcdtui.errors import EtcdtuiError, NotPermitted
+from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.values import prefix_range
+from etcdtui.model.untrusted import read_json
+
+DEFAULT_NAMESPACE = "/service/"
+DEFAULT_RETRY_TIMEOUT = 10
+PAGE_SIZE = 500
+MAX_PAGES = 40
+_MARKER = "/initialize"
+"""Holds PostgreSQL's system identifier. Unlike the leader and member keys, it does not expire."""
+
+
+class PatroniCluster(NamedTuple):
+    """A PostgreSQL cluster and its dynamic configuration. The text is untrusted."""
+
+    scope: str
+    group: str
+    """The Citus group, or empty."""
+    is_v2: bool
+    is_paused: bool
+    has_failsafe: bool
+    retry_timeout: int
+
+
+def find_clusters(reader: EtcdReader, timeout: float, *, with_v2: bool) -> list[PatroniCluster]:
+    """Return the clusters that can be found and read in about `timeout` seconds for each API."""
+    values: dict[str, str] = {}
+    deadline = time.monotonic() + timeout
+    with contextlib.suppress(EtcdtuiError):
+        for marker in _markers(reader, deadline):
+            for key in (marker, marker.removesuffix(_MARKER.encode()) + b"/config"):
+                if time.monotonic() < deadline and (stored := reader.get(key, timeout, serializable=True)):
+                    values[key.decode(errors="replace")] = stored.value.decode(errors="replace")
+    clusters = list(_parse(values, is_v2=False))
+    # The whole v2 store may be too large to list, or not permitted.
+    for directory in ("/", DEFAULT_NAMESPACE) if with_v2 else ():
+        with contextlib.suppress(EtcdtuiError):
+            return [*clusters, *_parse(reader.v2_values(directory, timeout), is_v2=True)]
+    return clusters
+
+
+def _markers(reader: EtcdReader, deadline: float) -> Iterator[bytes]:
+    """Search the default namespace, then all others. Large directories are left until last."""
+    default = prefix_range(DEFAULT_NAMESPACE.encode())
+    kubernetes = prefix_range(b"/registry/")
+    others = ((b"/", kubernetes[0]), (kubernetes[1], default[0]), (default[1], b"0"))
+    # Each entry has its depth, the length of its keys' common prefix, its start and its end.
+    ranges = [(0, len(DEFAULT_NAMESPACE), *default), *((1, 1, *bounds) for bounds in others)]
+    for _ in range(MAX_PAGES):
+        if not ranges or (timeout := deadline - time.monotonic()) <= 0:
+            return
+        depth, shared, start, end = heapq.heappop(ranges)
+        try:
+            page = reader.read_range(start, end, timeout, limit=PAGE_SIZE, serializable=True, keys_only=True)
+        except NotPermitted:
+            continue
+        yield from (item.key for item in page.keys if item.key.endswith(_MARKER.encode()))
+        if page.more:
+            last = page.keys[-1].key
+            # Postpone the last key's directory if it fills half of the page, or else its first letter.
+            crowded = last[: last.find(b"/", shared) + 1]
+            if not crowded or not page.keys[len(page.keys) // 2].key.startswith(crowded):
+                crowded = last[: shared + 1]
+            behind = min(end, prefix_range(crowded)[1])
+            heapq.heappush(ranges, (max(depth, 1) + 1, len(crowded), last + b"\0", behind))
+            if behind < end:
+                heapq.heappush(ranges, (max(depth, 1), shared, behind, end))
+
+
+def _parse(values: Mapping[str, str], *, is_v2: bool) -> Iterator[PatroniCluster]:
+    for key, system_id in sorted(values.items()):
+        path = key.removesuffix(_MARKER)
+        if path == key or not system_id.isdecimal():
+            continue
+        try:
+            config = read_json(values.get(f"{path}/config", ""))
+        except ValueError:
+            continue
+        if isinstance(config, dict):
+            names = path.split("/")
+            group = names.pop() if len(names) > 3 and names[-1].isdecimal() else ""
+            is_paused, has_failsafe = (_is_on(config.get(name)) for name in ("pause", "failsafe_mode"))
+            retry = config.get("retry_timeout")
+            retry = retry if isinstance(retry, int) else DEFAULT_RETRY_TIMEOUT
+            yield PatroniCluster(names[-1], group, is_v2, is_paused, has_failsafe, retry)
+
+
+def _is_on(value: object) -> bool:
+    return str(value).lower() in ("true", "on", "yes", "1")
