@@ -2,7 +2,16 @@
 
 from __future__ import annotations
 
-from etcdtui.errors import DeadlineExceeded, GuardRefused, NodeError, ProviderError, Refused, Unreachable
+from etcdtui.errors import (
+    DeadlineExceeded,
+    GuardRefused,
+    NodeError,
+    OutcomeUnknown,
+    ProviderError,
+    Refused,
+    StepCancelled,
+    Unreachable,
+)
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import downgrade_target
@@ -97,7 +106,11 @@ def _upgrade_with_command(args: Args, context: Context) -> str:
 
     def waiting(text: str) -> None:
         report_progress(text)
-        raise_if_cancelled(f"the command still running on {sanitize(node)}, where it may restart etcd")
+        try:
+            raise_if_cancelled("")
+        except StepCancelled:
+            problem = f"cancelled, but the command keeps running on {sanitize(node)} and may restart etcd"
+            raise OutcomeUnknown(problem, "resuming the plan waits for it") from None
 
     installed = installation.run_command(args["command"], args["version"], waiting)
     if installation.runs_installed_binary():

@@ -123,7 +123,7 @@ def test_package_is_upgraded_with_the_command_that_the_refusal_proposes(hosts, t
         result = session.execute(
             slow, cancel=cancel, progress=lambda at: at.text.endswith(": slow") and cancel.set()
         )
-        assert result.outcome is Outcome.CANCELLED
+        assert result.outcome is Outcome.UNKNOWN and result.can_resume
         for machine in hosts.nodes:
             machine.write("/srv/debs/go", "")
         reports = []

@@ -290,6 +290,11 @@ class Releases:
                 f"{subject} belongs to the package {package}",
                 f"give the command to run on each host, for example --install-command {example}",
             )
+        if folder.is_exposed:
+            raise NodeError(
+                f"{subject} is in a directory that other accounts than root can change",
+                f"`chown root` and `chmod go-w` the directory and its parents, {other_way}",
+            )
         if not folder.current:
             raise NodeError(
                 f"{subject} does not report its version", f"check its owner and mode, {other_way}"
@@ -298,11 +303,6 @@ class Releases:
             raise NodeError(
                 f"{subject} has the version in its path and is not started through a link",
                 f"start it as /opt/etcd/etcd, with /opt/etcd as a link to that directory, {other_way}",
-            )
-        if folder.is_exposed:
-            raise NodeError(
-                f"{subject} is in a directory that other accounts than root can change",
-                f"`chown root` and `chmod go-w` the directory and its parents, {other_way}",
             )
 
     def install(
