@@ -206,3 +206,8 @@ def discard_unwritable(stream: IO[str] | None) -> None:
         nowhere = os.open(os.devnull, os.O_WRONLY)
         os.dup2(nowhere, stream.fileno())
         os.close(nowhere)
+
+
+def pki_dir(profile: str) -> Path:
+    """Return the directory for the CA of a profile's cluster."""
+    return data_dir() / "pki" / profile.replace("/", "_")

@@ -301,6 +301,11 @@ class Node:
     """Free and total bytes of the file systems of the data directory and of a separate WAL directory."""
     pending: bool = False
     """Whether the run state is unknown only because the login or the probe has not finished yet."""
+    alias: str = ""
+    """The host's name in the profile, if the node is named after its member instead."""
+
+    def is_named(self, name: str) -> bool:
+        return name in (self.name, self.alias or self.name)
 
 
 @dataclass(frozen=True, slots=True)
@@ -588,10 +593,10 @@ class ClusterState:
         return next((row for row in self.rows if row.member_id == member_id), None)
 
     def row_of_node(self, name: str) -> EndpointRow | None:
-        return next((row for row in self.rows if row.node is not None and row.node.name == name), None)
+        return next((row for row in self.rows if row.node is not None and row.node.is_named(name)), None)
 
     def node(self, name: str) -> Node | None:
-        return next((node for node in self.nodes if node.name == name), None)
+        return next((node for node in self.nodes if node.is_named(name)), None)
 
     def row_by_key(self, key: str) -> EndpointRow | None:
         return next((row for row in self.rows if row.key == key), None)
@@ -601,14 +606,14 @@ class ClusterState:
 
         def at_node(row: EndpointRow) -> bool:
             # A node may run another cluster's member, while one of our members has that node's name.
-            return row.node is not None and row.node.name == word and not self.is_foreign(row)
+            return row.node is not None and row.node.is_named(word) and not self.is_foreign(row)
 
         for match in (
             at_node,
             lambda r: r.member is not None and r.member.name == word,
             lambda r: r.member_id is not None and f"{r.member_id:x}" == word.lower().removeprefix("0x"),
             lambda r: bool(r.endpoint) and word in (r.endpoint, r.endpoint.split("://")[-1]),
-            lambda r: r.node is not None and r.node.name == word,
+            lambda r: r.node is not None and r.node.is_named(word),
         ):
             matches = [row for row in self.rows if match(row)]
             if len(matches) == 1:

@@ -28,6 +28,7 @@ from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.members.host_setup import adds_on_hosts, learner_removal
 from etcdtui.ops.owner_plans import with_owner_warnings
 from etcdtui.ops.patroni import with_patroni
 from etcdtui.ops.reach import plan_within_reach, require_nodes
@@ -264,6 +265,8 @@ class ActionService:
             session.accept_data()
         if result.outcome is Outcome.FAILED and result.steps_done < plan.undone_before:
             result = self._undo_failed(plan, result, progress)
+        elif result.outcome in (Outcome.FAILED, Outcome.UNKNOWN) and adds_on_hosts(plan, session.provider):
+            result = self._remove_learner(plan, result, progress)
         if result.outcome is Outcome.REFUSED and (reason := self.already_done(plan)):
             result = Result(plan, Outcome.DONE, reason)
         if plan.founds is not None and result.steps_done:
@@ -365,6 +368,20 @@ class ActionService:
             else f"{undo.title}: {undo_result.message}"
         )
         return replace(result, message=f"{result.message}; {ending}")
+
+    def _remove_learner(
+        self, plan: Plan, result: Result, progress: Callable[[runner.Progress], None] | None
+    ) -> Result:
+        """Remove the learner that a failed plan has added, because it would block the next attempt."""
+        with contextlib.suppress(StopIteration, UsageError):
+            undo = self.undo(next(own for own in self.interrupted() if own.id == plan.id))
+            if removal := learner_removal(undo, self._session.fresh()):
+                undone = self._run(removal, None, progress)
+                ending = "the learner was removed again: fix the cause, then run `etcdtui add-member`"
+                if undone.outcome is not Outcome.DONE:
+                    ending = f"{removal.title}: {undone.message}"
+                return replace(result, message=f"{result.message.partition('; to undo: ')[0]}; {ending}")
+        return result
 
     # -- interrupted operations ------------------------------------------------------------
 

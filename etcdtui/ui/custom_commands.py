@@ -51,7 +51,11 @@ def placeholder_values(row: EndpointRow | None, cluster: str, namespace: str) ->
     """Return the placeholder values for the selected row. Some values may be empty."""
     values = {"cluster": cluster, "namespace": namespace}
     if row is not None:
-        node = row.node.name if row.node is not None else urlsplit(row.endpoint).hostname or ""
+        node = (
+            (row.node.alias or row.node.name)
+            if row.node is not None
+            else urlsplit(row.endpoint).hostname or ""
+        )
         values |= dict.fromkeys(("host", "pod", "node"), node)
         values |= {"member": row.member.name if row.member is not None else "", "endpoint": row.endpoint}
         values["id"] = "" if row.member_id is None else f"{row.member_id:x}"

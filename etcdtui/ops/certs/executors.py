@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from etcdtui.ops.certs import neighbors
 from etcdtui.ops.engine.executors import Context, Lock, executor
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.reconfigure import producer
@@ -52,3 +53,8 @@ def _restart_pods(args: Args, context: Context) -> str:
 @executor("kubeadm.kubectl")
 def _kubectl(args: Args, context: Context) -> str:
     return kubeadm_on(context.provider, args["node"]).check_kubectl()
+
+
+@executor("certs.restart-neighbor")
+def _restart_neighbor(args: Args, context: Context) -> str:
+    return neighbors.restart(args, context)

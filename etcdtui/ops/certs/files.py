@@ -56,10 +56,14 @@ def _read(provider: Provider, node: str, path: str) -> bytes:
 def new_leaves(node: str, args: Args, context: Context) -> dict[str, bytes]:
     """Return new certificates and keys by path.
 
-    Args: ``leaves``, each with ``cert`` and ``key``, and either ``source`` (files on this machine) or ``ca``.
+    Args: ``leaves``, each with ``cert`` and ``key``, and one of ``source`` (files on this machine),
+    ``original`` (the node to copy them from) and ``ca``.
     """
-    provider, files = context.provider, {}
+    provider, files = context.provider, dict[str, bytes]()
     for leaf in args["leaves"]:
+        if "original" in leaf:
+            files |= {path: _read(provider, leaf["original"], path) for path in (leaf["cert"], leaf["key"])}
+            continue
         pair = _supplied(provider, leaf) if "source" in leaf else _issued(provider, node, leaf, args)
         files[leaf["cert"]] = pair.cert
         if leaf["key"]:
@@ -158,6 +162,8 @@ class Rotation:
     """The new CA certificate for each old one, both in PEM format."""
     needs_restart: bool = False
     """Whether round 1 could not restart the members, so that they have not read the new CA yet."""
+    has_restarted_neighbors: bool = False
+    """Whether round 1 restarted other clusters that share the CA files. Earlier versions did not."""
 
     @classmethod
     def load(cls, provider: Provider) -> Rotation:
@@ -237,5 +243,6 @@ def record_round(args: Args, context: Context) -> str:
     # The state is missing only if the last step is being repeated.
     if rotation.cas:
         rotation.rounds, rotation.needs_restart = args["round"], args.get("needs_restart", False)
+        rotation.has_restarted_neighbors = args.get("has_restarted_neighbors", False)
         rotation.save(context.provider)
     return str(args["message"])

@@ -78,7 +78,7 @@ def tls_provider(provider: Provider) -> HasTlsFiles:
 
 def store_directory(provider: Provider) -> Path:
     """Return the directory on this machine for the cluster's CA. Bootstrapping uses the same."""
-    return paths.data_dir() / "pki" / provider.name.replace("/", "_")
+    return paths.pki_dir(provider.name)
 
 
 def read_public(path: Path) -> PublicFile:
@@ -133,7 +133,33 @@ class Inventory:
             trusted = (layout.paths[setting] for setting in CA_SETTINGS.values() if setting in layout.paths)
             self.member_cas |= dict.fromkeys(self.file(node, path) for path in trusted)
             self.client_cas |= dict.fromkeys(self.file(node, path) for path in layout.client_cas)
+        self.copies: dict[File, Leaf] = {}
+        """The original of each copy that an installer keeps on another node."""
+        for node, layout in self.layouts.items():
+            self._add_neighbors(node, layout)
+        for node, layout in self.layouts.items():
+            self._add_replicated(node, layout)
         self._add_local_files(request)
+
+    def _add_neighbors(self, node: str, layout: TlsLayout) -> None:
+        """Add the other files of each etcd that shares some: they must follow a change of the CA."""
+        for neighbor in layout.neighbors:
+            files = {name: File(node, path) for name, path in neighbor.paths.items() if path in layout.files}
+            self.client_cas |= dict.fromkeys(files[name] for name in CA_SETTINGS.values() if name in files)
+            for cert, key in KEY_OF.items():
+                if cert in files and key in files and files[cert] not in self.leaves:
+                    self._add(files[cert], files[key], node, Role.CLIENT)
+
+    def _add_replicated(self, node: str, layout: TlsLayout) -> None:
+        originals = {(file.path, leaf.key.path): leaf for file, leaf in self.leaves.items()}
+        trusted = self.certificates(*self.member_cas)
+        for cert, key in layout.replicated:
+            if (file := File(node, cert)) in self.leaves:
+                continue
+            if (cert, key) in originals:
+                self.copies[file] = originals[cert, key]
+            elif trust_anchor(self.certificates(file), trusted):
+                self._add(file, File(node, key), node, Role.CLIENT)
 
     def file(self, node: str, path: str) -> File:
         """Return the file that a path means on a node."""
@@ -210,6 +236,7 @@ class Inventory:
     ) -> tuple[str, ...]:
         """Return a line for the review that lists the certificates of these CAs that are left as they are."""
         cas, done = list(cas), {leaf.file for leaf in replaced}
+        done |= {file for file, leaf in self.copies.items() if leaf.file in done}
         others = [
             f"{file} (until {chain[0].not_valid_after_utc:%Y-%m-%d})"
             for file in self.files

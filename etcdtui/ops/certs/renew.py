@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from typing import Any
@@ -26,6 +26,9 @@ from etcdtui.providers.certs.rules import permits
 from etcdtui.providers.facts import tls_urls
 from etcdtui.providers.orchestrated import Orchestrated
 
+KUBESPRAY_CLIENTS = (
+    "if hosts without a member have ca.pem and node-*.pem, update them with kubespray's cluster.yml"
+)
 MAX_DAYS = 36_500
 HANDSHAKE_WAIT, MOUNT_WAIT, RECOVERY_WAIT = 15.0, 240.0, 90.0
 """Seconds until a member presents a new file, until a pod does, and until a cluster responds again."""
@@ -51,6 +54,7 @@ def plan_renewal(request: Request) -> Plan:
         _with_kubeadm(request, inventory, change) for change in leaf_changes(request, inventory, sources)
     ]
     steps, unproven = verified_steps(request, inventory, changes)
+    steps += copy_steps(request, inventory, sources)
     renewed = [inventory.leaves[file] for file in sources]
     is_complete = all(leaf in renewed or _is_valid(leaf) for leaf in inventory.leaves.values())
     all_run = all(row.node and row.node.run_state.may_serve for row in inventory.rows.values())
@@ -63,6 +67,7 @@ def plan_renewal(request: Request) -> Plan:
         *notes,
         *unproven,
         *_control_plane_notes(inventory),
+        *_sharing_notes(inventory),
         *others,
         *(
             ["an installer such as Ansible or Helm may put its own copies back: renew those too"]
@@ -72,6 +77,29 @@ def plan_renewal(request: Request) -> Plan:
     )
     title = f"renew {plural(len(sources), 'certificate')}"
     return make_plan(request, "certs-renew", title, tuple(steps), consequences, ())
+
+
+def _sharing_notes(inventory: Inventory) -> Iterator[str]:
+    layouts = inventory.layouts.values()
+    if services := sorted({neighbor.service for layout in layouts for neighbor in layout.neighbors}):
+        yield f"{sanitize(', '.join(services))} uses these files too, and needs no restart either"
+    if any(layout.replicated for layout in layouts):
+        yield f"{AFTERWARDS}{KUBESPRAY_CLIENTS}"
+
+
+def copy_steps(request: Request, inventory: Inventory, originals: Container[File]) -> list[Step]:
+    """Return the steps that update the copies on other nodes, which kubespray would otherwise put back."""
+    by_node: dict[str, list[dict[str, str]]] = {}
+    for file, leaf in inventory.copies.items():
+        if leaf.file in originals:
+            copy = {"original": leaf.file.node, "cert": file.path, "key": leaf.key.path}
+            by_node.setdefault(file.node, []).append(copy)
+    changes = []
+    for node, copies in by_node.items():
+        title = f"update the copies of {plural(len(copies), 'certificate')} on {sanitize(node)}"
+        paths = tuple(copy[part] for copy in copies for part in ("cert", "key"))
+        changes.append(NodeChange(node, title, paths, "certs.files", args={"leaves": copies}))
+    return file_steps(request, changes)
 
 
 def _control_plane_notes(inventory: Inventory) -> list[str]:
@@ -100,7 +128,11 @@ def read_inventory(request: Request) -> Inventory:
 
 
 def _selected(inventory: Inventory, only: str) -> list[Leaf]:
-    nodes = [node for node, row in inventory.rows.items() if only in (node, row.name)]
+    nodes = [
+        node
+        for node, row in inventory.rows.items()
+        if only == row.name or (row.node and row.node.is_named(only))
+    ]
     if only and not nodes:
         raise UsageError(f"node {sanitize(only)!r} not found", f"available: {', '.join(inventory.rows)}")
     return [leaf for leaf in inventory.leaves.values() if not only or nodes[0] in dict(leaf.uses)]

@@ -11,11 +11,14 @@ from cryptography import x509
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops.certs import neighbors
 from etcdtui.ops.certs.files import Rotation, bundle_file
 from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Leaf, store_directory
 from etcdtui.ops.certs.renew import (
+    KUBESPRAY_CLIENTS,
     RECOVERY_WAIT,
     add_repairs,
+    copy_steps,
     file_steps,
     issued_by,
     leaf_changes,
@@ -65,6 +68,16 @@ class _Planner:
             any(map(self._cannot_be_renewed, self.leaves)) if self.round == 1 else rotation.needs_restart
         )
         """Whether restarted members could not rejoin before they all have new certificates."""
+        self.has_restarted_neighbors = rotation.has_restarted_neighbors
+        is_offline = self.is_offline and self.round < 3
+        self.neighbor_steps, self.neighbor_notes = neighbors.restart_steps(
+            request.provider, inventory.layouts, is_offline=is_offline
+        )
+
+    def _restart_neighbors(self, notes: list[str]) -> list[Step]:
+        notes += self.neighbor_notes
+        self.has_restarted_neighbors = bool(self.neighbor_steps)
+        return self.neighbor_steps
 
     def _cannot_be_renewed(self, leaf: Leaf) -> bool:
         """Return whether a needed certificate has expired, and its issuer has too or has lost its key."""
@@ -107,6 +120,7 @@ class _Planner:
         else:
             restarts = self._rolling(notes, drop=False)
             steps += [*file_steps(request, self._bundle_changes([HERE])), *restarts]
+            steps += self._restart_neighbors(notes)
             # If the first restart would be refused, refuse before anything is written.
             steps[0] = replace(steps[0], guards=next(step.guards for step in restarts if step.verb == VERB))
             steps += self._restart_clients(notes, "before round 2, or they lose access to etcd")
@@ -116,13 +130,16 @@ class _Planner:
         return self._plan("trust the old and the new CA", steps, notes, after)
 
     def _key_copies(self, old: x509.Certificate, key: File, notes: list[str]) -> list[NodeChange]:
-        """Replace kubeadm's copies of a CA key: `kubeadm upgrade` signs with it on every control plane."""
+        """Replace the copies of a CA key that kubeadm and kubespray may sign with on any of their hosts."""
         inventory, changes, stale = self.inventory, [], []
         for file, content in inventory.files.items():
             if content.public_key != public_pem(old) or file == key:
                 continue
             pki = inventory.layouts[file.node].config.kubeadm if file.node else None
-            if pki and file.path == key.path == f"{pki.directory}/{ETCD_CA}.key":
+            is_kubespray = file.node and inventory.layouts[file.node].replicated
+            if file.path == key.path and (
+                is_kubespray or (pki and key.path == f"{pki.directory}/{ETCD_CA}.key")
+            ):
                 change, title = (
                     self._bundle_change(file.node),
                     f"copy the new CA and its key to {sanitize(file.node)}",
@@ -166,18 +183,22 @@ class _Planner:
             sources[leaf.file] = issued_by(ca, key)
         repairs = add_repairs(request, inventory, sources)
         steps, notes = verified_steps(request, inventory, leaf_changes(request, inventory, sources))
+        steps += copy_steps(request, inventory, inventory.leaves)
         notes += (*repairs, *inventory.other_certificates(self.old, self.leaves))
         if self.is_offline:
             # A restarted member cannot join members that trust only the old CA, so health is checked last.
             restarts = [self._bundle_change(node, drop=self.is_expired) for node in inventory.rows]
             steps += file_steps(request, self._bundle_changes([HERE], drop=self.is_expired), "-drop")
             steps += change_steps(request, restarts, Restart.OFFLINE, tag="-drop")
+            steps += self._restart_neighbors(notes)
             healthy = Check("cluster-healthy")
             steps.append(wait_step("wait until all members are healthy", healthy, RECOVERY_WAIT))
             steps += self._restart_clients(notes, "with the new CA")
             notes.insert(0, "warning: all members are restarted, and writes fail until most of them are back")
         else:
             notes.insert(0, "no member is restarted")
+            if not self.has_restarted_neighbors:
+                steps[:0] = self._restart_neighbors(notes)
         if self.is_expired:
             self.round = 3
             return self._plan("replace the certificates and drop the expired CA", steps, notes, "")
@@ -206,6 +227,7 @@ class _Planner:
         steps = [
             *self._rolling(notes, drop=True),
             *file_steps(self.request, self._bundle_changes([HERE], drop=True)),
+            *self._restart_neighbors(notes),
             *self._restart_clients(notes, "with only the new CA, so that they stop trusting the old one"),
         ]
         return self._plan("drop the old CA", steps, notes, "")
@@ -246,6 +268,9 @@ class _Planner:
         message = f"round {self.round} of 3 is complete; {after or 'the CA is replaced'}"
         file = store_directory(self.request.provider) / "rotation.json"
         args = {"round": self.round, "needs_restart": self.is_offline and self.round == 1, "message": message}
+        args["has_restarted_neighbors"] = self.has_restarted_neighbors
+        if any(layout.replicated for layout in self.inventory.layouts.values()):
+            notes.append(AFTERWARDS + KUBESPRAY_CLIENTS)
         steps.append(Step("certs.round", args, f"record round {self.round}", f"update {file}", again=True))
         consequences = (*notes, *([f"afterwards, {after}"] if after else []))
         title = f"rotate the CA, round {self.round} of 3: {title}"

@@ -86,7 +86,9 @@ def _best_match(
     inventory: Inventory, leaf: Leaf, directory: Path, chains: Mapping[Path, Chain]
 ) -> Path | None:
     """Return the file that is meant for a certificate, by its path first and then by its content."""
-    members = {node: {node, row.name} for node, row in inventory.rows.items()}
+    members = {
+        node: {node, row.name, (row.node and row.node.alias) or node} for node, row in inventory.rows.items()
+    }
     own = {name for node, _ in leaf.uses for name in members.get(node, ())}
     roles = {word for _, role in leaf.uses for word in _ROLE_WORDS[role]}
     old = leaf.chain[0] if leaf.chain else None
@@ -105,6 +107,8 @@ def _best_match(
         other_role = not words & roles and bool(words & set().union(*_ROLE_WORDS.values()))
         problems = inventory.problems(leaf, chains[path], time.time())
         is_mine, is_valid = bool(named & own), not any(problem.is_fatal for problem in problems)
+        # kubespray keeps the client certificates of all hosts on every node.
+        is_mine |= same_file and any(name in path.name for name in named)
         # A client's subject is its etcd user, so a client never gets a certificate only because it is valid.
         is_related = same_file or same_subject or (not leaf.is_client and (is_mine or is_valid))
         is_candidate = (

@@ -31,6 +31,8 @@ _NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.
 """Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
 _SKIPPED_ON_REPEAT = ("node-running", "node-stopped", "no-member")
 """Guards that fail once their step has taken effect, so they are dropped when the step is repeated."""
+_NOT_NODES = ("member_name", "names", "settings")
+"""Step arguments whose values are not node names, although they can equal one."""
 _FINAL_FAILURE = re.compile(
     r"make a new plan|plan again:|run change-address again|; rolled back:| differs?\b"
 )
@@ -162,12 +164,19 @@ def _has_rebuilt(entry: StoredPlan) -> bool:
 
 
 def _with_current_node_names(entry: StoredPlan, state: ClusterState) -> StoredPlan:
-    """Rename discovered hosts in a plan. Earlier versions named them by address, not after their members."""
+    """Rename the hosts in a plan, which may use their addresses, profile names or member names."""
     names = {address: node.name for node in state.nodes if (address := dict(node.details).get("address"))}
+    used = {step.args.get("node") for step in (*entry.before, *entry.plan.steps)}
+    unknown = used - {"", *(node.name for node in state.nodes)}
+    names |= {node.alias: node.name for node in state.nodes if node.alias}
+    names |= {node.member_name: node.name for node in state.nodes if node.member_name in unknown}
 
     def rename(value: Any) -> Any:
         if isinstance(value, dict):
-            return {names.get(key, key): rename(item) for key, item in value.items()}
+            return {
+                names.get(key, key): item if key in _NOT_NODES else rename(item)
+                for key, item in value.items()
+            }
         if isinstance(value, list | tuple):
             return [rename(item) for item in value]
         return names.get(value, value) if isinstance(value, str) else value

@@ -8,11 +8,13 @@ from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.membership import joining_flags, member_by_urls, predict_add
 from etcdtui.model.text import sanitize
+from etcdtui.ops.certs.actions import CA_KEY_FIELD
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Check, Plan, wait_step
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.checks import refusal
+from etcdtui.ops.members.host_setup import with_host_setup
 from etcdtui.ops.members.scripted_pods import DisruptionBudget, require_reachable_peers
 from etcdtui.providers.capabilities import HasHosts, NewNode, has_hosts, is_managed, managed
 from etcdtui.providers.orchestrated import Orchestrated
@@ -41,7 +43,7 @@ def plan_add_member(request: Request) -> Plan:
     joins = members_steps.join_steps(
         request.provider, new_node, learner=learner, most=members_steps.max_learners(request)
     )
-    return make_plan(
+    plan = make_plan(
         request,
         ADD_MEMBER.id,
         f"add {sanitize(new_node.name)} as a {'member' if learner else 'voter'}"
@@ -55,6 +57,7 @@ def plan_add_member(request: Request) -> Plan:
         (),
         dangerous=not learner,
     )
+    return with_host_setup(request, plan)
 
 
 def _new_node(request: Request) -> NewNode:
@@ -203,6 +206,7 @@ ADD_MEMBER = Action(
             help="member name (--name); empty: derived from the existing members",
             offered=has_hosts,
         ),
+        replace(CA_KEY_FIELD, offered=has_hosts),
     ),
     group="members",
 )

@@ -20,10 +20,12 @@ from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.maintenance.steps import disarm_step
 from etcdtui.ops.members import scripted_pods
 from etcdtui.ops.members import steps as members_steps
+from etcdtui.ops.members.host_setup import with_host_setup
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasControlPlane, NewNode, is_managed, managed
+from etcdtui.providers.host_setup import SetsUpHosts
 from etcdtui.providers.orchestrated import Orchestrated
 
 
@@ -156,7 +158,7 @@ REMOVE_MEMBER = Action(
 
 def plan_replace_member(request: Request) -> Plan:
     """Plan removing the member, archiving its data and adding a new member on the same node."""
-    plan, row = _plan_replacement(request), request.row
+    plan, row = with_host_setup(request, _plan_replacement(request)), request.row
     if row is None or row.member is None or not request.options.get("diverged"):
         return plan
     # The new member copies the leader's data, so the remaining members must agree with each other.
@@ -181,6 +183,12 @@ def _plan_replacement(request: Request) -> Plan:
             f"{name} is healthy and does not need to be replaced",
             "if its data has diverged, use --diverged; otherwise stop it first",
         )
+    if (
+        node is None
+        and isinstance(provider, SetsUpHosts)
+        and (blank := provider.blank_node(member.peer_urls))
+    ):
+        return _replace_on_blank_host(request, row, member, replace(blank, member=member.name))
     if node is None or not node.client_urls:
         raise UsageError(
             f"{name}: its node is not managed by this profile", "remove it, and add another member"
@@ -217,6 +225,18 @@ def _plan_replacement(request: Request) -> Plan:
     return make_plan(
         request, REPLACE_MEMBER.id, f"replace {name}", steps, consequences, (row,), dangerous=True
     )
+
+
+def _replace_on_blank_host(request: Request, row: EndpointRow, member: Member, new_node: NewNode) -> Plan:
+    """Plan replacing a member whose host was reinstalled."""
+    state, title = request.state, f"replace {sanitize(row.name)}"
+    joins = members_steps.join_steps(request.provider, new_node, learner=members_steps.learners(state))
+    steps = (*members_steps.remove_steps(state, row, member), *joins, compare_step(joined=True))
+    consequences = (
+        _replacement_sentence(state, row, member),
+        f"{sanitize(new_node.name)} has no etcd, and is set up like the other hosts",
+    )
+    return make_plan(request, REPLACE_MEMBER.id, title, steps, consequences, (row,), dangerous=True)
 
 
 def _require_other_voter(state: ClusterState, row: EndpointRow | None) -> None:

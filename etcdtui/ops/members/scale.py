@@ -22,6 +22,7 @@ from etcdtui.ops.members import scripted_pods
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.add import join_sentences
 from etcdtui.ops.members.checks import find
+from etcdtui.ops.members.host_setup import with_host_setup
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.providers.capabilities import is_managed, managed
@@ -181,7 +182,9 @@ def plan_scale(request: Request) -> Plan:
     wanted, now = _requested_voters(request), len(state.voters)
     if wanted == now:
         raise AlreadyDone(f"{sanitize(state.name)} has {plural(now, 'voter')} already")
-    return _grow(request, wanted, wanted - now) if wanted > now else _shrink(request, wanted, now - wanted)
+    if wanted > now:
+        return with_host_setup(request, _grow(request, wanted, wanted - now))
+    return _shrink(request, wanted, now - wanted)
 
 
 def _requested_voters(request: Request) -> int:

@@ -88,6 +88,7 @@ def reissue(
     names: Sequence[str] = (),
     usages: Sequence[str] = (),
     keep_key: bool = False,
+    subject: x509.Name | None = None,
 ) -> Pair:
     """Return a certificate like `old`, with a new key of the same type. Raises ProviderError.
 
@@ -95,10 +96,14 @@ def reissue(
         names: host names and addresses to add.
         usages: extended key usages to add, such as ``clientAuth``.
         keep_key: certify the old key again. The result then has no key.
+        subject: issue it to another holder, who gets none of the old names.
     """
     key = None if keep_key else _key_like(old)
-    all_names = [*(extension(old, x509.SubjectAlternativeName) or ()), *general_names(names)]
-    builder = _builder(old.subject, (key or old).public_key(), utc_now(), renewed_until(old, days), all_names)
+    old_names = extension(old, x509.SubjectAlternativeName) if subject is None else None
+    all_names = [*(old_names or ()), *general_names(names)]
+    builder = _builder(
+        subject or old.subject, (key or old).public_key(), utc_now(), renewed_until(old, days), all_names
+    )
     for copied in old.extensions:
         if isinstance(value := copied.value, x509.ExtendedKeyUsage):
             value = x509.ExtendedKeyUsage(dict.fromkeys([*value, *(USAGES[usage] for usage in usages)]))

@@ -8,6 +8,7 @@ from typing import NamedTuple, Protocol, runtime_checkable
 
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.errors import GuardRefused
+from etcdtui.providers.neighbors import Neighbor
 from etcdtui.providers.node_config import NodeConfig, tls_paths
 
 
@@ -38,6 +39,10 @@ class TlsLayout:
     """kubeadm's name for each certificate by its path, if kubeadm is installed and created them."""
     refusal: GuardRefused | None = None
     """Set if another tool must renew the files."""
+    neighbors: tuple[Neighbor, ...] = ()
+    """The members of other clusters that use some of these files."""
+    replicated: tuple[tuple[str, str], ...] = ()
+    """The certificates, each with its key, that kubespray keeps at the same path on all nodes."""
 
 
 def own_paths(config: NodeConfig) -> dict[str, str]:

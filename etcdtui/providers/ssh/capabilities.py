@@ -88,6 +88,7 @@ class NodeCapabilities:
 
     def _host(self, node: str) -> EtcdHost:
         hosts = self.hosts()
+        node = next((host.name for host in hosts.values() if host.given_name == node), node)
         if node not in hosts:
             raise NodeError(f"{node}: unknown host", f"known hosts: {', '.join(hosts)}")
         return hosts[node]

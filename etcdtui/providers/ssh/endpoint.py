@@ -226,7 +226,7 @@ class TunneledEndpoint:
         has_local_files = self._provider.profile.tls is not None or host.connection.is_local
         if isinstance(error, TlsFailed) and "--c" in error.hint and not has_local_files:
             # The hint names flags for local files, but this connection uses files on the host.
-            error = type(error)(error.message, host_tls_hint(host.name), error.details)
+            error = type(error)(error.message, host_tls_hint(host.given_name), error.details)
         if isinstance(error, CertificateRefused):
             return error
         tunnel_error = self._tunnel.error if self._tunnel is not None else None

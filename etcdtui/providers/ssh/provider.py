@@ -7,13 +7,14 @@ import re
 import threading
 import time
 import weakref
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 from urllib.parse import urlsplit
 
+from etcdtui import paths
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import HostTls, SshHost, SshProfile, this_host_name
 from etcdtui.errors import EtcdtuiError, NodesLocked, NotYet, ProviderError, UsageError
@@ -27,6 +28,7 @@ from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter
 from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.host_setup import HostSetup
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -41,6 +43,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.node_lock import NodeLock
     from etcdtui.providers.ssh.host.provisioning import Provisioning
+    from etcdtui.providers.ssh.host_setup import Setup
 
 CLIENT_PORT = 2379
 _NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
@@ -99,6 +102,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._events: list[Event] = []
         self._on_change: Callable[[], None] = lambda: None
         self._directory: Path | None = None
+        self._keeps_name: set[EtcdHost] = set()
         self._forbidden: set[str] = set()
         self.notes: tuple[str, ...] = ()
 
@@ -378,7 +382,35 @@ class SshProvider(NodeCapabilities, LoggedIn):
             with self._lock:
                 self._hosts = {n: h for n, h in self._hosts.items() if not runs_same_etcd(self._local, h)}
             seen = [(host, in_time) for host, in_time in seen if host.name in self._hosts]
+        self._name_after_members()
         return tuple(self._node(host, late=not in_time) for host, in_time in seen if not host.available)
+
+    def _name_after_members(self) -> None:
+        """If discovered hosts are named after their members, name the profile's own hosts likewise."""
+        with self._lock:
+            hosts = list(self._hosts.values())
+            # A host that gets its member now keeps its name, because a running plan uses it.
+            self._keeps_name |= {host for host in hosts if host.available}
+            if self.profile.bootstrap or not any(self._is_named_after_member(host) for host in hosts):
+                return
+            for host in hosts:
+                name = host.etcd.member_name
+                taken = {
+                    word
+                    for h in hosts
+                    if h is not host
+                    for word in (h.name, h.given_name, h.etcd.member_name)
+                }
+                if host.address or host in self._keeps_name or not host.etcd.peer_urls:
+                    continue
+                if _NODE_NAME.fullmatch(name) and name not in taken:
+                    host.name = host.shell.name = name
+                    self._keeps_name.add(host)
+            self._hosts = {host.name: host for host in hosts}
+
+    def _is_named_after_member(self, host: EtcdHost) -> bool:
+        is_discovered = host.name in self._member_urls or host.name == host.etcd.member_name
+        return is_discovered and host.address not in ("", host.name)
 
     def note(self) -> str:
         """Return a note that lists the hosts that are free for a new member."""
@@ -395,6 +427,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def _node(self, host: EtcdHost, *, late: bool) -> Node:
         node = replace(host.latest, unreachable=host.connection.status is Status.LOST)
         address = (("address", host.address),) if host.address else ()
+        node = replace(node, name=host.name, alias=host.given_name if host.given_name != host.name else "")
         node = replace(node, client_urls=self._urls(host), details=(*address, *node.details))
         if not late:
             return node
@@ -425,7 +458,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def _has_host(self, member: Member, address: str) -> bool:
         """Return whether a member's host is already connected, possibly under another of its addresses."""
         return any(
-            address in (host.name, host.address, host.connection.hop.host)
+            address in (host.given_name, host.address, host.connection.hop.host)
             or set(member.peer_urls) & set(host.etcd.peer_urls)
             for host in list(self._hosts.values())
         )
@@ -433,6 +466,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def _node_name(self, member: Member, members: Sequence[Member]) -> str:
         """Return the member's name, or an empty string if it could be mistaken for another host."""
         taken = {link.hop.name for host in list(self._hosts.values()) for link in host.connection.chain()}
+        taken |= self._hosts.keys()
         taken |= {
             word for other in members if other is not member for word in (other.name, *_addresses(other))
         }
@@ -512,18 +546,37 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return host.client_tls(files)
 
     def host_tls(self, host: EtcdHost) -> HostTls | None:
-        return self._host_tls.get(host.name, self.profile.host_tls)
+        return self._host_tls.get(host.given_name, self.profile.host_tls)
 
     def local_tls(self) -> TlsPaths | None:
         return self.profile.tls
 
     def tls_layout(self, node: str) -> TlsLayout:
         from etcdtui.providers.ssh.endpoint import tls_files
+        from etcdtui.providers.ssh.host.neighbors import find_neighbors
         from etcdtui.providers.ssh.host.tls_files import read_layout
 
         host = self._host(node)
         host.probe(full=True)
-        return read_layout(host, tls_files(host, self.host_tls(host)) or HostTls())
+        # Several members of this cluster can share a machine.
+        ours = {url for other in self.hosts().values() for url in other.etcd.peer_urls}
+        neighbors = (neighbor for neighbor in find_neighbors(host) if neighbor.peer_url not in ours)
+        return read_layout(host, tls_files(host, self.host_tls(host)) or HostTls(), neighbors)
+
+    @contextlib.contextmanager
+    def open_neighbor(self, node: str, service: str) -> Iterator[SshProvider]:
+        from etcdtui.providers.ssh.host.neighbors import neighbor_host
+
+        host = self._host(node)
+        view = neighbor_host(host, service)
+        profile = replace(self.profile, host_tls=self.host_tls(host), etcdctl=self.uses_etcdctl(host))
+        other = SshProvider(profile, self._tls, self._login.credentials)
+        other._hosts[node] = view
+        try:
+            yield other
+        finally:
+            other.close()
+            view.stop_probing()
 
     def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
         from etcdtui.providers.ssh.host.tls_files import sign
@@ -629,6 +682,23 @@ class SshProvider(NodeCapabilities, LoggedIn):
             host.refresh()
         return self._provisioning.prepare(host, self._advertising(host, node), initial_cluster)
 
+    def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
+        # With a `bootstrap` section, `prepare_node` installs everything.
+        return HostSetup() if self.profile.bootstrap else self._setup(node, ca_key, taken).describe()
+
+    def set_up(self, node: NewNode, ca_key: str) -> str:
+        return self._setup(node, ca_key, ()).run()
+
+    def blank_node(self, peer_urls: Collection[str]) -> NewNode | None:
+        return self._provisioning.blank(peer_urls)
+
+    def _setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> Setup:
+        from etcdtui.providers.ssh.host_setup import Setup
+
+        host = self._configurable_host(node.name)
+        keys = [Path(ca_key)] if ca_key else sorted(paths.pki_dir(self.name).glob("ca*-key.pem"))
+        return Setup(self._provisioning, host, self._advertising(host, node), taken, self.host_tls, keys)
+
     def _advertising(self, host: EtcdHost, node: NewNode) -> NewNode:
         """Return the node with the client URL that its host advertises, instead of our local alias."""
         return replace(node, client_url=host.served_at(node.client_url))
@@ -659,4 +729,7 @@ def _addresses(member: Member) -> list[str]:
 
 def _is_at(host: EtcdHost, url: str) -> bool:
     """Return whether a URL contains the host's name or address."""
-    return (urlsplit(url).hostname or "").lower() in (host.connection.hop.host.lower(), host.name.lower())
+    return (urlsplit(url).hostname or "").lower() in (
+        host.connection.hop.host.lower(),
+        host.given_name.lower(),
+    )

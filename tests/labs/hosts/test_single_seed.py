@@ -40,6 +40,7 @@ def test_discovered_hosts_take_the_route_of_the_seed(lab, cluster, tmp_path, way
         seen.settled()
         labels = {host.connection.hop.label for host in seen.provider.hosts().values()}
         assert labels == {"op@seed", "op@n2", "op@n3"}
+        assert sorted(node.name for node in seen.session.settled().nodes) == ["n1", "n2", "n3"]
 
 
 def test_commands_and_adopted_profile_reach_discovered_hosts(lab, cluster, tmp_path):
@@ -48,6 +49,7 @@ def test_commands_and_adopted_profile_reach_discovered_hosts(lab, cluster, tmp_p
     for name in ("n2", lab["n2"].address):
         result = cli("restart", name, "--ssh", "seed", "--dry-run")
         assert result.stdout.startswith("restart n2\n"), result.stderr
+    assert cli("restart", "seed", "--ssh", "seed", "--dry-run").stdout.startswith("restart n1\n")
     profile = yaml.safe_load(cli("adopt", "prod", "--ssh", "seed").stdout)["prod"]
     assert sorted(profile["hosts"]) == ["n2", "n3", "seed"]
     assert profile["host_settings"]["n3"] == {"address": lab["n3"].address, "like": "seed"}
@@ -64,7 +66,7 @@ def test_member_is_polled_through_the_seed_if_its_host_refuses_the_login(lab, cl
 
 
 class Kubespray(LabCluster):
-    """The files of kubespray's host deployment, written from memory; kubespray itself does not run here."""
+    """Only kubespray's client certificates and restart policy. `KubesprayCluster` has its whole layout."""
 
     def settings(self, machine):
         tls = {"cert-file": f"{SSL}/member-{machine.name}.pem", "trusted-ca-file": f"{SSL}/ca.pem"}

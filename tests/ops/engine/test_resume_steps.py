@@ -371,3 +371,13 @@ def test_plan_that_names_a_discovered_host_by_address_is_resumed_by_name(tmp_pat
     (interrupted,) = interrupted_plans(plans, replace(DOWN, nodes=nodes))
     steps = (*interrupted.entry.plan.steps, *interrupted.entry.before)
     assert [(step.args["node"], step.undo.args["node"]) for step in steps] == [("n3", "n3")] * 2
+
+
+@pytest.mark.parametrize(
+    ("planned", "node"), [("n1", Node("etcd1", alias="n1")), ("etcd1", Node("n1", member_name="etcd1"))]
+)
+def test_plan_is_resumed_under_either_name_of_the_seed(tmp_path, monkeypatch, planned, node):
+    entry = left("-", replace(START, args={"node": planned, "member_name": planned})).entry
+    monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
+    (interrupted,) = interrupted_plans(PlanStore(tmp_path), replace(DOWN, nodes=(node,)))
+    assert interrupted.entry.plan.steps[0].args == {"node": node.name, "member_name": planned}

@@ -227,6 +227,9 @@ def detect(
 
 
 def _one_of(units: Sequence[str]) -> DetectedService:
+    if sorted(units) == ["etcd-events.service", "etcd.service"]:
+        # kubespray's second cluster has to be named in the profile.
+        return _unit("etcd.service")
     if len(units) == 1:
         return _unit(units[0])
     names = ", ".join(units)

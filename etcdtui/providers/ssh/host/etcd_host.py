@@ -167,7 +167,7 @@ class EtcdHost(Host):
             except NodeError as error:
                 # The key may be readable only by root. If sudo needs a password, prompt for it and retry.
                 if self.shell.has_passwordless_root() or not self.shell.unlock():
-                    raise NodeError(error.message, host_tls_hint(self.name)) from None
+                    raise NodeError(error.message, host_tls_hint(self.given_name)) from None
                 return self.shell.read(path)
 
         with self._client_tls_lock:

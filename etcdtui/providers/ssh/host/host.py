@@ -113,6 +113,8 @@ class Host:
 
     def __init__(self, name: str, connection: Connection, shell: Shell, configured: ServiceSettings) -> None:
         self.name = name
+        self.given_name = name
+        """The name in the profile. It stays when the node is renamed after its member."""
         self.address = ""
         """For a host that is named after its member, the address from the member list."""
         self.connection = connection
@@ -155,6 +157,16 @@ class Host:
                 ending = error.message.rpartition("`")[2]
                 raise ProviderError(f"{self.name}: its probe{ending}") from None
             return self._last_probe
+
+    def stop_probing(self) -> None:
+        """Close the remote shell that runs the probes."""
+        if self._watch is not None:
+            self._watch.close()
+
+    @property
+    def other_units(self) -> frozenset[str]:
+        """The units of other clusters that probes leave out."""
+        return self._beside or frozenset()
 
     def note_manifest(self, place: str) -> None:
         """Record a move of the manifest. Only full probes can see into a directory of mode 0700."""
@@ -401,7 +413,7 @@ class Host:
 
     @property
     def _record(self) -> str:
-        return "".join(ch if ch.isalnum() or ch in "._-" else "_" for ch in self.address or self.name)
+        return "".join(ch if ch.isalnum() or ch in "._-" else "_" for ch in self.address or self.given_name)
 
     def _recorded(self, detected: DetectedService) -> DetectedService:
         raw = self.kept()

@@ -14,11 +14,19 @@ from typing import Any
 from etcdtui.errors import NodeError
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.config_file import dump, load, regenerate_config
+from etcdtui.model.settings.environment import parse_environment_file, read_environment_file
 from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.manifest import etcd_container
 from etcdtui.providers.ssh.host.probe import stopped_manifest
-from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR, ADVERTISED, Source, assignment, exec_start
+from etcdtui.providers.ssh.host.settings import (
+    ADMIN_UNIT_DIR,
+    ADVERTISED,
+    Source,
+    adapt_to_host,
+    assignment,
+    exec_start,
+)
 from etcdtui.providers.ssh.host.unit import environment_files, start_of
 
 _FILE = re.compile(r"/etc/(default|sysconfig|conf\.d|etcd[\w.-]*)(/[\w-][\w.-]*)*")
@@ -30,6 +38,13 @@ _CERT_DIRS = re.compile(r"/etc/(kubernetes/pki|pki|etcd[\w.-]*)(/[\w-][\w.-]*)*"
 """Certificate directories that a generated static pod is allowed to mount."""
 _NOT_COPIED = frozenset({"config-file", "log-outputs", "log-output", FORCE_NEW_CLUSTER})
 """Settings that are not copied from the sibling. With log-outputs, etcd could write to any file."""
+
+_UNIT_OPTION = re.compile(
+    r"^(Restart|RestartSec|NotifyAccess|Limit[A-Z]+|Nice|IOScheduling\w+|OOMScoreAdjust)=([\w:.-]+)$",
+    re.MULTILINE,
+)
+"""The options that are taken from the sibling's unit. None of them runs a command or names a file."""
+_ETCDCTL_VARIABLE = re.compile(r"ETCDCTL_(API|ENDPOINTS|CACERT|(CA|CERT|KEY)(_FILE)?)=[\w./:,@\[\]-]+")
 
 UNIT = """\
 # Written by etcdtui.
@@ -54,13 +69,37 @@ WantedBy=multi-user.target
 """Unit template for added hosts and new clusters. `user` and `limits` must be complete lines."""
 
 
-def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name: str) -> dict[str, str]:
+def kubespray_host(settings: Mapping[str, str]) -> str:
+    """Return the inventory name in the certificate's path if that has kubespray's form. Otherwise empty."""
+    match = re.fullmatch(r"(.*)/member-([\w.-]+)\.pem", settings.get("cert-file", ""))
+    return match[2] if match and settings.get("trusted-ca-file") == f"{match[1]}/ca.pem" else ""
+
+
+def adapt_name(text: str, swaps: Mapping[str, str]) -> str:
+    """Replace a host's names also where they are part of a longer name, as in ``member-n1-key.pem``."""
+    words = "|".join(map(re.escape, sorted(filter(None, swaps), key=len, reverse=True)))
+    return re.sub(rf"(?<![^\W_])({words})(?![^\W_])", lambda match: swaps.get(match[0], ""), text)
+
+
+def adapt_path(path: str, swaps: Mapping[str, str]) -> str:
+    folder, name = posixpath.split(path)
+    return posixpath.join(adapt_to_host(folder, swaps), adapt_name(name, swaps))
+
+
+def files_like(
+    pattern: Source,
+    changes: Changes,
+    unit: Mapping[str, str],
+    name: str,
+    swaps: Mapping[str, str] | None = None,
+) -> dict[str, str]:
     """Return the files, by path, that make a host start etcd the same way as its sibling.
 
     Args:
         changes: settings that differ from the sibling's.
         unit: properties of the host's existing unit of the same name, e.g. from a package. Empty if none.
         name: the host name, for messages.
+        swaps: the host's names and addresses for the sibling's.
 
     Raises:
         NodeError: if the sibling's setup is not supported.
@@ -76,11 +115,10 @@ def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name:
         # Ignore the unit's environment files, because they are about to be rewritten.
         own = start_of(unit, lambda _: "").argv
         _require(own and _is_etcd(own[0]), name, f"{pattern.unit} runs something other than etcd there")
-        given = parse_flags(own)
-        variables = [f"{assignment(key, str(value))}\n" for key, value in flags.items() if key not in given]
+        variables = {key: value for key, value in flags.items() if key not in parse_flags(own)}
         path = next(iter(environment_files(unit)), "")
         if path and not pattern.config_file:
-            return {path: "# Written by etcdtui.\n" + "".join(variables)}
+            return {path: _environment(pattern, variables, swaps or {})}
     program = pattern.program
     _require(_is_etcd(program), name, f"its sibling starts {program or 'an unknown binary'}")
     args = [f"--config-file={pattern.config_file}"] if pattern.config_file else _flags(flags)
@@ -90,8 +128,30 @@ def files_like(pattern: Source, changes: Changes, unit: Mapping[str, str], name:
     else:
         user = f"User={pattern.user}\n" if re.fullmatch(r"[\w.-]+", pattern.user) else ""
         path = f"{ADMIN_UNIT_DIR}/{posixpath.basename(pattern.unit)}"
-        text = UNIT.format(description="etcd", user=user, start=start, limits="")
+        file = next((file for file, text in pattern.files.items() if parse_environment_file(text)), "")
+        if _FILE.fullmatch(file) and not pattern.config_file:
+            given = {
+                key: value for key, value in flags.items() if key in pattern.given and not pattern.wrapped
+            }
+            out[file] = _environment(pattern, {k: v for k, v in flags.items() if k not in given}, swaps or {})
+            start = f"EnvironmentFile={file}\n{exec_start([program, *_flags(given)])}"
+        options = dict(_UNIT_OPTION.findall(pattern.unit_text))
+        template = "".join(line for line in UNIT.splitlines(True) if line.partition("=")[0] not in options)
+        limits = "".join(f"{key}={value}\n" for key, value in options.items())
+        text = template.format(description="etcd", user=user, start=start, limits=limits)
     return {**out, path: text}
+
+
+def _environment(pattern: Source, settings: Mapping[str, str], swaps: Mapping[str, str]) -> str:
+    """Return an environment file with etcd's settings and the sibling's defaults for etcdctl."""
+    theirs = "\n".join(pattern.files.values())
+    is_plain = bool(theirs.strip()) and '"' not in theirs
+    lines = [assignment(key, value, plain=is_plain) for key, value in settings.items()]
+    for key, value in read_environment_file(theirs).items():
+        own = adapt_path(value, swaps) if value.startswith("/") else value
+        if _ETCDCTL_VARIABLE.fullmatch(line := f"{key}={own}"):
+            lines.append(line)
+    return "\n".join(["# Written by etcdtui.", *lines, ""])
 
 
 def command_like(pattern: Source, changes: Changes, name: str) -> list[str]:

@@ -2,24 +2,34 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any
 from urllib.parse import urlsplit
 
 from etcdtui.errors import EtcdtuiError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.advertised import is_loopback
+from etcdtui.model.advertised import is_loopback, parse_ip
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.settings.environment import parse_environment_file
 from etcdtui.model.text import plural
+from etcdtui.model.tls_settings import FILE_KINDS
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.ssh.connection.shell import SAFELY, shown
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
 from etcdtui.providers.ssh.host.host import RETIRED
-from etcdtui.providers.ssh.host.new_host_files import command_like, files_like, image_of, log_like
+from etcdtui.providers.ssh.host.new_host_files import (
+    adapt_path,
+    command_like,
+    files_like,
+    image_of,
+    kubespray_host,
+    log_like,
+)
+from etcdtui.providers.ssh.host.new_host_install import PACKAGE_HINT, exists, permissions_like
 from etcdtui.providers.ssh.host.probe import stopped_manifest
 from etcdtui.providers.ssh.host.requirements import check_host
 from etcdtui.providers.ssh.host.settings import (
@@ -27,6 +37,7 @@ from etcdtui.providers.ssh.host.settings import (
     Source,
     adapt_to_host,
     change_settings,
+    hostname,
     matching_address,
     member_name,
     owner,
@@ -73,7 +84,9 @@ class Provisioning:
 
     def member_names(self, other: EtcdHost) -> dict[str, str]:
         """Return the names of the members on the other hosts, by host."""
-        return {h.name: h.etcd.member_name for h in self.siblings(other) if h.etcd.member_name}
+        return {
+            h.address or h.given_name: h.etcd.member_name for h in self.siblings(other) if h.etcd.member_name
+        }
 
     # -- available hosts -------------------------------------------------------------------------------
 
@@ -83,6 +96,7 @@ class Provisioning:
         if len(free) < count:
             summary = f"{plural(len(free), 'host')} of the profile without a member"
             unseen = [f"; {h.name}: {h.connection.why()}" for h in self._hosts().values() if not h.probed]
+            unseen += (f"; {h.name}: {PACKAGE_HINT}" for h in self._hosts().values() if _is_unconfigured(h))
             raise ProviderError(
                 f"{self._name}: {summary}, {count} needed{''.join(unseen)}",
                 "add hosts to `hosts` or --ssh, or use --peer-urls for an etcd that you start manually",
@@ -101,6 +115,14 @@ class Provisioning:
         nodes = [self._node(host) for host in (*filter(_is_emptied, hosts), *free)]
         # The host of a member that is merely down is not available.
         return tuple(node for node in nodes if node.peer_url not in members)
+
+    def blank(self, peer_urls: Collection[str]) -> NewNode | None:
+        """See `SetsUpHosts.blank_node`."""
+        for host in self._hosts().values():
+            with contextlib.suppress(ProviderError):
+                if host.available and (node := self._node(host)).peer_url in peer_urls:
+                    return node
+        return None
 
     def _unlock(self, hosts: Iterable[EtcdHost]) -> None:
         """Enable sudo on hosts where only root can check for existing member data."""
@@ -146,23 +168,25 @@ class Provisioning:
         if host.available and not is_remembered(host):
             sibling = self.sibling(host)
             how = f"a {sibling.etcd.manager} as on {sibling.name}"
-            pattern, changes, _ = _like_sibling(host, sibling, node, {}, self.member_names(host))
+            pattern, changes, _ = like_sibling(host, sibling, node, {}, self.member_names(host))
             if pattern.manager is ServiceManager.STATIC_POD:
                 how += f" with the image {image_of(pattern, host.name)}"
             elif pattern.manager is ServiceManager.PROCESS:
                 command_like(pattern, changes, host.name)
             settings = {**pattern.settings, **changes}
-            _require_files(host, settings)
-            _require_program(host, _program(pattern), _account(host, sibling, pattern))
+            _require_program(host, program_of(pattern), _account(host, sibling, pattern))
             listening = [url for key in _LISTENING for url in settings.get(key, "").split(",")]
-            check_host(host, sibling, _program(pattern), settings["data-dir"], listening)
+            program = program_of(pattern)
+            # `Setup` copies a missing binary, or refuses.
+            is_missing = program.startswith("/") and not exists(host, program)
+            check_host(host, sibling, "" if is_missing else program, settings["data-dir"], listening)
         elif host.available:
             memo, others = host.kept(RETIRED), self.siblings(host)
             argv = memo.get("argv") if memo.get("runs") != ServiceManager.STATIC_POD else ()
             program = str(argv[0]) if argv else ""
             check_host(host, others[0] if others else host, program, str(memo.get("data_dir", "")), ())
         else:
-            check_host(host, host, _program(read(host)), host.data_dir.path(), ())
+            check_host(host, host, program_of(read(host)), host.data_dir.path(), ())
         how += f", named {node.member}" if node.member else ""
         urls = f"peer {node.peer_url}, client {node.client_url}"
         return host.shell.describe(f"set up {how}: {urls}, to join an existing cluster")
@@ -175,6 +199,11 @@ class Provisioning:
         if not host.available or recommission(host):
             return _prepare_former_member(host, node, initial_cluster)
         return _prepare_like(host, self.sibling(host), node, initial_cluster, self.member_names(host))
+
+
+def _is_unconfigured(host: EtcdHost) -> bool:
+    """Return whether etcd has run with only the settings in the unit of Debian's package."""
+    return not host.available and host.etcd.settings.keys() == {"name", "data-dir"}
 
 
 def _is_emptied(host: EtcdHost) -> bool:
@@ -222,13 +251,16 @@ def _prepare_like(
     Args:
         names: member names by node name.
     """
-    pattern, changes, name = _like_sibling(host, sibling, node, initial_cluster, names)
+    pattern, changes, name = like_sibling(host, sibling, node, initial_cluster, names)
     host.forget(_service_like(sibling, pattern, host))
     probe = host.probe(full=True) if pattern.manager is ServiceManager.SYSTEMD else None
     unit = probe.unit if probe is not None and probe.unit.get("LoadState") == "loaded" else {}
+    if pattern.unit_file and not unit.get("FragmentPath", "").startswith(ADMIN_UNIT_DIR):
+        # The sibling's own unit overrides a packaged one, which would start another binary.
+        unit = {}
     settings = {**pattern.settings, **changes}
-    _require_files(host, settings)
-    _require_program(host, _program(pattern), _account(host, sibling, pattern))
+    require_files(host, settings)
+    _require_program(host, program_of(pattern), _account(host, sibling, pattern))
     if pattern.manager is ServiceManager.PROCESS:
         command = command_like(pattern, changes, host.name)
         host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
@@ -236,14 +268,14 @@ def _prepare_like(
         host.keep_command(command, log, int(_account(host, sibling, pattern)))
         host.forget()
     else:
-        texts = files_like(pattern, changes, unit, host.name)
+        texts = files_like(pattern, changes, unit, host.name, substitutions(host, sibling, name, node))
         host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
         _write(host, sibling, pattern, texts)
     host.probe(full=True)
     return f"{host.name}: set up like {sibling.name}, to join as {name} at {node.peer_url}"
 
 
-def _like_sibling(
+def like_sibling(
     host: EtcdHost,
     sibling: EtcdHost,
     node: NewNode,
@@ -257,11 +289,22 @@ def _like_sibling(
     pattern = read(sibling)
     others = {key for key in initial_cluster if key != node.name}
     name = node.member or member_name(host.name, dict(names), others)
-    swaps = _substitutions(host, sibling, pattern, name)
+    if not node.member and (sibling.address or sibling.given_name) != pattern.settings.get(
+        "name"
+    ) == hostname(sibling):
+        # Debian's unit names the member after its host.
+        name = own if (own := hostname(host)) not in ("", "localhost", *others) else name
+    swaps = substitutions(host, sibling, name, node)
+    swaps |= _other_addresses(host, sibling, swaps)
     changes = {
         key: own
         for key, value in pattern.settings.items()
         if not key.startswith("initial-cluster") and (own := adapt_to_host(value, swaps)) != value
+    }
+    changes |= {
+        key: own
+        for key, path in tls_settings(pattern.settings).items()
+        if (own := adapt_path(path, swaps)) != path
     }
     changes |= {key: value for key, value in _join_settings(node, name, initial_cluster).items() if value}
     if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
@@ -273,10 +316,12 @@ def _write(host: EtcdHost, sibling: EtcdHost, pattern: Source, texts: Mapping[st
     """Write the files that start etcd on the host."""
     account = owner(host.files, pattern)
     for path, text in texts.items():
-        # Settings can contain secrets, so only etcd's account may read them, even if a package installed the
-        # file.
+        # Settings can contain secrets, so they are never world-readable, even in a package's file.
         unit = path.startswith(f"{ADMIN_UNIT_DIR}/")
-        host.files.write(path, text, 0o644 if unit else 0o600, "" if unit else account or "root")
+        mode, user = (0o644, "") if unit else (0o600, account or "root")
+        if pattern.files.get(path) and not (theirs := permissions_like(host, sibling, path))[0] & 0o007:
+            mode, user = theirs
+        host.files.write(path, text, mode, user)
     if pattern.manager is ServiceManager.SYSTEMD:
         host.files.run(["systemctl", "daemon-reload"])
         if pattern.enabled:
@@ -297,15 +342,37 @@ def _join_settings(node: NewNode, name: str, initial_cluster: Mapping[str, str])
     }
 
 
-def _substitutions(host: EtcdHost, sibling: EtcdHost, pattern: Source, name: str) -> dict[str, str]:
-    """Return the substitutions that turn the sibling's names and addresses into the host's."""
-    swaps = {pattern.settings.get("name", ""): name, sibling.name: host.name}
+def substitutions(host: EtcdHost, sibling: EtcdHost, name: str, node: NewNode) -> dict[str, str]:
+    """Return the host's names and addresses for the sibling's. `name` is the new member's."""
+    settings, theirs, ours = sibling.etcd.settings, hostname(sibling), hostname(host)
+    swaps = {settings.get("name", ""): name}
+    if ours:
+        swaps |= {theirs: ours, theirs.partition(".")[0]: ours.partition(".")[0]}
+    label = ours if host.address or parse_ip(host.given_name) else host.given_name
+    if not sibling.address and not parse_ip(sibling.given_name):
+        swaps[sibling.given_name] = label
+    swaps.setdefault(kubespray_host(settings), label)
+    for urls, own in ((sibling.etcd.client_urls, node.client_url), (sibling.etcd.peer_urls, node.peer_url)):
+        swaps |= {urlsplit(url).hostname or "": urlsplit(own).hostname or "" for url in urls[:1]}
+    # A host or member named "etcd" must not rename /etc/etcd.
+    return {old: new for old, new in swaps.items() if old not in ("", "etcd", "default", *_THIS_MACHINE)}
+
+
+def _other_addresses(host: EtcdHost, sibling: EtcdHost, known: Mapping[str, str]) -> dict[str, str]:
+    """Return the host's address for each further address in the sibling's URLs."""
+    swaps: dict[str, str] = {}
     for key in ("initial-advertise-peer-urls", "advertise-client-urls", *_LISTENING):
-        for url in pattern.settings.get(key, "").split(","):
+        for url in sibling.etcd.settings.get(key, "").split(","):
             seen = urlsplit(url).hostname or ""
-            if seen and seen not in (*swaps, *_THIS_MACHINE):
+            if seen and seen not in (*known, *swaps, *_THIS_MACHINE):
                 swaps[seen] = matching_address(host, sibling, url)
     return swaps
+
+
+def tls_settings(settings: Mapping[str, str]) -> dict[str, str]:
+    """Return the absolute paths of the member's certificates, keys and CA files, by setting."""
+    names = (name for name, kind in FILE_KINDS.items() if kind != "crl" and "discovery" not in name)
+    return {name: settings[name] for name in names if settings.get(name, "").startswith("/")}
 
 
 def _service_like(sibling: EtcdHost, pattern: Source, host: EtcdHost) -> DetectedService:
@@ -320,18 +387,20 @@ def _account(host: EtcdHost, sibling: EtcdHost, pattern: Source) -> str:
     return pattern.user or "0"
 
 
-def _program(source: Source) -> str:
+def program_of(source: Source) -> str:
     """Return the etcd binary; empty if it comes from a container image."""
     return "" if source.manager is ServiceManager.STATIC_POD else source.program
 
 
-def _require_files(host: EtcdHost, settings: Mapping[str, str]) -> None:
+def require_files(host: EtcdHost, settings: Mapping[str, str]) -> None:
     """Raise NodeError if a file that the settings refer to does not exist."""
     files = [value for key, value in settings.items() if key.endswith("-file") and value.startswith("/")]
     script = 'for f; do [ -e "$f" ] || echo "$f"; done'
-    lacking = host.files.run(["sh", "-c", script, "sh", *files]).text.split("\n")[0]
+    lacking = host.files.run(["sh", "-c", script, "sh", *files]).text.splitlines()
     if lacking:
-        raise NodeError(f"{host.name}: {shown([lacking])} does not exist", "copy it from another host")
+        raise NodeError(
+            f"{host.name} lacks {shown(list(dict.fromkeys(lacking)))}", "put the files there first"
+        )
 
 
 _REPLACEABLE = SAFELY + 'me=$(id -u -- "$2" 2>/dev/null) || me=0; ! command -v -- "$1" >&2 || trusted "$1"'
@@ -405,6 +474,7 @@ def _retirement_record(host: EtcdHost, before: Source, files: list[str], ending:
         "manifest": before.manifest, "files": files, "ending": ending,
         "argv": list(detected.argv), "log": detected.log_file, "uid": detected.uid,
         "data_dir": detected.data_dir,
+        "settings": {"name": host.member_name, **({} if before.manifest else tls_settings(before.settings))},
     }  # fmt: skip
 
 

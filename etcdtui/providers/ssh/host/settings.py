@@ -330,9 +330,9 @@ def matching_address(host: Host, sibling: Host, url: str) -> str:
     url_host = urlsplit(url).hostname or ""
     if url_host == sibling.connection.hop.host.lower() and not host.connection.is_local:
         return host.connection.hop.host
-    if url_host == sibling.name.lower():
-        return host.name
-    theirs, ours = _hostname(sibling), _hostname(host)
+    if url_host == sibling.given_name.lower():
+        return host.given_name
+    theirs, ours = hostname(sibling), hostname(host)
     if theirs and ours and url_host.partition(".")[0] == theirs.partition(".")[0].lower():
         return ours.partition(".")[0] + url_host[len(url_host.partition(".")[0]) :]
     address = closest_address(url_host, host.shell.run(["hostname", "-I"]).text.split())
@@ -344,7 +344,7 @@ def matching_address(host: Host, sibling: Host, url: str) -> str:
     return address
 
 
-def _hostname(host: Host) -> str:
+def hostname(host: Host) -> str:
     return host.shell.run(["hostname"]).text.strip()
 
 

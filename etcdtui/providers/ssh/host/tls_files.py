@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import posixpath
+import re
+from collections.abc import Iterable
 
 from etcdtui.config.remote import HostTls
 from etcdtui.errors import GuardRefused, NodeError
@@ -10,8 +12,10 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import FILE_KINDS
 from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
 from etcdtui.providers.certs.parse import load
+from etcdtui.providers.neighbors import Neighbor
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.new_host_files import kubespray_host
 from etcdtui.providers.ssh.host.node_config import read_config
 from etcdtui.providers.ssh.host.supervision import KOPS_ROLL
 from etcdtui.providers.ssh.host.tls_content import TLS_CONTENT
@@ -28,6 +32,7 @@ _OWNERS = {
     "kOps": f"its etcd-manager renews them when it starts: run {KOPS_ROLL}, with --cloudonly if the API is "
     "down; for the CA, see `kops create keypair` in kops.sigs.k8s.io/operations/rotate-secrets",
 }
+_KUBESPRAY_FILE = re.compile(r"/(member|admin|node)-[^/]+\.pem$")
 _KUBEADM_NAMES = {
     f"{KUBEADM}/server.crt": "etcd-server",
     f"{KUBEADM}/peer.crt": "etcd-peer",
@@ -49,28 +54,22 @@ exit 0
 """
 
 
-def read_layout(host: EtcdHost, client: HostTls) -> TlsLayout:
+def read_layout(host: EtcdHost, client: HostTls, neighbors: Iterable[Neighbor] = ()) -> TlsLayout:
     """See `HasTlsFiles.tls_layout`. `client` has the paths of the client files on the host."""
     if (supervisor := host.etcd.supervisor) is not None and supervisor.name in _OWNERS:
         raise GuardRefused(
             f"{host.name}: {supervisor.name} manages these certificates", _OWNERS[supervisor.name]
         )
     host.shell.unlock()
-    config = read_config(host)
+    config, neighbors = read_config(host), tuple(neighbors)
     paths = {name: posixpath.join(host.etcd.cwd, path) for name, path in own_paths(config).items()}
     clients = [(client.cert, client.key)] if client.cert and client.key else []
     is_kubeadm = paths.get("cert-file") == f"{KUBEADM}/server.crt"
     if is_kubeadm:
         clients += [(path, path.removesuffix("crt") + "key") for path in _KUBEADM_NAMES if "client" in path]
     used = [*paths.values(), *(path for pair in clients for path in pair), *filter(None, [client.ca])]
-    places = dict.fromkeys([*used, *filter(None, map(posixpath.dirname, paths.values()))])
-    result = host.shell.run_privileged(["sh", "-c", TLS_CONTENT + _SURVEY, "sh", *places], timeout=30.0)
-    tools, *sections = checked(result, host.name).text.split("\n@ ")
-    files = {}
-    for section in sections:
-        path, _, content = section.partition("\n")
-        certificates, _, public_key = content.partition("%")
-        files[path] = PublicFile(certificates.encode(), public_key.encode())
+    used += (path for neighbor in neighbors for path in neighbor.paths.values())
+    tools, files = survey(host, [*used, *filter(None, map(posixpath.dirname, paths.values()))])
     for name, path in paths.items():
         # `config` has the files as etcd sees them, which in a container may be other ones.
         seen = config.files[name]
@@ -79,6 +78,8 @@ def read_layout(host: EtcdHost, client: HostTls) -> TlsLayout:
         ):
             reason = seen.error or seen.unchecked or "is only inside etcd's container"
             raise NodeError(f"{host.name}: {name} {sanitize(path, 200)}: {reason}", "nothing was changed")
+    certs = [path for path in files if _KUBESPRAY_FILE.search(path)] if kubespray_host(paths) else []
+    pairs = ((path, f"{path.removesuffix('.pem')}-key.pem") for path in certs)
     return TlsLayout(
         config,
         paths,
@@ -86,7 +87,21 @@ def read_layout(host: EtcdHost, client: HostTls) -> TlsLayout:
         tuple(pair for pair in dict.fromkeys(clients) if set(pair) <= files.keys()),
         (client.ca,) if client.ca in files else (),
         kubeadm=_KUBEADM_NAMES if is_kubeadm and "kubeadm" in tools else None,
+        neighbors=neighbors,
+        replicated=tuple(pair for pair in pairs if pair[1] in files),
     )
+
+
+def survey(host: EtcdHost, places: Iterable[str]) -> tuple[str, dict[str, PublicFile]]:
+    """Return the installed certificate tools, and the public content of these files and directories."""
+    argv = ["sh", "-c", TLS_CONTENT + _SURVEY, "sh", *dict.fromkeys(places)]
+    tools, *sections = checked(host.shell.run_privileged(argv, timeout=30.0), host.name).text.split("\n@ ")
+    files = {}
+    for section in sections:
+        path, _, content = section.partition("\n")
+        certificates, _, public_key = content.partition("%")
+        files[path] = PublicFile(certificates.encode(), public_key.encode())
+    return tools, files
 
 
 def sign(host: EtcdHost, key_path: str, data: bytes) -> bytes:

@@ -1,0 +1,28 @@
+"""The capability to restart members of other clusters that share a node's TLS files."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import AbstractContextManager
+from typing import NamedTuple, Protocol, runtime_checkable
+
+from etcdtui.providers.base import Provider
+
+
+class Neighbor(NamedTuple):
+    """Another cluster's member on a node, such as the etcd for Kubernetes events."""
+
+    service: str
+    """Its unit, or else a description of its process."""
+    paths: Mapping[str, str]
+    """Its TLS files by setting. A file that it shares has the path under which our member uses it."""
+    peer_url: str
+    is_running: bool
+    refusal: str = ""
+    """The reason why etcdtui cannot restart it, if any."""
+
+
+@runtime_checkable
+class HasNeighbors(Protocol):
+    def open_neighbor(self, node: str, service: str) -> AbstractContextManager[Provider]:
+        """Return a provider whose only node runs this neighbor. Raises ProviderError."""

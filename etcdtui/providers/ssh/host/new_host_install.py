@@ -1,0 +1,118 @@
+"""Creates accounts, directories, binaries and files on an additional host, modeled on a sibling host."""
+
+from __future__ import annotations
+
+import re
+import tempfile
+from collections.abc import Sequence
+from itertools import takewhile
+from pathlib import Path, PurePosixPath
+
+from etcdtui.errors import NodeError, os_errors
+from etcdtui.model.text import sanitize
+from etcdtui.providers.progress import report_progress
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.files import sha256
+from etcdtui.providers.ssh.host.tools import PROGRAM
+
+COPY_TIMEOUT = 600.0
+MAX_BINARY_BYTES = 500_000_000
+_ACCOUNT = r"[a-z_][\w.-]*"
+_BINARY = re.compile(r"(/usr(/local)?/s?bin|/opt(/\w[\w.-]*)*)/etcd")
+_ADD_ACCOUNT = r"""
+PATH=$PATH:/usr/sbin:/sbin
+group() { getent group "$1" >/dev/null || groupadd -r "$1"; }
+id "$1" >/dev/null 2>&1 || { group "$1"; useradd -r -M -g "$1" -s /sbin/nologin "$1"; }
+[ -z "$2" ] || group "$2"
+"""
+_ORIGIN = r"""
+if name=$(dpkg-query -S "$1" 2>/dev/null); then
+    dpkg-query -W -f 'apt-get install ${Package}=${Version}' "${name%%:*}"
+elif name=$(rpm -qf "$1" 2>/dev/null); then echo "dnf install $name"
+elif is_etcd "$1" && [ "$(readlink -f -- "$1")" = "$1" ]; then echo plain; fi
+"""
+_INSTALL = r"""
+umask 022; trap 'rm -f -- "$1" "$2.part"' EXIT
+mkdir -p -- "${2%/*}"; cp -- "$1" "$2.part"; chmod 755 "$2.part"
+sync "$2.part" 2>/dev/null || sync
+mv -nT -- "$2.part" "$2"
+"""
+PACKAGE_HINT = (
+    "if the package has started an etcd that nobody uses, stop it and move member/ out of its data directory"
+)
+
+
+def exists(host: EtcdHost, path: str) -> bool:
+    return host.shell.run_privileged(["test", "-e", path]).code == 0
+
+
+def lacks_account(host: EtcdHost, user: str) -> bool:
+    return bool(re.fullmatch(_ACCOUNT, user)) and host.shell.run(["id", user]).code != 0
+
+
+def add_account(host: EtcdHost, owner: str) -> None:
+    """Create the system account and the group in ``USER[:GROUP]`` unless they exist."""
+    user, _, group = owner.partition(":")
+    host.files.run(["sh", "-ec", _ADD_ACCOUNT, "sh", user, group])
+
+
+def permissions_like(host: EtcdHost, sibling: EtcdHost, path: str) -> tuple[int, str]:
+    """Return the mode and owner of a sibling's file, and create that account. Only the owner may write."""
+    text = sibling.files.run(["stat", "-Lc", "%a %U:%G", "--", path]).text.strip().replace("UNKNOWN", "root")
+    if not (match := re.fullmatch(rf"([0-7]+) ({_ACCOUNT}:{_ACCOUNT})", text)):
+        raise NodeError(f"{sibling.name}: {sanitize(path, 200)} has an unusable owner: {sanitize(text, 80)}")
+    add_account(host, match[2])
+    return int(match[1], 8) & 0o755, match[2]
+
+
+def write_like(host: EtcdHost, path: str, text: str, sibling: EtcdHost, theirs: str) -> None:
+    """Write a file and its missing directories, with the owners and modes of the sibling's."""
+    folders = zip(PurePosixPath(path).parents, PurePosixPath(theirs).parents, strict=False)
+    for own, model in reversed(list(takewhile(lambda pair: not exists(host, str(pair[0])), folders))):
+        mode, owner = permissions_like(host, sibling, str(model))
+        user, group = owner.split(":")
+        host.files.run(["install", "-d", "-m", f"{mode:o}", "-o", user, "-g", group, "--", str(own)])
+    mode, owner = permissions_like(host, sibling, theirs)
+    host.files.write(path, text, mode & 0o644, owner)
+
+
+def missing_binaries(host: EtcdHost, siblings: Sequence[EtcdHost], program: str) -> dict[str, str]:
+    """Return the SHA-256 of each binary to copy from the first sibling. Raises NodeError if etcd cannot be.
+
+    Most siblings must have the same file, so that root on one host cannot choose what the new host runs.
+    """
+    if not program.startswith("/") or exists(host, program):
+        return {}
+    first, binaries = siblings[0], {}
+    problem = f"{host.name}: there is no {sanitize(program)}: install it as on {first.name}"
+    origin = first.shell.run(["sh", "-c", PROGRAM + _ORIGIN, "sh", program]).text.strip()
+    if re.fullmatch(r"(apt-get|dnf) install \w[\w.+:=~-]*", origin):
+        raise NodeError(
+            problem, f"run `{origin}` there" + (f"; {PACKAGE_HINT}" if "apt-get" in origin else "")
+        )
+    if origin != "plain" or not _BINARY.fullmatch(program):
+        raise NodeError(problem, "the membership has not been changed")
+    if host.shell.run(["uname", "-m"]).text != first.shell.run(["uname", "-m"]).text:
+        raise NodeError(problem, "the hosts have different CPU architectures")
+    # etcd comes last, so that an interrupted installation is repeated.
+    for path in (f"{program}ctl", f"{program}utl", program):
+        digests = [sibling.files.sha256(path) for sibling in siblings]
+        if digests[0] and 2 * digests.count(digests[0]) > len(digests) and not exists(host, path):
+            binaries[path] = digests[0]
+    if program not in binaries:
+        raise NodeError(problem, "it is not copied, because it differs between the members' hosts")
+    return binaries
+
+
+def copy_binary(host: EtcdHost, sibling: EtcdHost, path: str, digest: str) -> None:
+    """Copy a binary through this machine. Raises ProviderError."""
+    report_progress(f"copying {path} from {sibling.name} to {host.name}")
+    with os_errors(NodeError, tempfile.gettempdir()), tempfile.NamedTemporaryFile() as file:
+        for chunk in sibling.shell.stream(["cat", "--", path], root=False, timeout=COPY_TIMEOUT):
+            if file.write(chunk) and file.tell() > MAX_BINARY_BYTES:
+                break
+        file.flush()
+        if sha256(Path(file.name)) != digest:
+            raise NodeError(f"{sibling.name}: {path} changed while it was copied", "try again")
+        upload = host.files.upload(Path(file.name), f".cache/etcdtui/{digest}", digest, report_progress)
+    host.files.run(["sh", "-ec", _INSTALL, "sh", upload, path])

@@ -1,0 +1,145 @@
+"""Finds and installs the account, binaries and certificates that a host needs before its member is added."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from etcdtui.config.remote import HostTls
+from etcdtui.errors import ProviderError
+from etcdtui.model.text import sanitize
+from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.host_setup import HostSetup
+from etcdtui.providers.ssh.connection.hop import Status
+from etcdtui.providers.ssh.endpoint import tls_files
+from etcdtui.providers.ssh.host import new_host_install as install
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.host import RETIRED
+from etcdtui.providers.ssh.host.neighbors import find_neighbors
+from etcdtui.providers.ssh.host.new_host_certs import NewHostCerts, Sibling, client_paths
+from etcdtui.providers.ssh.host.new_host_files import adapt_path, kubespray_host
+from etcdtui.providers.ssh.host.provisioning import (
+    Provisioning,
+    is_remembered,
+    like_sibling,
+    program_of,
+    require_files,
+    substitutions,
+    tls_settings,
+)
+from etcdtui.providers.ssh.host.tls_files import read_layout
+
+
+class Setup:
+    """The setup of one host. Creating it changes nothing, and raises ProviderError if the host cannot join.
+
+    Args:
+        taken: the member names in use.
+        host_tls: returns the client files that the profile names on a host.
+        local_keys: the CA keys on this machine.
+    """
+
+    def __init__(
+        self,
+        provisioning: Provisioning,
+        host: EtcdHost,
+        node: NewNode,
+        taken: Collection[str],
+        host_tls: Callable[[EtcdHost], HostTls | None],
+        local_keys: Sequence[Path],
+    ) -> None:
+        self._host, self._node = host, node
+        self._hosts = [other for other in provisioning.siblings(host) if other.connection.status is Status.UP]
+        self._account, self._binaries, self._signers = "", dict[str, str](), list[str]()
+        self._certs: NewHostCerts | None = None
+        is_new = host.available and not is_remembered(host)
+        if is_new:
+            template = provisioning.sibling(host)
+            self._hosts = list(dict.fromkeys([template, *self._hosts]))
+            names = provisioning.member_names(host)
+            pattern, changes, name = like_sibling(host, template, node, dict.fromkeys(taken, ""), names)
+            self._node, self._settings = replace(node, member=name), {**pattern.settings, **changes}
+            self._binaries = install.missing_binaries(host, self._hosts, program_of(pattern))
+            self._account = pattern.user if install.lacks_account(host, pattern.user) else ""
+        else:
+            self._settings = dict(
+                host.kept(RETIRED).get("settings", {}) if host.available else host.etcd.settings
+            )
+        paths = tls_settings(self._settings)
+        # The paths of an existing static pod may be valid only inside it.
+        if paths and not host.etcd.manifest and (siblings := list(self._read_siblings(host_tls))):
+            host.shell.unlock()
+            template = siblings[0].host
+            swaps = substitutions(host, template, self._member, node)
+            if name := kubespray_host(self._settings):
+                swaps[kubespray_host(template.etcd.settings)] = name
+            if is_new or name:
+                theirs = client_paths(tls_files(template, None) or HostTls())
+                adapted = {name: adapt_path(path, swaps) for name, path in theirs.items()}
+                paths |= client_paths(host_tls(host) or HostTls()) or adapted
+                paths = {
+                    name: path
+                    for name, path in paths.items()
+                    if siblings[0].paths.get(name) in siblings[0].layout.files
+                }
+            self._certs = NewHostCerts(host, node, paths, siblings, swaps, local_keys)
+            self._signers = self._certs.check()
+        if is_new:
+            require_files(
+                host, {key: path for key, path in self._settings.items() if path not in self._files}
+            )
+
+    @property
+    def _member(self) -> str:
+        return self._node.member or self._settings.get("name", self._node.name)
+
+    @property
+    def _files(self) -> Mapping[str, str]:
+        return self._certs.missing if self._certs else {}
+
+    def _read_siblings(self, host_tls: Callable[[EtcdHost], HostTls | None]) -> Iterator[Sibling]:
+        for other in self._hosts:
+            with contextlib.suppress(ProviderError):
+                client = tls_files(other, host_tls(other)) or HostTls()
+                layout = read_layout(other, client)
+                yield Sibling(other, layout, {**layout.paths, **client_paths(client)})
+
+    def describe(self) -> HostSetup:
+        parts = [f"useradd -r {self._account}"] if self._account else []
+        if self._binaries:
+            parts.append(f"copy {', '.join(self._binaries)} from {self._hosts[0].name}")
+        if self._files:
+            parts.append(f"create {', '.join(self._files)} with the owners and modes of the other hosts")
+        parts += (f"sign with {key}" for key in self._signers)
+        call = self._host.shell.describe("; ".join(parts)) if parts else ""
+        return HostSetup(self._node.member, call, tuple(self._tasks()))
+
+    def _tasks(self) -> Iterator[str]:
+        if not self._host.available or not self._hosts or not (name := kubespray_host(self._settings)):
+            return
+        login, address = self._host.connection.hop.host, urlsplit(self._node.peer_url).hostname
+        line = f"{name} ansible_host={login} ip={address} etcd_member_name={self._member}"
+        yield (
+            f"list `{sanitize(line, 400)}` last in the group [etcd] of kubespray's inventory: "
+            "the first host must have the CA key"
+        )
+        joins = "".join(
+            f", and to add it to {sanitize(other.service)}" for other in find_neighbors(self._hosts[0])
+        )
+        yield f"run kubespray's cluster.yml to give the API servers the new endpoint{joins}"
+
+    def run(self) -> str:
+        host, certs = self._host, self._certs
+        files = certs.create() if certs else {}
+        if self._account:
+            install.add_account(host, self._account)
+        for path, digest in self._binaries.items():
+            install.copy_binary(host, self._hosts[0], path, digest)
+        if certs:
+            for path, content in files.items():
+                install.write_like(host, path, content.decode(), certs.siblings[0].host, certs.missing[path])
+        host.forget_client_tls()
+        return f"{host.name}: installed {', '.join([*self._binaries, *files]) or 'no files'}"
