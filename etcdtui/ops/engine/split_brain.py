@@ -12,7 +12,7 @@ from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
 from etcdtui.providers.orchestrated import Orchestrated
 
-_START_VERBS = ("node.start", "node.restart", "node.kill", "node.renew", "node.empty")
+_START_VERBS = ("node.start", "node.restart", "node.kill", "node.renew", "node.reconfigure", "node.empty")
 _JOIN_CHECKS = ("learner-in-sync", "joined", "joined-by-itself")
 
 

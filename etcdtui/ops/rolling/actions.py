@@ -31,6 +31,7 @@ from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import ALL_RUN, DOWNGRADE_GATES, UPGRADE_GATES, check_crls, check_settings
+from etcdtui.ops.rolling.images import IMAGE_FIELD, with_images
 from etcdtui.ops.rolling.installations import (
     COMMAND_FIELDS,
     failure_sentences,
@@ -100,6 +101,7 @@ def _version_fields(
             offered=has_hosts,
         ),
         *COMMAND_FIELDS,
+        IMAGE_FIELD,
         PAUSE_FIELD,
     )
 
@@ -353,7 +355,7 @@ def plan_upgrade(request: Request) -> Plan:
         tuple(row for row, _ in rolling.pairs),
         dangerous=True,
     )
-    return with_installations(plan, request, target)
+    return with_images(with_installations(plan, request, target), request, text)
 
 
 UPGRADE = Action(
@@ -427,7 +429,7 @@ def plan_downgrade(request: Request) -> Plan:
         tuple(row for row, _ in rolling.pairs),
         dangerous=True,
     )
-    return with_installations(plan, request, target)
+    return with_images(with_installations(plan, request, target), request, text)
 
 
 def _downgrade_sentences(state: ClusterState, target: Version) -> tuple[str, ...]:

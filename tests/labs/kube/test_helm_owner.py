@@ -73,7 +73,8 @@ def test_scaling_restarts_no_pod_and_warns_about_the_next_upgrade(helm, variant)
     before = helm.install(variant, 1).client.ready()
     warning = "the next `helm upgrade` would remove 2 of 3 members"
     assert warning in helm.cli("scale", "3", "db", "--dry-run").stdout
-    assert warning in (output := helm.do("scale", "3"))
+    output = helm.do("scale", "3")
+    assert warning in output
     assert_handed_over(helm)
     assert before.items() < helm.client.ready().items()
     helm.upgrade(*printed_flags(output))

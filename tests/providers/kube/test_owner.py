@@ -74,6 +74,19 @@ def test_unset_variable_is_removed_from_the_list():
     assert values_to_keep(container(CHART), 3, release).flags == ["--set-json", "store.extraEnvVars=[]"]
 
 
+@pytest.mark.parametrize(
+    ("image", "expected"),
+    [
+        ("example:5000/etcd:3.6.1-r7", ["tag=3.6.1-r7"]),
+        ("example:5000/legacy/etcd:3.6.1", ["repository=legacy/etcd", "tag=3.6.1"]),
+        ("legacy/etcd:3.5.9-r1", ["registry=docker.io", "repository=legacy/etcd"]),
+    ],
+)
+def test_changed_parts_of_the_image_are_listed(image, expected):
+    values = values_to_keep({**container(CHART), "image": image}, 3, parse(release_json(container(CHART))))
+    assert values.flags[1::2] == [f"store.image.{value}" for value in expected]
+
+
 def test_all_values_are_listed_if_the_release_is_unreadable():
     flags = values_to_keep(container(CHART | {"A": "1"}), 5, None).flags[1::2]
     assert flags == [

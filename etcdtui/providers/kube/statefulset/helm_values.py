@@ -44,14 +44,16 @@ def values_to_keep(
     def keep(description: str, key: str = "", value: object = "", flag: str = "--set-string") -> None:
         if is_known and key:
             values.flags += [flag, f"{prefix}{key}={value}"]
-        else:
+        elif description not in values.others:
             values.others.append(description)
 
     if release is None or release.replicas not in (None, replicas):
         keep(f"replicas: {replicas}", "replicaCount", replicas, "--set")
     image = container.get("image", "")
-    if image != (release.container.get("image") if release else "") and "@" not in image:
-        keep(f"image: {image}", "image.tag", image.rpartition("/")[2].partition(":")[2] or "latest")
+    parts = _image_values(image)
+    old = _image_values(str(release.container.get("image"))) if release else {**parts, "tag": ""}
+    for key in (key for key in parts if parts[key] != old[key] and "@" not in image):
+        keep(f"image: {image}", f"image.{key}", parts[key])
     for key in ("command", "args"):
         if release and (container.get(key) or []) != (release.container.get(key) or []):
             keep(f"the container's {key}")
@@ -65,16 +67,21 @@ def values_to_keep(
             key = ""
         if release or (is_known and key):
             shown = _hide({"name": name, "value": current.get(name, "")})["value"]
-            keep(
-                f"{name}={shown}" if shown else f"no {name}",
-                key,
-                shown,
-            )
+            keep(f"{name}={shown}" if shown else f"no {name}", key, shown)
     if changed & extra:
         # Helm replaces a list as a whole, so the unchanged entries are repeated.
         entries = {entry["name"]: _hide(entry) for entry in container["env"] if entry["name"] in extra}
         keep("", "extraEnvVars", json.dumps(list(entries.values()), separators=(",", ":")), "--set-json")
     return values
+
+
+def _image_values(image: str) -> dict[str, str]:
+    """Split an image reference into the chart's values."""
+    registry, slash, rest = image.partition("/")
+    if not slash or not re.search(r"[.:]|^localhost$", registry):
+        registry, rest = "docker.io", image
+    repository, _, tag = rest.partition(":")
+    return {"registry": registry, "repository": repository, "tag": tag or "latest"}
 
 
 def _extra_variables(container: Json, release: HelmRelease | None) -> set[str]:
