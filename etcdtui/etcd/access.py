@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import tempfile
 from dataclasses import dataclass, field
-from typing import IO, TYPE_CHECKING
+from typing import IO, TYPE_CHECKING, Any
 
 from etcdtui.errors import NotPermitted
 
@@ -63,6 +63,8 @@ class Login:
         """Whether the cluster uses TLS. If so, a member that advertises ``http://`` gets no password."""
         self.hint = ""
         """Replaces the general advice if etcd requires a user and there is none."""
+        self.connections: set[Any] = set()
+        """The open `GrpcConnection`s. A connection to a learner logs in through the others."""
 
     def for_endpoint(self, url: str) -> Credentials | None:
         """Return the credentials for an endpoint; None if unset or if they would be sent unencrypted."""

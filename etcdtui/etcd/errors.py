@@ -399,6 +399,11 @@ def may_have_happened(error: EtcdError) -> bool:
     return isinstance(error, DeadlineExceeded) or error.details.startswith(_ABANDONED_PROPOSAL)
 
 
+def is_from_learner(error: EtcdError) -> bool:
+    """Return whether a learner rejected a request that only voters serve."""
+    return "rpc not supported for learner" in error.details
+
+
 def is_auth_not_enabled(error: EtcdError) -> bool:
     """Return whether a login failed because the cluster has authentication disabled. Clients ignore this."""
     return "authentication is not enabled" in error.details

@@ -17,9 +17,9 @@ from etcdtui.etcd.errors import is_permission_denied
 from etcdtui.etcd.rpc import dial
 from tests.etcd.conftest import Connect
 from tests.providers.local.support import wait_until
-from tests.support.etcd import EtcdCluster, Proc, running
+from tests.support.etcd import EtcdCluster, Proc, joining, running
 from tests.support.timeouts import scaled_timeout
-from tests.support.tools import OLD
+from tests.support.tools import CURRENT, OLD
 
 ROOT = Credentials("root", "secret-of-root")
 PLAIN = Credentials("plain", "secret-of-plain")
@@ -96,6 +96,20 @@ def test_user_is_ignored_while_authentication_is_off(tmp_path: Path, version: st
         entry = etcd.get(b"a", 10)
         assert entry is not None
         assert entry.value == b"1"
+
+
+def test_learner_is_read_with_a_token_from_a_voter(tmp_path):
+    with running(tmp_path, 1, CURRENT) as cluster, contextlib.ExitStack() as stack:
+        cluster.etcdctl("put", "a", "1")
+        lock(cluster, CURRENT)
+        new, login = joining(cluster, "new"), Login(ROOT)
+        targets = (Target(p.client_url, p.client_url.split("://")[1], None, login) for p in cluster.procs)
+        voter, learner = (stack.enter_context(contextlib.closing(dial(target))) for target in targets)
+        voter.member_add([new.peer_url], 20, learner=True)
+        new.start()
+        wait_until(lambda: _answers(learner), "the learner reports its status")
+        assert learner.status(20).is_learner
+        assert learner.get(b"a", 20, serializable=True).value == b"1"
 
 
 def _restart(cluster: EtcdCluster, proc: Proc, etcd: EtcdWriter) -> None:

@@ -17,7 +17,7 @@ from etcd3 import etcdrpc
 
 from etcdtui.errors import DeadlineExceeded, EtcdError, NoToken, NotPermitted, Unreachable
 from etcdtui.etcd.access import ClientTls, Credentials, Login, Target
-from etcdtui.etcd.errors import NOT_LOGGED_IN, explain, is_auth_not_enabled, is_stale_token
+from etcdtui.etcd.errors import NOT_LOGGED_IN, explain, is_auth_not_enabled, is_from_learner, is_stale_token
 from etcdtui.etcd.rpc.disconnects import Disconnects
 from etcdtui.etcd.rpc.tls import Relay, is_unix, needs_relay, server_name
 
@@ -126,6 +126,8 @@ class GrpcConnection:
         self._client = Client(target)
         if target.tls is not None and needs_relay(target.tls):
             self._switch_to_relay()
+        self._answered_at = 0.0
+        self._login.connections.add(self)
 
     def call(
         self,
@@ -198,6 +200,7 @@ class GrpcConnection:
             raise self._closed_error() from None
 
     def close(self) -> None:
+        self._login.connections.discard(self)
         self.disconnects.close()
         with self._relay_lock:
             self._closed = True
@@ -234,6 +237,7 @@ class GrpcConnection:
             if client is self._client:
                 raise self._closed_error() from None
         else:
+            self._answered_at = time.monotonic()
             self.disconnects.established()
             return response
         return self._send(name, path, fields, timeout, deadline, token)
@@ -302,13 +306,11 @@ class GrpcConnection:
             self._auth_lock.release()
 
     def _fetch_token(self, deadline: float, timeout: float) -> Metadata:
-        user = self._credentials or Credentials("", "")
         if not self._watches_disconnects:
             self._watches_disconnects = True
             self.disconnects.add(self._forget_token)
-        fields = {"name": user.user, "password": user.password}
         try:
-            response = self._send("Authenticate", "Auth/Authenticate", fields, timeout, deadline, None)
+            return self._log_in(deadline, timeout)
         except DeadlineExceeded as error:
             raise NoToken(NOT_LOGGED_IN.format(timeout=timeout), details=error.details) from None
         except EtcdError as error:
@@ -317,7 +319,23 @@ class GrpcConnection:
             # Continue without a token, as etcd's Go client does.
             self._auth_off = True
             return None
-        return (("token", response.token),)
+
+    def _log_in(self, deadline: float, timeout: float) -> Metadata:
+        """Authenticate. A learner issues no tokens, but accepts those of the voters."""
+        user = self._credentials or Credentials("", "")
+        request = ("Authenticate", "Auth/Authenticate", {"name": user.user, "password": user.password})
+        try:
+            return (("token", self._send(*request, timeout, deadline, None).token),)
+        except EtcdError as error:
+            others = self._login.connections - {self} if is_from_learner(error) else ()
+            for other in sorted(others, key=lambda connection: -connection._answered_at):
+                try:
+                    if self._login.for_endpoint(other.target.url):
+                        return (("token", other._send(*request, timeout, deadline, None).token),)
+                except EtcdError as failure:
+                    if not (isinstance(failure, Unreachable) or is_from_learner(failure)):
+                        raise
+            raise
 
     def _forget_token(self) -> None:
         """Discard the token after a disconnect, because a restored cluster may now have this address.

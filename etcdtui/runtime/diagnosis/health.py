@@ -13,7 +13,7 @@ from functools import partial
 
 from etcdtui.errors import DeadlineExceeded, EtcdError, EtcdtuiError, ExecTimedOut, ProviderError, Unreachable
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.errors import is_permission_denied, is_transient
+from etcdtui.etcd.errors import is_from_learner, is_permission_denied, is_transient
 from etcdtui.model.cluster import Alarm, ClusterState, EndpointRow, Route, State
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import not_checked
@@ -27,7 +27,6 @@ from etcdtui.shared_threads import run_all
 LEARNER_NOTE = "learner: cannot serve linearizable reads"
 HIDDEN_NOTE = "not checked: unreachable from here"
 _UNFINISHED = "etcdtui did not finish the read in time"
-_NO_LEARNER = "rpc not supported for learner"
 _REDIAL_INTERVAL = 0.1
 """Seconds between two attempts while the endpoint is not connected."""
 _RETRY_INTERVAL = 0.025
@@ -110,7 +109,7 @@ def _check_row(
         return EndpointHealth(row.endpoint, row.name, False, error=str(exc))
     took, error = _with_retries(lambda left: reader.get(b"health", left), dial_timeout, timeout)
     if error is not None and not is_permission_denied(error):
-        if _NO_LEARNER in error.details:
+        if is_from_learner(error):
             return EndpointHealth(row.endpoint, row.name, None, note=LEARNER_NOTE)
         return EndpointHealth(row.endpoint, row.name, False, took, _message(error))
     note = "permission denied for the key; quorum confirmed" if error is not None else ""
