@@ -330,8 +330,10 @@ def explain(code: str, details: str, target: Target, timeout: float) -> EtcdErro
         )
     if known is not None and (from_etcd or issubclass(known.error, NotPermitted)):
         message = sanitize(details.removeprefix("etcdserver: ").removeprefix("mvcc: "), 160)
-        hint = target.login.hint if target.login and known.text == "user name is empty" else ""
-        return known.error(f"{message}: {known.meaning}", hint or known.hint, details)
+        if target.login and target.login.hint and known.text == "user name is empty":
+            # Tables and findings show only the message.
+            return known.error(f"{message}: {target.login.hint}", details=details)
+        return known.error(f"{message}: {known.meaning}", known.hint, details)
     if "message larger than max" in details:
         return Refused(
             f"{_host(target)} sent a message that is too large for etcd", "check that it is etcd", details
@@ -415,6 +417,8 @@ _FATAL_LEVELS = ("fatal", "panic", "dpanic")
 # removal) and may panic on a request while doing so.
 _SERVER_RANK, _FATAL_RANK, _GO_RANK = 6, 5, 4
 _REMOVED = "etcdserver: the member has been permanently removed"
+_SCRIPT_REMOVED = "Error: etcdserver: member not found"
+"""etcdctl's last line in a start script that updates a removed member."""
 # etcd 3.4's own format: ``2024-01-01 00:00:00.000000 C | etcdmain: listen tcp ...``.
 _CAPNSLOG = re.compile(r"^\d{4}-\d\d-\d\d [\d:.]+ ([A-Z]) \| (.*)$")
 _GO = re.compile(
@@ -467,4 +471,4 @@ def _rank(line: str) -> tuple[int, str]:
         if match.group(2).startswith(_REMOVED):
             return _SERVER_RANK, match.group(2)
         return {"C": _FATAL_RANK, "E": 3}.get(match.group(1), 1), match.group(2)
-    return (_GO_RANK, line) if _GO.match(line) else (0, "")
+    return (_GO_RANK, line) if _GO.match(line) or line == _SCRIPT_REMOVED else (0, "")

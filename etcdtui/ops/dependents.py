@@ -61,6 +61,12 @@ def labels(dependents: Iterable[Dependent]) -> str:
     return " and ".join(label_of(name, ", ".join(names)) for name, names in nodes.items())
 
 
+def _are_ready(dependents: Sequence[Dependent]) -> str:
+    if len(dependents) > 1 and all(dependent.is_pod for dependent in dependents):
+        return sanitize(f"pods {', '.join(dependent.node for dependent in dependents)} are ready")
+    return f"{labels(dependents)} is ready"
+
+
 def wait_step(dependents: Sequence[Dependent], *, required: bool = False) -> Step:
     """Return the step that waits until dependents are ready.
 
@@ -79,7 +85,7 @@ def wait_step(dependents: Sequence[Dependent], *, required: bool = False) -> Ste
     call = sanitize(", ".join(dict.fromkeys(dependent.check for dependent in dependents)))
     if any(dependent.can_restart for dependent in dependents):
         call += "; restart it if it has crashed or does not reconnect"
-    return Step(WAIT, {"dependents": entries}, f"wait until {labels(dependents)} is ready", call)
+    return Step(WAIT, {"dependents": entries}, f"wait until {_are_ready(dependents)}", call)
 
 
 def restart_steps(provider: Provider, dependents: Sequence[Dependent]) -> tuple[Step, ...]:
@@ -245,7 +251,7 @@ def _wait(args: Args, context: Context) -> str:
         raise NodeError("; ".join(failed), "check its log, or run `etcdtui diagnose`")
     ready = [watch.latest for watch in watches if watch.latest.is_ready]
     broken = [watch.latest for watch in watches if not watch.latest.is_ready and watch not in excused]
-    results = [f"{labels(ready)} is ready"] if ready else []
+    results = [_are_ready(ready)] if ready else []
     results += [f"warning: {dependent.sentence()}" for dependent in broken]
     results += [f"did not wait for {watch.latest.label}: {watch.latest.detail}" for watch in excused]
     next_steps = [

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from etcdtui.model.cluster import ClusterState, RunState
+from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.findings.base import critical, ok, warning
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, StatefulSet
@@ -46,7 +46,7 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
             continue
         findings += (
             *(_membership(workload, state) if state.members_known else ()),
-            *_crash_loops(workload),
+            *_crash_loops(workload, state),
             *_stuck_pods(workload, now),
             *_pvc_problems(workload, state),
             *_new_pvcs(workload, state, now),
@@ -85,7 +85,7 @@ def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]
             yield _warning(f"{text}: replace it, which adds a new member", "replace-member", name)
 
 
-def _crash_loops(workload: StatefulSet) -> Iterator[Finding]:
+def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
     """Report pods that keep failing. The remedy depends on etcd's last log message."""
     for name, pod in workload.pods.items():
         why = workload.failures.get(name) or sanitize(pod.summary, 80)
@@ -94,11 +94,18 @@ def _crash_loops(workload: StatefulSet) -> Iterator[Finding]:
             text = f"{name} was halted by etcdtui, because its data belongs to no member of this cluster"
             yield _warning(f"{text}: replace the member", "replace-member", name)
             continue
-        if pod.run_state is not RunState.FAILED or not (is_lost or pod.restarts >= CRASH_LOOP_RESTARTS):
+        row = state.row_of_node(name)
+        is_silent = name in workload.retrying and row is not None and row.state is State.DOWN
+        is_failing = is_silent or pod.run_state is RunState.FAILED
+        # The current run of a silent pod counts too, because it may hang until its liveness probe fails.
+        if not is_failing or not (is_lost or pod.restarts + is_silent >= CRASH_LOOP_RESTARTS):
             continue
         text = f"{name} keeps failing ({pod.restarts} restarts, {why})"
         if is_lost or name in workload.self_joining:
             yield _warning(f"{text}: replace the member", "replace-member", name)
+        elif is_silent and not workload.failures.get(name):
+            text += ": its start script hides etcd's errors; if the settings are correct, replace the member"
+            yield _warning(text, "replace-member", name)
         else:
             yield _warning(f"{text}: {'expand its PVC' if DISK_FULL_MESSAGE in why else 'check its log'}")
 

@@ -56,6 +56,8 @@ class StatefulSet(NamedTuple):
     """By pod: the reason from etcd's log, or from Kubernetes if the pod cannot be created."""
     self_joining: Sequence[str]
     """The pods whose scripts add their own member at every start."""
+    retrying: Sequence[str]
+    """The pods that have restarted and may still be in their start scripts."""
     foreign_claims: Sequence[str]
     """The PVCs on which a pod ran another cluster."""
     outdated: Sequence[str]

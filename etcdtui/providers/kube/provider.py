@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import threading
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -65,6 +66,8 @@ FOLLOW_IDLE_TIMEOUT = 3600.0
 """A followed log stream is treated as broken after this many seconds without output."""
 CONNECT_TIMEOUT = 5.0
 """Default timeout in seconds for opening the port-forwards to all pods."""
+_COLOR = re.compile(r"\x1b\[[\d;]*m")
+"""Bitnami's scripts color their log lines."""
 
 
 class PodLogs(KubeProviderBase):
@@ -119,7 +122,7 @@ class PodLogs(KubeProviderBase):
         query = {"container": self.state().etcd.container, **query}
         try:
             for line in reader.api.lines(f"{reader.core}/pods/{node}/log", query, timeout, stop):
-                yield line.decode(errors="replace")
+                yield _COLOR.sub("", line.decode(errors="replace"))
         except ApiError as error:
             raise NodeError(f"{node}: {error.message}", error.hint) from None
 
@@ -333,7 +336,7 @@ class KubePods(PodLogs):
             wanted = node.name in state.etcd.wanted
             why = self.events.not_created_reason(node.name) if wanted else ""
             return replace(node, detail=f"{node.detail}: {why}") if why else node
-        if node.run_state is RunState.FAILED:
+        if node.run_state is RunState.FAILED or state.is_retrying(node.name):
             why = self._failure_reason(node)
         else:
             self.failures.pop(node.name, None)
@@ -351,12 +354,16 @@ class KubePods(PodLogs):
     def _failure_reason(self, node: Node) -> str:
         """Return the log line that best explains why etcd exited. The result is cached per container run."""
         run, why = self.failures.get(node.name, ("", ""))
-        if run != node.run:
+        current = f"{node.run} {node.run_state}"
+        if run != current:
+            is_running = node.run_state is RunState.RUNNING
+            read = self.log_previous if is_running else self.log_tail
             try:
-                why = sanitize(exit_reason(self.log_tail(node.name, EXIT_LOG_LINES)), 200)
+                why = sanitize(exit_reason(read(node.name, EXIT_LOG_LINES), fatal_only=is_running), 200)
             except ProviderError:
                 why = ""
-            self.failures[node.name] = (node.run, why)
+            why = f"last exit: {why}" if why and is_running else why
+            self.failures[node.name] = (current, why)
         return why
 
     def on_change(self, callback: Callable[[], None]) -> None:

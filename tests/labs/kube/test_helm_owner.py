@@ -148,7 +148,6 @@ def test_cancelled_and_killed_upgrade_is_handed_over_once_it_is_resumed(helm):
             return process.communicate()[1]
 
     helm.install("staying")
-    helm.repair("snapshot", "save")
     errors = interrupt(subprocess.Popen.terminate, "upgrade", BUILT["3.6"])
     assert "keeps updateStrategy OnDelete" in errors
     assert_handed_over(helm, "OnDelete")

@@ -22,7 +22,7 @@ def member_ids(helm):
 
 
 def save_snapshot(helm):
-    helm.repair("snapshot", "save", "--to", str(helm.root / "snapshots"))
+    output_of(helm, "snapshot", "save", "--to", str(helm.root / "snapshots"))
     return str(next((helm.root / "snapshots").rglob("*.db")))
 
 
@@ -31,10 +31,11 @@ def scale(helm, replicas):
 
 
 def wait_for_crash(helm, pod):
-    def is_backing_off():
-        return pod in helm.place.pods() and "CrashLoopBackOff" in str(helm.place.get("pod", pod)["status"])
+    def has_restarted():
+        statuses = helm.place.pods().get(pod, {}).get("status", {}).get("containerStatuses", ())
+        return any(status["restartCount"] for status in statuses)
 
-    wait_until(is_backing_off, f"{pod} is in a crash loop", 300, 1)
+    wait_until(has_restarted, f"{pod} has crashed", 300, 1)
 
 
 def damage_database(helm, pod):
@@ -86,7 +87,7 @@ def test_only_member_is_salvaged(helm, variant):
     damage_database(helm, PODS[0])
     scale(helm, 1)
     wait_for_crash(helm, PODS[0])
-    output_of(helm, "diagnose")
+    assert f"etcdtui salvage {PODS[0]}" in output_of(helm, "diagnose")
     helm.repair("salvage", PODS[0])
     helm.assert_manageable(1)
 

@@ -17,7 +17,7 @@ import yaml
 
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError, ProviderError
-from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Reading, RunState, State
 from etcdtui.model.settings.versions import ignored, refused
 from etcdtui.providers.kube.bootstrap.steps import explain_apply_error
 from etcdtui.providers.kube.connection import permissions
@@ -259,6 +259,19 @@ def test_drift_names_each_mismatch_with_its_remedy() -> None:
     stranger, *_ = drifts(picture(4, [*pods, pod("etcd-3")], pvcs), members)
     assert "pod etcd-3 is running but is not a member" in stranger
     assert any("keeps 2 of 5 pods, quorum is 3" in text for text in drifts(picture(5, pods, pvcs), members))
+
+
+@pytest.mark.parametrize(
+    ("restarts", "reading", "remedy"),
+    [(2, State.DOWN, "replace-member"), (1, State.DOWN, ""), (9, State.FOLLOWER, "")],
+)
+def test_crash_loop_is_reported_while_the_start_script_runs(restarts, reading, remedy):
+    unready = pod("etcd-0", container={"restartCount": restarts, "state": {"running": {}}})
+    unready["status"]["conditions"] = []
+    state = replace(picture(1, [unready], ["datadir-etcd-0"]), budgets=None)
+    state = replace(state, etcd=replace(state.etcd, joins_itself=True))
+    row = EndpointRow("", member=member(0), node=state.nodes(tls=False)[0], reading=Reading(reading))
+    assert drift(state, ClusterState("t", members=(row.member,), rows=(row,)))[0].remedy == remedy
 
 
 def test_voter_with_a_recreated_pvc_is_reported_immediately() -> None:

@@ -29,6 +29,7 @@ def collect_facts(
             member_pods={member.id: _pod_of(workload, member, state) for member in state.members},
             failures=failures,
             self_joining=joining,
+            retrying=list(filter(workload.is_retrying, workload.pods)),
             foreign_claims=[claim.name for claim in claims if claim.name in workload.foreign_pvcs(claim.pod)],
             outdated=workload.outdated,
             partition=etcd.partition,

@@ -187,6 +187,12 @@ class StatefulSetState:
         """Return the names of a pod's existing PVCs. Empty without permission to list PVCs."""
         return [name for name in self.etcd.pvc_names(pod) if name in (self.pvcs or {})]
 
+    def is_retrying(self, pod: str) -> bool:
+        """Return whether a pod may be in a crash loop although it runs. Start scripts can take minutes."""
+        status = pod_state(self.pods[pod], self.etcd.container)
+        is_unready = status.run_state is RunState.RUNNING and not status.ready
+        return self.etcd.joins_itself and is_unready and status.restarts > 0
+
     def foreign_pvcs(self, pod: str) -> list[str]:
         """Return the names of the PVCs on which a pod ran another cluster."""
         uids = {name: pvc.get("metadata", {}).get("uid") for name, pvc in (self.pvcs or {}).items()}

@@ -83,7 +83,7 @@ class ServiceClient:
 
     def _write(self, stop):
         turns = itertools.count()
-        while not stop.wait(0.25):
+        while not stop.wait(0.5):
             with contextlib.suppress(*FAILURES):
                 addresses = sorted(self.ready().values())
                 self.ready_counts.append(len(addresses))
