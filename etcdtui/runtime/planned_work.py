@@ -257,7 +257,7 @@ def _applies(step: Step, row: EndpointRow) -> bool:
     args = step.args
     if step.verb in ("nodes.stop", "nodes.start"):
         return True
-    if row.node is not None and row.node.name == args.get("node"):
+    if row.node is not None and row.node.is_named(args.get("node", "")):
         return True
     if row.member_id is not None and row.member_id == args.get("member"):
         return True

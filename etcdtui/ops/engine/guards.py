@@ -320,7 +320,7 @@ def lost_rows(args: Args, state: ClusterState) -> tuple[EndpointRow, ...]:
     return tuple(
         row
         for row in state.rows
-        if row.member_id in members or (row.node is not None and row.node.name in nodes)
+        if row.member_id in members or (row.node is not None and any(map(row.node.is_named, nodes)))
     )
 
 

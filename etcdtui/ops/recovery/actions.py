@@ -293,7 +293,7 @@ def plan_recover_quorum(request: Request) -> Plan:
             "no member answers, so it is unknown which one has the newest data",
             f"choose the node to recover from: {names}",
         )
-    chosen = next((pair for pair in pairs if pair[1].name == node_name), None)
+    chosen = next((pair for pair in pairs if pair[1].is_named(node_name)), None)
     if chosen is None:
         raise UsageError(
             f"{sanitize(str(node_name))}: no member of this cluster runs there, or it is unreachable"
@@ -301,7 +301,7 @@ def plan_recover_quorum(request: Request) -> Plan:
     if (data := held.get(chosen[1].name)) is not None and data.empty:
         raise NodeError(f"{sanitize(chosen[1].name)}: {data.sentence()}", "choose another node")
     clusters, lost = recovery_steps.held_clusters(pairs, held), _writes_lost_by_recovery(held, pairs, chosen)
-    if (loss := request.state.data_loss) is not None and loss.keeper == node_name:
+    if (loss := request.state.data_loss) is not None and loss.keeper == chosen[1].name:
         lost = (*_writes_since(loss), *(line for line in lost if _NEWER_DATA not in line))
     gone = _quorum_lost_guard(request, held)
     v2 = plan_transfer(request, [chosen[1].name], is_recovery=True)

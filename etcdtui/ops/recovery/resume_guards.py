@@ -87,7 +87,7 @@ def _first_revisions(founding: list[Step], plan: Plan) -> list[int]:
 
 def _answering(args: Args, state: ClusterState) -> list[tuple[int, str]]:
     """Return the revision and URL of each responding member of the new cluster."""
-    rows = (row for row in state.rows if row.node is not None and row.node.name in args["nodes"])
+    rows = (row for row in state.rows if row.node and any(map(row.node.is_named, args["nodes"])))
     answers = ((row.endpoint, row.reading.answer) for row in rows)
     wanted = args["cluster_id"]
     return [(status.revision, url) for url, status in answers if status and status.cluster_id == wanted]

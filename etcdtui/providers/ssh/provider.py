@@ -608,7 +608,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def uses_etcdctl(self, host: EtcdHost) -> bool:
         """Return whether the profile selects the host's etcdctl, or sshd forbids forwarding."""
-        return self.profile.etcdctl or host.name in self._forbidden
+        return self.profile.etcdctl or host.given_name in self._forbidden
 
     def lacks_host_tls(self, host: EtcdHost) -> bool:
         here = self._tls is not None and bool(self._tls.cert)
@@ -625,8 +625,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def forbidden(self, host: EtcdHost, why: str) -> None:
         with self._lock:
-            if host.name not in self._forbidden:
-                self._forbidden.add(host.name)
+            if host.given_name not in self._forbidden:
+                self._forbidden.add(host.given_name)
                 self.notes += (f"{why}: its etcdctl is used instead",)
                 self.add_event(Severity.WARNING, self.notes[-1])
 

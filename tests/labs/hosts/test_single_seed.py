@@ -50,6 +50,7 @@ def test_commands_and_adopted_profile_reach_discovered_hosts(lab, cluster, tmp_p
         result = cli("restart", name, "--ssh", "seed", "--dry-run")
         assert result.stdout.startswith("restart n2\n"), result.stderr
     assert cli("restart", "seed", "--ssh", "seed", "--dry-run").stdout.startswith("restart n1\n")
+    assert " from n1 " in cli("recover-quorum", "--node", "seed", "--ssh", "seed", "--dry-run").stdout
     profile = yaml.safe_load(cli("adopt", "prod", "--ssh", "seed").stdout)["prod"]
     assert sorted(profile["hosts"]) == ["n2", "n3", "seed"]
     assert profile["host_settings"]["n3"] == {"address": lab["n3"].address, "like": "seed"}

@@ -225,6 +225,12 @@ def test_running_node_with_unknown_member_may_be_a_voter() -> None:
     assert evaluate(Check("quorum-after-loss", {"members": [], "nodes": ["n9"]}), complete).ok
 
 
+def test_quorum_guard_finds_a_node_that_was_renamed_after_planning() -> None:
+    nodes = (replace(node(1), alias="seed"), node(2))
+    state = picture((member(1), member(2)), nodes, {url(n): answer(n) for n in (1, 2)})
+    assert not evaluate(Check("quorum-after-loss", {"nodes": ["seed"]}), state).ok
+
+
 # -- other guards --------------------------------------------------------------------------
 
 
