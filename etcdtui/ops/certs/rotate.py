@@ -98,6 +98,11 @@ class _Planner:
         if damaged := [leaf.file for leaf in inventory.leaves.values() if not leaf.chain]:
             raise GuardRefused(f"{damaged[0]} is damaged", "run `etcdtui certs renew --from DIR` first")
         keys, notes = dict[str, list[list[str]]](), []
+        if not self.new and any(map(request.options.get, ("clients_have_bundle", "clients_have_certs"))):
+            notes.append(
+                "warning: this starts a new rotation; to continue one, use the machine and the profile "
+                "that ran its round 1"
+            )
         new_keys = {old: key for old, new in self.new.items() if (key := inventory.key_of(new))}
         for number, old in enumerate(ca for ca in self.old if ca not in self.new):
             # Installers keep working if the new key takes the place of the old one.

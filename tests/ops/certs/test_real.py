@@ -244,6 +244,7 @@ def test_rotation_waits_for_the_operator_before_rounds_two_and_three(tmp_path):
     with running(tmp_path, 1, Authority()) as cluster:
         write_pair(tmp_path / "app/client", cluster.ca.issue("app"))
         assert "would leave 0 of 1 voters" in cluster.certs("rotate-ca", "--yes", code=3)
+        assert "a new rotation" in cluster.certs("rotate-ca", "--dry-run", "--clients-have-bundle", code=3)
         cluster.certs("rotate-ca", "--yes", "--override=p")
         assert "runs round 2 next" in cluster.certs(code=1)
         assert "--clients-have-bundle" in cluster.certs("rotate-ca", "--yes", "--clients-have-certs", code=3)
