@@ -86,10 +86,10 @@ def _switched(args: Args, state: ClusterState) -> CheckResult:
         return CheckResult(False, f"node {sanitize(args['node'])} is not listed")
     if node.run_state.has_process:
         return CheckResult(True, f"{sanitize(node.name)} is running; its next start uses the new version")
-    version = sanitize(node.etcd_version) or "an unknown release"
-    return CheckResult(
-        node.etcd_version in ("", args["version"]), f"{sanitize(node.name)} will start with {version}"
-    )
+    if not node.etcd_version:
+        return CheckResult(True, f"the version of {sanitize(node.name)} is checked when it starts")
+    text = f"{sanitize(node.name)} will start with {sanitize(node.etcd_version)}"
+    return CheckResult(node.etcd_version == args["version"], text)
 
 
 # -- settling ------------------------------------------------------------------------------

@@ -145,7 +145,7 @@ ONE_UP = seen(3, down=(1, 2, 3))
          with_node(seen(3), 3, run_state=STOPPED, etcd_version="3.5.1"), (False, False, 0),
          "n3 will start with 3.5.1"),
         (Check("release-switched", {"node": "n3", "version": "3.5.9"}), seen(3, down=(3,)),
-         (True, False, 0), "n3 will start with an unknown release"),
+         (True, False, 0), "the version of n3 is checked when it starts"),
         (Check("release-switched", {"node": "n3", "version": "3.5.9"}),
          with_node(seen(3), 3, etcd_version="3.5.1"), (True, False, 0), "n3 is running; its next start"),
         (Check("release-switched", {"node": "n7", "version": "3.5.9"}), seen(3),
