@@ -8,13 +8,12 @@ from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.membership import joining_flags, member_by_urls, predict_add
 from etcdtui.model.text import sanitize
-from etcdtui.ops.certs.actions import CA_KEY_FIELD
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Check, Plan, wait_step
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.checks import refusal
-from etcdtui.ops.members.host_setup import with_host_setup
+from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
 from etcdtui.ops.members.scripted_pods import DisruptionBudget, require_reachable_peers
 from etcdtui.providers.capabilities import HasHosts, NewNode, has_hosts, is_managed, managed
 from etcdtui.providers.orchestrated import Orchestrated
@@ -206,7 +205,7 @@ ADD_MEMBER = Action(
             help="member name (--name); empty: derived from the existing members",
             offered=has_hosts,
         ),
-        replace(CA_KEY_FIELD, offered=has_hosts),
+        replace(CA_KEY_FLAG, in_form=True),
     ),
     group="members",
 )

@@ -8,14 +8,16 @@ from pathlib import Path
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
+from etcdtui.ops.certs.actions import CA_KEY_FIELD
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import AFTERWARDS, Args, Plan, Step
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.capabilities import NewNode, has_hosts
 from etcdtui.providers.host_setup import SetsUpHosts
 
 SET_UP = "host.set-up"
+CA_KEY_FLAG = replace(CA_KEY_FIELD, offered=has_hosts, in_form=False)
 
 
 def with_host_setup(request: Request, plan: Plan) -> Plan:

@@ -20,7 +20,7 @@ from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.maintenance.steps import disarm_step
 from etcdtui.ops.members import scripted_pods
 from etcdtui.ops.members import steps as members_steps
-from etcdtui.ops.members.host_setup import with_host_setup
+from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.providers.base import Provider
@@ -398,6 +398,7 @@ REPLACE_MEMBER = Action(
             help="replace it although it responds, and disarm a CORRUPT alarm afterwards",
             in_form=False,
         ),
+        CA_KEY_FLAG,
     ),
     group="members",
 )

@@ -22,7 +22,7 @@ from etcdtui.ops.members import scripted_pods
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.add import join_sentences
 from etcdtui.ops.members.checks import find
-from etcdtui.ops.members.host_setup import with_host_setup
+from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
 from etcdtui.ops.members.scripted_pods import DisruptionBudget
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.providers.capabilities import is_managed, managed
@@ -300,6 +300,7 @@ SCALE = Action(
             default=lambda request: len(request.state.voters) + 2,
         ),
         DISCARD_FIELD,
+        CA_KEY_FLAG,
     ),
     group="members",
 )

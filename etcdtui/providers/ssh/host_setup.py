@@ -52,6 +52,7 @@ class Setup:
         local_keys: Sequence[Path],
     ) -> None:
         self._host, self._node = host, node
+        self._is_reinstalled = bool(node.member) and node.member in taken
         self._hosts = [other for other in provisioning.siblings(host) if other.connection.status is Status.UP]
         self._account, self._binaries, self._signers = "", dict[str, str](), list[str]()
         self._certs: NewHostCerts | None = None
@@ -120,15 +121,23 @@ class Setup:
     def _tasks(self) -> Iterator[str]:
         if not self._host.available or not self._hosts or not (name := kubespray_host(self._settings)):
             return
+        units = [sanitize(other.service) for other in find_neighbors(self._hosts[0])]
+        if self._is_reinstalled:
+            key = self._settings["trusted-ca-file"].removesuffix(".pem") + "-key.pem"
+            yield (
+                f"if {name} is the first host in kubespray's group [etcd], copy {sanitize(key, 200)} to it "
+                "from another host; otherwise cluster.yml creates a new CA and cuts off all clients"
+            )
+            for unit in units:
+                yield f"replace its member of the other cluster too, with a profile that has `unit: {unit}`"
+            return
         login, address = self._host.connection.hop.host, urlsplit(self._node.peer_url).hostname
         line = f"{name} ansible_host={login} ip={address} etcd_member_name={self._member}"
         yield (
             f"list `{sanitize(line, 400)}` last in the group [etcd] of kubespray's inventory: "
-            "the first host must have the CA key"
+            "kubespray creates a new CA if the first host lacks the CA key"
         )
-        joins = "".join(
-            f", and to add it to {sanitize(other.service)}" for other in find_neighbors(self._hosts[0])
-        )
+        joins = "".join(f", and to add it to {unit}" for unit in units)
         yield f"run kubespray's cluster.yml to give the API servers the new endpoint{joins}"
 
     def run(self) -> str:

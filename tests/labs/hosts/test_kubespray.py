@@ -47,7 +47,7 @@ def test_new_and_reinstalled_hosts_get_the_layout_of_their_siblings(hosts, kubes
     with Application(kubespray):
         assert "n4 ansible_host=10.213.1.14 ip=10.213.1.14 etcd_member_name=etcd4" in etcdtui("scale", "4")
         kubespray.clear(hosts["n2"])
-        etcdtui("replace-member", "etcd2")
+        assert f"copy {KUBESPRAY}/ca-key.pem to it" in etcdtui("replace-member", "etcd2")
     assert members(kubespray) == ["etcd1", "etcd2", "etcd3", "etcd4"]
     for name in ("n2", "n4"):
         assert layout_of(hosts[name]) == layout_of(hosts["n1"])
@@ -70,7 +70,8 @@ def test_refused_or_failed_addition_leaves_no_learner(hosts, kubespray, etcdtui,
     broken = "/etc/systemd/system/etcd.service.d/broken.conf"
     with spare.without(broken):
         spare.write(broken, "[Service]\nInaccessiblePaths=/etc/ssl\n")
-        assert "the learner was removed" in etcdtui("add-member", "--ca-key", str(key), code=1)
+        output = etcdtui("add-member", "--ca-key", str(key), code=1)
+    assert "the learner was removed" in output and "mv /member" not in output
     assert members(kubespray) == before
     etcdtui("add-member")
     assert members(kubespray) == [*before, "etcd4"]

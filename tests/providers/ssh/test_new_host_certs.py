@@ -78,7 +78,9 @@ def test_unusable_file_is_refused(host_with, problem):
 
 
 def test_missing_files_are_named_without_the_ca_key(host_with):
-    with pytest.raises(NodeError, match=r"n4 lacks /pki/peer.pem, /pki/peer.key, and the CA key"):
+    with pytest.raises(
+        NodeError, match=r"n4 lacks /pki/peer.pem, /pki/peer.key, and the CA key.*/key is not the key"
+    ):
         host_with(CA.cert, ca_key=Authority().key).check()
 
 

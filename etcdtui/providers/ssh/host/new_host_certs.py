@@ -188,9 +188,11 @@ class NewHostCerts:
             if ca is not None and public_key == public_pem(ca):
                 return ca, sanitize(where, 300), signer
         names = ", ".join(dict.fromkeys(_hosts(self.node.peer_url, self.node.client_url)))
+        tried = "".join(f"; {sanitize(str(key), 300)} is not the key of this CA" for key in self.local_keys)
+        listed = sanitize(", ".join(self.missing), 1000)
         raise NodeError(
-            f"{self.host.name} lacks {sanitize(', '.join(self.missing), 1000)}, and the CA key was not found",
-            f"put the files there, valid for {sanitize(names)}, or use `etcdtui add-member --ca-key FILE`",
+            f"{self.host.name} lacks {listed}, and the CA key was not found{tried}",
+            f"put the files there, valid for {sanitize(names)}, or give the CA key with --ca-key FILE",
         )
 
     def _keys(self) -> Iterator[tuple[bytes, str, Signer]]:

@@ -13,6 +13,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.progress import report_progress
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import sha256
+from etcdtui.providers.ssh.host.packages import PACKAGE_OF
 from etcdtui.providers.ssh.host.tools import PROGRAM
 
 COPY_TIMEOUT = 600.0
@@ -26,10 +27,12 @@ id "$1" >/dev/null 2>&1 || { group "$1"; useradd -r -M -g "$1" -s /sbin/nologin 
 [ -z "$2" ] || group "$2"
 """
 _ORIGIN = r"""
-if name=$(dpkg-query -S "$1" 2>/dev/null); then
-    dpkg-query -W -f 'apt-get install ${Package}=${Version}' "${name%%:*}"
-elif name=$(rpm -qf "$1" 2>/dev/null); then echo "dnf install $name"
-elif is_etcd "$1" && [ "$(readlink -f -- "$1")" = "$1" ]; then echo plain; fi
+package=$(package_of "$1")
+case $package in
+apt-get*) dpkg-query -W -f 'apt-get install ${Package}=${Version}' "${package#* }";;
+dnf* | yum* | zypper*) echo "${package% *} install $(rpm -q "${package#* }")";;
+"") is_etcd "$1" && [ "$(readlink -f -- "$1")" = "$1" ] && echo plain;;
+esac
 """
 _INSTALL = r"""
 umask 022; trap 'rm -f -- "$1" "$2.part"' EXIT
@@ -85,8 +88,8 @@ def missing_binaries(host: EtcdHost, siblings: Sequence[EtcdHost], program: str)
         return {}
     first, binaries = siblings[0], {}
     problem = f"{host.name}: there is no {sanitize(program)}: install it as on {first.name}"
-    origin = first.shell.run(["sh", "-c", PROGRAM + _ORIGIN, "sh", program]).text.strip()
-    if re.fullmatch(r"(apt-get|dnf) install \w[\w.+:=~-]*", origin):
+    origin = first.shell.run(["sh", "-c", PROGRAM + PACKAGE_OF + _ORIGIN, "sh", program]).text.strip()
+    if re.fullmatch(r"(apt-get|dnf|yum|zypper) install \w[\w.+:=~-]*", origin):
         raise NodeError(
             problem, f"run `{origin}` there" + (f"; {PACKAGE_HINT}" if "apt-get" in origin else "")
         )

@@ -289,9 +289,8 @@ def like_sibling(
     pattern = read(sibling)
     others = {key for key in initial_cluster if key != node.name}
     name = node.member or member_name(host.name, dict(names), others)
-    if not node.member and (sibling.address or sibling.given_name) != pattern.settings.get(
-        "name"
-    ) == hostname(sibling):
+    theirs = pattern.settings.get("name")
+    if not node.member and theirs != (sibling.address or sibling.given_name) and theirs == hostname(sibling):
         # Debian's unit names the member after its host.
         name = own if (own := hostname(host)) not in ("", "localhost", *others) else name
     swaps = substitutions(host, sibling, name, node)
@@ -418,6 +417,9 @@ _RESTORE_FILES_SCRIPT = 'for f; do [ -e "$f" ] || [ ! -e "$f.$0" ] || mv -nT -- 
 
 def describe_decommission(host: EtcdHost) -> str:
     detected = host.etcd
+    if host.available:
+        # This is the undo of a setup that has not run yet, so the paths are unknown.
+        return "archive the data directory; rename the files that start etcd to FILE.retired-<time>"
     data = f"mv {detected.data_dir}/member {detected.data_dir}.aside-<time>/"
     if detected.manager is ServiceManager.SYSTEMD:
         files = "its unit and environment files"
