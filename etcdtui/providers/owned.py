@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Protocol, runtime_checkable
 
-ADVICE_FOLLOWS = "when the plan ends, etcdtui shows how to keep the change"
+ADVICE_FOLLOWS = "the result shows how to keep the change"
 """The line in `Plan.consequences` that makes the runner call `HasOwner.tasks_to_keep`."""
 
 

@@ -321,7 +321,7 @@ class GrpcConnection:
             return None
 
     def _log_in(self, deadline: float, timeout: float) -> Metadata:
-        """Authenticate. A learner issues no tokens, but accepts those of the voters."""
+        """Authenticate. A learner issues no tokens, but accepts the voters' tokens."""
         user = self._credentials or Credentials("", "")
         request = ("Authenticate", "Auth/Authenticate", {"name": user.user, "password": user.password})
         try:

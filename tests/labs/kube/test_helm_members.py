@@ -33,7 +33,7 @@ def volume_uid(helm, pod):
 
 
 def container_status(helm, pod):
-    return helm.place.get("pod", pod)["status"].get("containerStatuses", [{}])[0]
+    return helm.place.pods().get(pod, {}).get("status", {}).get("containerStatuses", [{}])[0]
 
 
 def follow_diagnosis(helm, pod):

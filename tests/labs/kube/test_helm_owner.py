@@ -58,9 +58,8 @@ def patch_like_earlier_versions(helm, **fields):
 @pytest.mark.parametrize("variant", ["staying", "leaving", "probing"])
 def test_settings_keep_the_service_ready_and_survive_an_upgrade(helm, variant):
     helm.install(variant, 3, "--set-json", 'extraEnvVars=[{"name":"OWN","value":"a, b"}]')
-    output = helm.do(
-        "settings", "set", "quota-backend-bytes=3GiB", "auto-compaction-retention=7h", "log-level=warn"
-    )
+    compaction = ("auto-compaction-mode=periodic", "auto-compaction-retention=7h")
+    output = helm.do("settings", "set", "quota-backend-bytes=3GiB", "log-level=warn", *compaction)
     assert min(helm.client.ready_counts) == 2
     assert_handed_over(helm)
     changed = variables(container(helm)["env"])

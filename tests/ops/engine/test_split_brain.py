@@ -1,4 +1,4 @@
-"""Which nodes a plan stops for their cluster ID. The fake provider does not prove that a pod stops."""
+"""Stopping nodes with another cluster ID. The fake provider does not prove that a pod stops."""
 
 import pytest
 

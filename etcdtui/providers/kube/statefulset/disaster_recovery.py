@@ -65,7 +65,7 @@ class DisasterRecovery:
         ]
         if len(staying) < state.etcd.size or not self._succeeds(staying, f"{_IS_HEALTHY} && rm -f {_MARKER}"):
             return (
-                f"{DISASTER_RECOVERY} stays off until a plan ends with all pods healthy. "
+                f"{DISASTER_RECOVERY} stays off until a plan finishes with all pods healthy. "
                 "Do not run helm upgrade before then: "
                 "starting pods would replace their data with the chart's last snapshot",
             )
