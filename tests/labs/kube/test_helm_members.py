@@ -9,10 +9,11 @@ import threading
 import pytest
 
 from tests.labs.kube.helm.build import VARIANTS
+from tests.labs.kube.helm.release import variants
 from tests.labs.kube.support import console_on
 from tests.support.kube import wait_until
 
-pytestmark = [pytest.mark.kube, pytest.mark.long, pytest.mark.timeout(1500)]
+pytestmark = [pytest.mark.kube, pytest.mark.timeout(1500)]
 SCRIPTS = "/opt/bitnami/scripts/etcd"
 
 
@@ -52,14 +53,17 @@ def failure_of(helm, *words):
     return " ".join((result.stdout + result.stderr).split())
 
 
-@pytest.mark.parametrize("variant", VARIANTS)
-def test_one_replica_grows_to_three(helm, variant):
+@pytest.mark.parametrize("variant", variants(in_ci="probing"))
+def test_one_replica_grows_to_three_and_is_replaced(helm, variant):
     helm.install(variant, 1)
     helm.do("scale", "3")
+    helm.assert_intact(3)
+    helm.do("replace-member", "db-etcd-0")
     assert_template_lists(helm, 3)
     helm.assert_manageable(3)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("variant", VARIANTS)
 def test_release_grows_and_shrinks(helm, variant):
     helm.install(variant, 3, etcd="3.6")
@@ -76,6 +80,7 @@ def test_release_grows_and_shrinks(helm, variant):
     helm.assert_manageable(3)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("variant", VARIANTS)
 def test_healthy_member_and_lost_volume_are_replaced(helm, variant):
     helm.install(variant, 3)
@@ -90,6 +95,7 @@ def test_healthy_member_and_lost_volume_are_replaced(helm, variant):
     helm.assert_manageable(3)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("variant", ["staying", "leaving"])
 def test_removed_and_corrupt_members_are_replaced(helm, variant):
     """The scripts of the third variant repair both cases themselves."""
@@ -120,6 +126,7 @@ def test_new_pod_that_bootstraps_a_cluster_is_stopped_and_keeps_its_volume(helm)
     helm.assert_intact(1)
 
 
+@pytest.mark.long
 def test_middle_pod_that_restarts_as_another_cluster_is_halted(helm):
     helm.install("staying", 3)
     pod = "db-etcd-1"
@@ -138,6 +145,7 @@ def test_middle_pod_that_restarts_as_another_cluster_is_halted(helm):
     helm.assert_intact(3)
 
 
+@pytest.mark.long
 def test_interrupted_join_is_undone_and_resumed(helm, tmp_path):
     def interrupt(console):
         plan, cancel = console.prepare("add-member"), threading.Event()

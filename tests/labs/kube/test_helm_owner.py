@@ -12,12 +12,12 @@ import pytest
 import yaml
 
 from tests.labs.kube.helm.client import FAILURES
-from tests.labs.kube.helm.release import NAME, PASSWORD
+from tests.labs.kube.helm.release import NAME, PASSWORD, variants
 from tests.labs.kube.support import as_printed, console_on
 from tests.support.kube import wait_until
 from tests.support.releases import BUILT
 
-pytestmark = [pytest.mark.kube, pytest.mark.long, pytest.mark.timeout(1800)]
+pytestmark = [pytest.mark.kube, pytest.mark.timeout(1800)]
 PODS = [f"{NAME}-{ordinal}" for ordinal in range(3)]
 
 
@@ -55,7 +55,7 @@ def patch_like_earlier_versions(helm, **fields):
     helm.place.run("patch", "sts", NAME, "--field-manager=etcdtui", "-p", json.dumps({"spec": spec}))
 
 
-@pytest.mark.parametrize("variant", ["staying", "leaving", "probing"])
+@pytest.mark.parametrize("variant", variants(in_ci="staying"))
 def test_settings_keep_the_service_ready_and_survive_an_upgrade(helm, variant):
     helm.install(variant, 3, "--set-json", 'extraEnvVars=[{"name":"OWN","value":"a, b"}]')
     compaction = ("auto-compaction-mode=periodic", "auto-compaction-retention=7h")
@@ -67,6 +67,7 @@ def test_settings_keep_the_service_ready_and_survive_an_upgrade(helm, variant):
     assert rendered_variables(helm) == variables(container(helm)["env"]) == changed
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("variant", ["staying", "probing"])
 def test_scaling_restarts_no_pod_and_warns_about_the_next_upgrade(helm, variant):
     before = helm.install(variant, 1).client.ready()
@@ -80,6 +81,7 @@ def test_scaling_restarts_no_pod_and_warns_about_the_next_upgrade(helm, variant)
     helm.assert_intact(3)
 
 
+@pytest.mark.long
 def test_values_of_a_subchart_have_its_prefix(helm):
     helm.install("staying", 1)
     values, parent = yaml.safe_load(helm.helm("get", "values", "db", "-o", "yaml")), helm.root / "parent"
@@ -107,6 +109,7 @@ def test_values_of_a_subchart_have_its_prefix(helm):
     helm.assert_intact(1)
 
 
+@pytest.mark.long
 def test_leftovers_are_healed_unless_that_would_restart_pods(helm):
     before = helm.install("staying").client.ready()
     patch_like_earlier_versions(helm, env=[{"name": "ETCD_INITIAL_CLUSTER_STATE", "value": "existing"}])
@@ -124,6 +127,7 @@ def test_leftovers_are_healed_unless_that_would_restart_pods(helm):
     helm.assert_manageable(3)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("variant", ["leaving", "probing"])
 def test_denied_request_names_the_flag_for_the_root_password(helm, variant):
     helm.install(variant, 1)
@@ -137,6 +141,7 @@ def test_denied_request_names_the_flag_for_the_root_password(helm, variant):
     assert "has no password in typo" in helm.cli("status", "db", flag[0], f"{NAME}/typo").stderr
 
 
+@pytest.mark.long
 def test_cancelled_and_killed_upgrade_is_handed_over_once_it_is_resumed(helm):
     def interrupt(how, *words):
         command = [sys.executable, "-m", "etcdtui", *words, "db", "--yes"]
@@ -163,6 +168,7 @@ def test_cancelled_and_killed_upgrade_is_handed_over_once_it_is_resumed(helm):
     assert BUILT["3.6"] in container(helm)["image"]
 
 
+@pytest.mark.long
 def test_unready_pods_do_not_block_raising_the_quota(helm):
     helm.install(
         "staying", 3, "--set-json", 'extraEnvVars=[{"name":"ETCD_QUOTA_BACKEND_BYTES","value":"2000000"}]'
@@ -180,6 +186,7 @@ def test_unready_pods_do_not_block_raising_the_quota(helm):
     helm.assert_intact(3)
 
 
+@pytest.mark.long
 def test_server_side_apply_of_the_old_manifests_succeeds(place, tmp_path, monkeypatch):
     applied = []
 

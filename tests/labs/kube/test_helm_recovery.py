@@ -5,12 +5,12 @@ import shutil
 import pytest
 
 from etcdtui.providers.data_dir import LocalFiles, inspect
-from tests.labs.kube.helm.release import NAME
+from tests.labs.kube.helm.build import VARIANTS
+from tests.labs.kube.helm.release import NAME, variants
 from tests.support.kube import wait_until
 from tests.support.releases import BUILT
 
-pytestmark = [pytest.mark.kube, pytest.mark.long, pytest.mark.timeout(1500)]
-VARIANTS = ("staying", "leaving", "probing")
+pytestmark = [pytest.mark.kube, pytest.mark.timeout(1500)]
 PODS = [f"{NAME}-{ordinal}" for ordinal in range(3)]
 OVERRIDE = ("--override", "db")
 
@@ -51,6 +51,7 @@ def output_of(helm, *words):
     return " ".join(output.split())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("variant", ["staying", "leaving"])
 def test_pods_keep_their_members_despite_the_prestop_hook(helm, variant):
     helm.install(variant)
@@ -67,8 +68,8 @@ def test_pods_keep_their_members_despite_the_prestop_hook(helm, variant):
     assert not any((helm.volume(pod) / "member_removal.log").is_symlink() for pod in PODS)
 
 
-@pytest.mark.parametrize("replicas", [1, 3])
-@pytest.mark.parametrize("variant", VARIANTS)
+@pytest.mark.parametrize("replicas", [pytest.param(1, marks=pytest.mark.long), 3])
+@pytest.mark.parametrize("variant", variants(in_ci="leaving"))
 def test_every_pod_survives_a_restart_after_a_restore(helm, variant, replicas):
     helm.install(variant, replicas)
     before = member_ids(helm)
@@ -80,6 +81,7 @@ def test_every_pod_survives_a_restart_after_a_restore(helm, variant, replicas):
     helm.assert_manageable(replicas)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("variant", VARIANTS)
 def test_only_member_is_salvaged(helm, variant):
     helm.install(variant, 1)
@@ -92,6 +94,7 @@ def test_only_member_is_salvaged(helm, variant):
     helm.assert_manageable(1)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("variant", VARIANTS)
 def test_quorum_is_recovered_from_the_undamaged_pod(helm, variant):
     helm.install(variant)
@@ -99,18 +102,19 @@ def test_quorum_is_recovered_from_the_undamaged_pod(helm, variant):
     for pod in PODS[:2]:
         damage_database(helm, pod)
     scale(helm, 3)
-    wait_for_crash(helm, PODS[0])
-    output_of(helm, "diagnose")
-    helm.repair("recover-quorum", "--node", PODS[2], *OVERRIDE)
+    for pod in PODS[:2]:
+        wait_for_crash(helm, pod)
+    assert "fix: etcdtui recover-quorum" in output_of(helm, "diagnose")
+    helm.repair("recover-quorum", *OVERRIDE)
     helm.assert_manageable(3)
 
 
-@pytest.mark.parametrize("was_restored", [False, True], ids=["same-ids", "other-ids"])
-def test_pod_with_the_only_copy_is_not_restarted(helm, was_restored):
+@pytest.mark.long
+def test_pod_with_the_only_copy_is_not_restarted(helm):
     """Two volumes are lost, and their pods found an empty cluster. The third pod's script would join it."""
     helm.install("probing")
-    if was_restored:
-        helm.repair("restore", save_snapshot(helm), *OVERRIDE)
+    # With the original member IDs, the empty pods would notice that they have been bootstrapped before.
+    helm.repair("restore", save_snapshot(helm), *OVERRIDE)
     keeper = PODS[2]
     for pod in PODS[:2]:
         shutil.rmtree(helm.volume(pod) / "data")
@@ -127,6 +131,7 @@ def test_pod_with_the_only_copy_is_not_restarted(helm, was_restored):
     helm.assert_manageable(3)
 
 
+@pytest.mark.long
 def test_plans_do_not_trigger_the_disaster_recovery_of_the_chart(helm):
     helm.install("leaving", 3, "--set", "disasterRecovery.enabled=true")
     assert "ETCD_DISASTER_RECOVERY stays off" in helm.repair("stop-all", *OVERRIDE)
@@ -139,6 +144,7 @@ def test_plans_do_not_trigger_the_disaster_recovery_of_the_chart(helm):
     helm.assert_manageable(3)
 
 
+@pytest.mark.long
 def test_advice_for_an_outdated_member_id_file_works(helm):
     helm.install("leaving")
     (helm.volume(PODS[1]) / "data/member_id").write_text("1234abcd\n")

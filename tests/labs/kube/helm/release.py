@@ -5,11 +5,12 @@ import subprocess
 import time
 from pathlib import Path
 
+import pytest
 import yaml
 
 from tests.cli.command import Cli
 from tests.labs.kube import settings
-from tests.labs.kube.helm.build import helm_binary
+from tests.labs.kube.helm.build import VARIANTS, helm_binary
 from tests.labs.kube.helm.client import ServiceClient
 from tests.support.kube import wait_until
 from tests.support.releases import BUILT
@@ -19,6 +20,11 @@ PASSWORD = "root-password-of-the-test"
 VOLUMES = 12
 TIMEOUT = 900
 """Seconds for a command or a rollout."""
+
+
+def variants(*, in_ci):
+    """Return all variants as test parameters. The others are marked as long."""
+    return [pytest.param(name, marks=() if name == in_ci else pytest.mark.long) for name in VARIANTS]
 
 
 class HelmRelease:
