@@ -154,9 +154,11 @@ def replace_diverged(row: EndpointRow) -> Remedy:
 
 def replace_manually(row: EndpointRow) -> str:
     """Return the instruction to replace a member with etcdctl."""
-    peer_urls = sanitize(",".join(row.member.peer_urls), 200) if row.member else ""
+    known = row.member or row.node
+    peer_urls = sanitize(",".join(known.peer_urls if known else ()), 200) or "URL"
+    removal = f"run `etcdctl member remove {row.key}`" if row.member else "remove its member if it has one"
     return (
-        f"stop {names([row])}, run `etcdctl member remove {row.key}`, move its data directory away, run "
+        f"stop {names([row])}, {removal}, move its data directory away, run "
         f"`etcdctl member add {names([row])} --peer-urls={peer_urls}`, and start it with "
         "--initial-cluster-state=existing"
     )

@@ -10,7 +10,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.findings.base import critical, names, warning
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 
 
@@ -31,6 +31,7 @@ class Failure:
 
 
 _REPLACE = ""
+_QUORUM_FIRST = "start the other members, or run `etcdtui recover-quorum` if too few have data. Then "
 _CORRECT = "correct the setting, then start the member"
 
 FAILURES = (
@@ -140,12 +141,13 @@ def explain(state: ClusterState, row: EndpointRow, message: str) -> Iterator[Fin
         return
     match = re.search(failure.pattern, message)
     text = f"{names([row])}: {failure.meaning} ({_quote(message, match.start() if match else 0)})"
+    first = "" if quorum_status(state).has_quorum or len(state.nodes) < 2 else _QUORUM_FIRST
     yield critical(
         failure.check,
         text,
         *_remedies(state, row, failure),
         row=row.key,
-        manual=failure.manual or replace_manually(row),
+        manual=failure.manual or first + replace_manually(row),
     )
 
 
@@ -189,12 +191,21 @@ def _facts_are_complete(state: ClusterState, row: EndpointRow) -> bool:
     return facts.settings[row.name].is_verified and not facts.unchecked_lines({row.name})
 
 
+def _needs_recovery(state: ClusterState) -> bool:
+    """Return whether only a minority of the nodes has usable data, and so none returns the member list."""
+    known = [recognize(reported_reason(row)) for row in state.rows if row.node is not None]
+    usable = sum(failure is None or failure.check not in ("lost data", "damaged data") for failure in known)
+    return not state.members_known and state.leader_id is None and 0 < usable < quorum_of(len(known))
+
+
 def _remedies(state: ClusterState, row: EndpointRow, failure: Failure) -> Iterator[Remedy]:
     node, member = row.node, row.member
     if failure.check == "peer URLs" and node and member and not set(node.peer_urls) & set(member.peer_urls):
         yield Remedy("update-peer-urls", row.key, (("peer_urls", ",".join(node.peer_urls)),))
     if failure.manual == _REPLACE:
         yield Remedy("replace-member", row.key)
+        if _needs_recovery(state):
+            yield Remedy("recover-quorum", override=True)
         if failure.check == "damaged data" and not quorum_status(state).has_quorum:
             yield Remedy("salvage", row.key)
         if len(state.nodes) == 1 and not quorum_status(state).has_quorum:
