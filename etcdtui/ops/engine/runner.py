@@ -219,7 +219,7 @@ class _Run:
                         # Reread the step, because an earlier step may have filled in a member ID.
                         results.append(self._step(self.plan.steps[index]))
                 finally:
-                    self._end_plan()
+                    self._end_plan(is_done=len(results) == len(self.plan.steps))
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
             return Result(self.plan, Outcome.REFUSED, str(error), overridable=error.overridable)
@@ -238,7 +238,7 @@ class _Run:
             return Result(self.plan, Outcome.FAILED, text + self._stopped_now(text), self.index)
         return _success(self.plan, results)
 
-    def _end_plan(self) -> None:
+    def _end_plan(self, *, is_done: bool) -> None:
         """Let the provider revert its temporary changes. A failure does not change the plan's outcome."""
         provider = self.context.provider
         if not self.has_begun or only_reads(self.plan.steps) or not isinstance(provider, HasOwner):
@@ -246,7 +246,7 @@ class _Run:
         try:
             with extended_timeouts():
                 self.owner_tasks = provider.end_plan()
-                if ADVICE_FOLLOWS in self.plan.consequences:
+                if is_done and ADVICE_FOLLOWS in self.plan.consequences:
                     self.owner_tasks += provider.tasks_to_keep()
         except EtcdtuiError as error:
             self.owner_tasks += (f"the cleanup failed, and the next plan retries it: {sanitize(str(error))}",)

@@ -25,6 +25,8 @@ from etcdtui.providers.orchestrated import Orchestrated
 
 HEALTHY_TIMEOUT = 90.0
 """Timeout in seconds for the new cluster to become healthy."""
+PODS_HEALTHY_TIMEOUT = 300.0
+"""Start scripts can wait for their peers for minutes before they run etcd."""
 
 Pair = tuple[EndpointRow | None, Node]
 """A node, and the row of its member if that is known."""
@@ -253,13 +255,14 @@ def rebuild(
     founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
     members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
     healthy = Check(NEW_CLUSTER, {"cluster_id": founds, "members": len(pairs)})
+    timeout = PODS_HEALTHY_TIMEOUT if isinstance(provider, Orchestrated) else HEALTHY_TIMEOUT
     steps = (
         *stop_steps(provider, pairs),
         *stopped,
         *(archive_step(provider, node, request.plan_id) for _, node in pairs),
         *(_restore_step(request, node, path, members, token, bump) for _, node in pairs),
         *start_steps(provider, pairs, token),
-        wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, HEALTHY_TIMEOUT),
+        wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, timeout),
     )
     return ClusterRebuild(steps, founds)
 

@@ -274,6 +274,8 @@ class Scaling:
         Raises ProviderError if another client has scaled it, so that the change would be larger than one.
         """
         etcd = self._client.reader().read_set()
+        if etcd.replicas <= nodes == etcd.size - 1:
+            return self.decommission_node(etcd.stopped[-1])
         if etcd.replicas == nodes:
             return f"{etcd.name}: replicas are already {nodes}"
         if abs(etcd.replicas - nodes) != 1:
