@@ -68,7 +68,7 @@ class ChoicePanel(Panel[int]):
 
     Args:
         choices: (name, description) pairs.
-        note: text to show with the choices.
+        note: text to show below the selected choice.
     """
 
     GUARDED = True
@@ -85,13 +85,9 @@ class ChoicePanel(Panel[int]):
 
     def on_mount(self) -> None:
         width = max(len(name) for name, _ in self._choices)
-        self.offer(
-            [
-                Entry(((Span(f"{name:<{width}}", "strong"), Span(f"  {words}")),), str(index))
-                for index, (name, words) in enumerate(self._choices)
-            ]
-            + ([Entry(((Span(self._note, "dim"),),))] if self._note else [])
-        )
+        note = ((Span(self._note, "dim"),),) if self._note else ()
+        lines = [(Span(f"{name:<{width}}", "strong"), Span(f"  {words}")) for name, words in self._choices]
+        self.offer([Entry((line,), str(index), more=note) for index, line in enumerate(lines)])
 
     def action_take(self) -> None:
         """Dismiss the panel with the index of the selected choice."""

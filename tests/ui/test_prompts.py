@@ -58,6 +58,17 @@ async def test_only_y_accepts_an_unknown_host_key() -> None:
             assert question.answer is (answer or False)
 
 
+async def test_login_from_a_secret_is_accepted_or_declined():
+    prompter = ConsolePrompter()
+    async with console(ScriptedSession(healthy()), prompter=prompter) as (app, pilot):
+        for keys, answer in ((("enter",), True), (("j", "j", "enter"), False), (("escape",), False)):
+            question = Question(prompter, "confirm_login", "Secret db/root", "use --password-secret")
+            await shows(app, pilot, "Secret db/root", "use --password-secret")
+            await pilot.press(*keys)
+            await until(pilot, question.answered)
+            assert question.answer is answer
+
+
 async def test_choice_prompt_returns_the_selected_index() -> None:
     prompter = ConsolePrompter()
     several = [("prod/etcd", "StatefulSet, 3 of 3 ready"), ("kube-system/[b]x[/]", "static pods, etcd-cp1")]
