@@ -89,8 +89,12 @@ class Evidence:
     def _is_ahead(self, row: EndpointRow, data: StoredData) -> bool:
         """Return whether a node has data that cannot have come from the current leader."""
         now, leader = self.current, self._leader_disk
-        if now is None or data.cluster_id != now.cluster_id or row.member_id == now.member_id:
+        if now is None or row.member_id == now.member_id:
             return False
+        if data.cluster_id != now.cluster_id:
+            # A restore changes the IDs. Members that lose their disks later bootstrap with the original IDs.
+            is_newer = leader is not None and leader.start.predates(data.start)
+            return row.member_id in self.absent and not is_newer and not self._was_restored()
         has_same_start = leader is not None and 0 < leader.start.founded == data.start.founded
         if not has_same_start and self._was_restored():
             return False

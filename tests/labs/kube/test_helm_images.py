@@ -2,7 +2,7 @@
 
 import pytest
 
-from etcdtui.exit_codes import FAILED, USAGE
+from etcdtui.exit_codes import FAILED, INVALID
 from tests.labs.kube import images
 from tests.support.releases import BUILT
 
@@ -24,7 +24,7 @@ def test_unusable_image_stops_no_member_and_another_tag_can_be_named(helm):
     for words, code, text in (
         (("3.6.99", "db"), FAILED, f"cannot pull {repository}:3.6.99-r1"),
         ((new, "db", "--image", mislabeled), FAILED, f"contains etcd {old}, not {new}"),
-        ((new, "db", "--image", current), USAGE, f"not an image of etcd {new}"),
+        ((new, "db", "--image", current), INVALID, f"not an image of etcd {new}"),
     ):
         result = helm.cli("upgrade", *words, "--yes")
         print(result.stdout, result.stderr)

@@ -110,9 +110,10 @@ def test_quorum_is_recovered_from_the_undamaged_pod(helm, variant):
 
 
 @pytest.mark.long
-def test_pod_with_the_only_copy_is_not_restarted(helm):
+@pytest.mark.parametrize("variant", ["staying", "probing"])
+def test_pod_with_the_only_copy_is_not_restarted(helm, variant):
     """Two volumes are lost, and their pods found an empty cluster. The third pod's script would join it."""
-    helm.install("probing")
+    helm.install(variant)
     # With the original member IDs, the empty pods would notice that they have been bootstrapped before.
     helm.repair("restore", save_snapshot(helm), *OVERRIDE)
     keeper = PODS[2]
