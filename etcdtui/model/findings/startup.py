@@ -10,7 +10,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.findings.base import critical, names, warning
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.quorum import quorum_of, quorum_status
+from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 
 
@@ -31,7 +31,7 @@ class Failure:
 
 
 _REPLACE = ""
-_QUORUM_FIRST = "start the other members, or run `etcdtui recover-quorum` if too few have data. Then "
+_QUORUM_FIRST = "once the cluster has a quorum again, "
 _CORRECT = "correct the setting, then start the member"
 
 FAILURES = (
@@ -191,11 +191,13 @@ def _facts_are_complete(state: ClusterState, row: EndpointRow) -> bool:
     return facts.settings[row.name].is_verified and not facts.unchecked_lines({row.name})
 
 
-def _needs_recovery(state: ClusterState) -> bool:
-    """Return whether only a minority of the nodes has usable data, and so none returns the member list."""
-    known = [recognize(reported_reason(row)) for row in state.rows if row.node is not None]
-    usable = sum(failure is None or failure.check not in ("lost data", "damaged data") for failure in known)
-    return not state.members_known and state.leader_id is None and 0 < usable < quorum_of(len(known))
+def _only_survivor(state: ClusterState) -> str:
+    """Return the only node that may have usable data, if no endpoint has returned the member list."""
+    known = {row.node.name: recognize(reported_reason(row)) for row in state.rows if row.node is not None}
+    gone = ("lost data", "damaged data")
+    usable = [name for name, failure in known.items() if failure is None or failure.check not in gone]
+    is_lost = not state.members_known and state.leader_id is None
+    return usable[0] if is_lost and len(usable) == 1 < len(known) else ""
 
 
 def _remedies(state: ClusterState, row: EndpointRow, failure: Failure) -> Iterator[Remedy]:
@@ -204,8 +206,8 @@ def _remedies(state: ClusterState, row: EndpointRow, failure: Failure) -> Iterat
         yield Remedy("update-peer-urls", row.key, (("peer_urls", ",".join(node.peer_urls)),))
     if failure.manual == _REPLACE:
         yield Remedy("replace-member", row.key)
-        if _needs_recovery(state):
-            yield Remedy("recover-quorum", override=True)
+        if survivor := _only_survivor(state):
+            yield Remedy("recover-quorum", options=(("node", survivor),), override=True)
         if failure.check == "damaged data" and not quorum_status(state).has_quorum:
             yield Remedy("salvage", row.key)
         if len(state.nodes) == 1 and not quorum_status(state).has_quorum:

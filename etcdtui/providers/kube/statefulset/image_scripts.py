@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from etcdtui.errors import NodeError
+from etcdtui.errors import ExecTimedOut, NodeError
 from etcdtui.etcd.etcdctl import EtcdctlResult
 from etcdtui.model.cluster import RunState
+from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import Json
@@ -68,5 +69,13 @@ class ImageScripts:
         return self.read(self._client.state().etcd.image, _START_SCRIPTS)
 
     def run(self, pod: str, script: str, *args: str) -> EtcdctlResult:
-        """Run a shell script in a pod's etcd container. Raises ProviderError."""
-        return execute(self._client.container(pod), ["sh", "-c", script, "sh", *args], EXEC_TIMEOUT)
+        """Run a shell script in a pod's etcd container. Raises ProviderError; NodeError if the pod fails."""
+        try:
+            return execute(self._client.container(pod), ["sh", "-c", script, "sh", *args], EXEC_TIMEOUT)
+        except ExecTimedOut as error:
+            raise NodeError(error.message) from None
+        except ApiError as error:
+            # The container has just exited, or its kubelet is unreachable.
+            if error.status not in (400, 404, 500, 502, 503):
+                raise
+            raise NodeError(f"{pod}: {error.message}") from None
