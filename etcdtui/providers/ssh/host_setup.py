@@ -129,7 +129,10 @@ class Setup:
                 "from another host; otherwise cluster.yml creates a new CA and cuts off all clients"
             )
             for unit in units:
-                yield f"replace its member of the other cluster too, with a profile that has `unit: {unit}`"
+                yield (
+                    f"remove the member of {name} from the other cluster, with a profile that has "
+                    f"`unit: {unit}`; cluster.yml then adds it again"
+                )
             return
         login, address = self._host.connection.hop.host, urlsplit(self._node.peer_url).hostname
         line = f"{name} ansible_host={login} ip={address} etcd_member_name={self._member}"
