@@ -70,6 +70,10 @@ class NodeError(ProviderError):
     """An operation on one node was refused or failed. The message starts with the node's name."""
 
 
+class OptionNeeded(NodeError):
+    """A node needs an option that was not given. The console opens the action's form."""
+
+
 class AccessDenied(ProviderError):
     """The provider's account lacks a permission, so a retry will not help."""
 

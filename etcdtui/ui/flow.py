@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from etcdtui.errors import EtcdtuiError, UsageError
+from etcdtui.errors import EtcdtuiError, OptionNeeded, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.runtime.session import Session
@@ -109,8 +109,8 @@ class ActionFlow:
         has_form = any(field.in_form for field in action.fields)
 
         def failed(error: EtcdtuiError) -> None:
-            # Reopen the form for invalid values. Other errors cannot be corrected there.
-            if has_form and isinstance(error, UsageError):
+            # Reopen the form for invalid or missing values. Other errors cannot be corrected there.
+            if has_form and isinstance(error, UsageError | OptionNeeded):
                 self._ask(action, row, typed, str(error))
             else:
                 self._refused(error)

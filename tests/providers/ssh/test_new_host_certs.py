@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.errors import NodeError
+from etcdtui.errors import NodeError, OptionNeeded
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
 from etcdtui.providers.capabilities import NewNode
@@ -79,7 +79,7 @@ def test_unusable_file_is_refused(host_with, problem):
 
 def test_missing_files_are_named_without_the_ca_key(host_with):
     with pytest.raises(
-        NodeError, match=r"n4 lacks /pki/peer.pem, /pki/peer.key, and the CA key.*/key is not the key"
+        OptionNeeded, match=r"n4 lacks /pki/peer.pem, /pki/peer.key, and the CA key.*/key is not the key"
     ):
         host_with(CA.cert, ca_key=Authority().key).check()
 

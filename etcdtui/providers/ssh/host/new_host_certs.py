@@ -14,7 +14,7 @@ from cryptography import x509
 from cryptography.x509.oid import NameOID
 
 from etcdtui.config.remote import HostTls
-from etcdtui.errors import NodeError, os_errors
+from etcdtui.errors import NodeError, OptionNeeded, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.advertised import parse_ip
 from etcdtui.model.facts import Role
@@ -190,7 +190,7 @@ class NewHostCerts:
         names = ", ".join(dict.fromkeys(_hosts(self.node.peer_url, self.node.client_url)))
         tried = "".join(f"; {sanitize(str(key), 300)} is not the key of this CA" for key in self.local_keys)
         listed = sanitize(", ".join(self.missing), 1000)
-        raise NodeError(
+        raise OptionNeeded(
             f"{self.host.name} lacks {listed}, and the CA key was not found{tried}",
             f"put the files there, valid for {sanitize(names)}, or give the CA key with --ca-key FILE",
         )

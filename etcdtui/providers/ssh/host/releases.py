@@ -15,7 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path, PurePosixPath
 
-from etcdtui.errors import NodeError, ProviderError
+from etcdtui.errors import NodeError, OptionNeeded, ProviderError
 from etcdtui.model.bootstrap import HostsBootstrap, ReleasePlan
 from etcdtui.model.bootstrap import Source as ReleaseSource
 from etcdtui.model.text import sanitize, si_bytes
@@ -286,7 +286,7 @@ class Releases:
             tool, _, package = sanitize(folder.package, 100).partition(" ")
             is_older = version_key(version) < version_key(folder.current)
             example = shlex.quote(example_command(tool, package, sanitize(version), is_older=is_older))
-            raise NodeError(
+            raise OptionNeeded(
                 f"{subject} belongs to the package {package}",
                 f"give the command to run on each host, for example --install-command {example}",
             )
