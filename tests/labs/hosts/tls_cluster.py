@@ -27,7 +27,7 @@ class TlsCluster(LabCluster):
     def paths(self, machine):
         """Return the certificate and the key of each role."""
         name = machine.name
-        if self.layouts[name] == "static":
+        if self.layouts.get(name) == "static":
             stems = {"ca": "ca", "server": "server", "peer": "peer", "client": "healthcheck-client"}
             return {role: (f"{KUBEADM}/{stem}.crt", f"{KUBEADM}/{stem}.key") for role, stem in stems.items()}
         stems = {"ca": "ca", "server": f"member-{name}", "peer": f"member-{name}", "client": f"admin-{name}"}
