@@ -105,7 +105,7 @@ def test_quorum_is_recovered_from_the_undamaged_pod(helm, variant):
     for pod in PODS[:2]:
         wait_for_crash(helm, pod)
     assert "fix: etcdtui recover-quorum" in output_of(helm, "diagnose")
-    helm.repair("recover-quorum", *OVERRIDE)
+    helm.repair("recover-quorum", "--node", PODS[2], *OVERRIDE)
     helm.assert_manageable(3)
 
 

@@ -14,3 +14,4 @@ logLevel: info
 autoCompactionMode: ""
 autoCompactionRetention: ""
 extraEnvVars: []
+command: []

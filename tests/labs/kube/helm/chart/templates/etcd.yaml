@@ -60,6 +60,9 @@ spec:
       containers:
       - name: etcd
         image: {{ $image }}
+        {{- with .Values.command }}
+        command: {{ toJson . }}
+        {{- end }}
         securityContext: {runAsUser: 1001, runAsNonRoot: true, readOnlyRootFilesystem: {{ not $is8 }}}
         ports: [{name: client, containerPort: 2379}, {name: peer, containerPort: 2380}]
         env:
