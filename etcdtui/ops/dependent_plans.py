@@ -165,7 +165,8 @@ def _outage_warnings(plan: Plan, dependents: Sequence[Dependent]) -> Iterator[st
         for dependent in dependents
         if dependent.readiness is not Readiness.NOT_READY or dependent.is_new
     ]
-    if len(dependents) > len(working) == 1 and any(_stops(s) and _affected(s, working) for s in plan.steps):
+    is_last = len(dependents) > len(working) == 1 and not working[0].is_new
+    if is_last and any(_stops(s) and _affected(s, working) for s in plan.steps):
         yield f"warning: only {working[0].label} is ready, and this plan interrupts it"
     only = dependents[0]
     if len(dependents) == 1 and only.is_pod and any(_stops(s) and _starts(s) for s in plan.steps):

@@ -58,6 +58,7 @@ from etcdtui.runtime.readings import (
     current_revision,
     is_proxy_list,
     lost,
+    outnumbered_clusters,
     unsettled,
     wanted_urls,
 )
@@ -521,6 +522,9 @@ class Poller:
                 readings = {u: r for u, r in readings.items() if u not in known.proxies}
         live = [(u, r.answer) for u, r in readings.items() if r.answer is not None]
         live.sort(key=lambda x: (x[1].raft_applied_index or x[1].raft_index, x[1].is_leader), reverse=True)
+        # Indexes of different clusters cannot be compared, and `ClusterState.cluster_id` is the majority's.
+        others = outnumbered_clusters(readings.values())
+        live.sort(key=lambda x: x[1].cluster_id in others)
         refusing = [u for u, r in readings.items() if r.state is State.NOT_PERMITTED]
         error: EtcdtuiError = Unreachable(NO_ANSWER)
         for url in [*(url for url, _ in live), *refusing][:3]:

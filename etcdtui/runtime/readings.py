@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 import time
+from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
@@ -159,12 +160,20 @@ def before_3_4(readings: Iterable[Reading]) -> bool:
     return any(status.raft_applied_index is None for status in _answers(readings))
 
 
-def applied_last(readings: Iterable[Reading]) -> tuple[int, int]:
+def outnumbered_clusters(readings: Iterable[Reading]) -> set[int]:
+    """Return the cluster IDs that fewer endpoints report than another ID."""
+    counts = Counter(status.cluster_id for status in _answers(readings))
+    return {cluster for cluster, count in counts.items() if count < max(counts.values())}
+
+
+def applied_last(readings: Collection[Reading]) -> tuple[int, int]:
     """Return the highest raft term and applied index of the responding members, or zeros."""
+    others = outnumbered_clusters(readings)
     # etcd 3.3 reports only the committed index.
     applied = (
         (s.raft_term, s.raft_index if s.raft_applied_index is None else s.raft_applied_index)
         for s in _answers(readings)
+        if s.cluster_id not in others
     )
     return max(applied, default=(0, 0))
 

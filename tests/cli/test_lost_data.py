@@ -8,6 +8,7 @@ import os
 import shlex
 import shutil
 import signal
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -99,6 +100,23 @@ def staged(cli, version=CURRENT, options=(), seen=False):
         if seen:
             stage.run("wait demo")
         yield stage
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_running", [True, False])
+def test_only_copy_with_other_ids_is_protected_and_recovered(cli, is_running):
+    """After a restore, the token in the nodes' settings may not be the token of their data."""
+    with staged(cli) as stage:
+        stage.wipe("n2", "n3")
+        nodes = stage.provider._cluster
+        for name in ("n2", "n3"):
+            nodes.save(nodes.spec.changed(replace(nodes.node(name).spec, token="original")))
+        stage.start("n2", "n3")
+        assert stage.keys("n2") == stage.keys("n3") == 0
+        if not is_running:
+            stage.kill("n1")
+        assert "n1 has the only copy" in stage.run("replace-member n1 demo --yes --override demo", 3)
+        stage.fix("n1 has the only copy")
 
 
 @pytest.mark.slow

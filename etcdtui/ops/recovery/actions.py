@@ -14,6 +14,7 @@ from pathlib import Path
 
 from etcdtui.errors import NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
+from etcdtui.model.findings import startup
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.backups import save_snapshot, snapshots
@@ -271,15 +272,18 @@ def _best(pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str | None
     return pair[1].name if pair is not None and any(_data_rank(held, pair)) else None
 
 
-def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, bool]:
-    """Rank a node's data as an election would: raft term, raft index, then whether its member responds."""
+def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, int]:
+    """Rank a node's data as an election would: by raft term and index. The healthier member wins a tie."""
     row, node = pair
     status = row.reading.status if row is not None and row.is_voter and row.reading.answered else None
     if status is not None and status.raft_term:
         # A running member reports its commit index. Its log may have a few more entries.
-        return status.raft_term, status.raft_index, True
+        return status.raft_term, status.raft_index, 1
     data = held.get(node.name)
-    return (data.raft_term, data.raft_index, False) if data is not None else (0, 0, False)
+    if data is None or not (data.raft_term or data.raft_index):
+        return 0, 0, 0
+    failure = startup.recognize(node.detail)
+    return data.raft_term, data.raft_index, -1 if failure and failure.check == "damaged data" else 0
 
 
 def plan_recover_quorum(request: Request) -> Plan:
@@ -307,7 +311,14 @@ def plan_recover_quorum(request: Request) -> Plan:
     v2 = plan_transfer(request, [chosen[1].name], is_recovery=True)
     if isinstance(provider, HasOfflineTools):
         survivor = provider.check_force_new(chosen[1].name, request.plan_id)
-        plan = _force_new_cluster(request, pairs, chosen, survivor, lost, gone)
+        own = recovery_steps.held_clusters([chosen], {chosen[1].name: data} if data else {})
+        if own and request.state.cluster_id not in (None, *own):
+            # The other nodes have formed a cluster with other IDs, so its member list does not apply.
+            unlisted = tuple((None, node) for _, node in pairs)
+            plan = _force_new_cluster(request, unlisted, (None, chosen[1]), survivor, lost, gone)
+            plan = replace(plan, founds=plan.founds or own[0])
+        else:
+            plan = _force_new_cluster(request, pairs, chosen, survivor, lost, gone)
         move = recovery_steps.move_steps(provider, chosen, held.get(chosen[1].name))
         return v2.add_to(replace(plan, steps=(*plan.steps, *move), clusters=clusters))
     rebuild = _rebuild_from(request, pairs, chosen[1].name, gone)

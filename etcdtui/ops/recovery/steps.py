@@ -97,14 +97,17 @@ def absent_sentences(request: Request, survivor: str = "") -> tuple[str, ...]:
 
 def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData]:
     """Inspect the data of the nodes whose members do not respond. Unreadable nodes are omitted."""
-    silent = [node.name for row, node in pairs if row is None or not row.reading.answered]
-    return read_data(provider, silent)
+    answers = {node.name: row and row.reading.answer for row, node in pairs}
+    # With authentication and no leader, a status comes from the metrics, and has no cluster ID and term.
+    return read_data(
+        provider, [name for name, status in answers.items() if not (status and status.cluster_id)]
+    )
 
 
 def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tuple[int, ...]:
     """Return the IDs of all clusters that the nodes hold data for, from their status or from `held`."""
     answers = [row.reading.status for row, _ in pairs if row is not None and row.reading.answered]
-    running = {status.cluster_id for status in answers if status is not None}
+    running = {status.cluster_id for status in answers if status is not None and status.cluster_id}
     return tuple(sorted(running | {data.cluster_id for data in held.values() if not data.empty}))
 
 

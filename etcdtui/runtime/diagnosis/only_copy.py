@@ -80,6 +80,10 @@ class Evidence:
             if data is not None:
                 if data.has_writes and (self._is_ahead(row, data) or self._is_outvoted(data)):
                     keepers[name] = status.revision if status else data.latest_revision
+            elif status and now and status.member_id != row.member_id and row.member_id in self.absent:
+                # The node runs its member of the earlier cluster; see `_is_ahead`.
+                if status.revision > 1 and not status.leader and not self._was_restored():
+                    keepers[name] = status.revision
             elif status and now and status.cluster_id == now.cluster_id:
                 is_ahead = status.raft_index > now.raft_index and status.revision > now.revision
                 if is_ahead and not self._was_restored():

@@ -52,6 +52,14 @@ def test_survivor_with_the_highest_raft_index_is_proposed() -> None:
         actions.plan_recover_quorum(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))
 
 
+def test_undamaged_node_wins_a_tie():
+    (row, first), *others = pairs_of(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))
+    pairs = ((row, replace(first, detail="panic: page 4 already freed")), *others)
+    held = dict.fromkeys(("n1", "n2"), StoredData("/data", 1, 1, raft_term=2, raft_index=9))
+    assert actions._best(pairs, held) == "n2"
+    assert actions._best(pairs, {**held, "n2": replace(held["n2"], raft_index=8)}) == "n1"
+
+
 @pytest.mark.parametrize(("commits", "kept"), [(None, 7), (8, 8), (9, None)])
 def test_review_names_the_entries_that_the_recovery_drops(commits, kept):
     pairs = pairs_of(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))
