@@ -9,7 +9,7 @@ from tests.labs.hosts.kubespray import EVENTS_PORT, KubesprayCluster
 from tests.labs.hosts.tls_cluster import KUBESPRAY, Application, TlsCluster
 from tests.ops.certs.support import Authority, run
 
-pytestmark = [pytest.mark.long, pytest.mark.timeout(600)]
+pytestmark = pytest.mark.timeout(600)
 
 
 @pytest.fixture
@@ -43,6 +43,7 @@ def layout_of(machine):
     return machine.run("sh", "-ec", script).replace(machine.name, "HOST") + unit
 
 
+@pytest.mark.long
 def test_new_and_reinstalled_hosts_get_the_layout_of_their_siblings(hosts, kubespray, etcdtui):
     with Application(kubespray):
         assert "n4 ansible_host=10.213.1.14 ip=10.213.1.14 etcd_member_name=etcd4" in etcdtui("scale", "4")
@@ -77,6 +78,7 @@ def test_refused_or_failed_addition_leaves_no_learner(hosts, kubespray, etcdtui,
     assert members(kubespray) == [*before, "etcd4"]
 
 
+@pytest.mark.long
 def test_rotation_includes_the_events_cluster_and_all_copies(hosts, kubespray, etcdtui):
     hosts["n3"].run("systemctl", "stop", "etcd-events")
     assert "etcd3-events" in etcdtui("certs", "rotate-ca", code=3)
@@ -92,6 +94,7 @@ def test_rotation_includes_the_events_cluster_and_all_copies(hosts, kubespray, e
     assert kubespray.ca.cert not in files
 
 
+@pytest.mark.long
 def test_host_with_debians_package_gets_certificates(hosts, etcdtui):
     cluster, spare = TlsCluster(hosts, ["systemd"] * 3, Authority(), clients=False), hosts.spare
     cluster.up(before="sed -i /^ETCD_NAME=/d /etc/default/etcd")
