@@ -126,10 +126,22 @@ def _remove(args: Args, context: Context) -> str:
 
     Args: the member; ``halt``, whether to halt its node, whose scripts would add the member again.
     """
-    row = context.state().row_of_member(args["member"]) if args.get("halt") else None
+    if not args.get("halt"):
+        return _remove_member(args, context)
+    row = context.state().row_of_member(args["member"])
     # A voter that responds may be needed for the quorum of its own removal, so it is halted afterwards.
     if row is not None and not row.reading.answered:
         _halt(args, context)
+    result = _remove_member(args, context)
+    # A start script keeps running during the pod's grace period.
+    if row is not None and (again := find({"peer_urls": args["peer_urls"]}, context.fresh().members)):
+        successor = {**args, "member": again.id}
+        _require_quorum({**successor, "change": "remove"}, context)
+        result += f"; its script added it again; {_remove_member(successor, context)}"
+    return result
+
+
+def _remove_member(args: Args, context: Context) -> str:
     change = {**args, "change": "remove"}
     state = _stable_state(change, context)
     member, name = find(args, state.members), member_name_in(args, state)
