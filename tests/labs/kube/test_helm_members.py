@@ -81,8 +81,9 @@ def test_release_grows_and_shrinks(helm, variant):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("variant", VARIANTS)
+@pytest.mark.parametrize("variant", ["staying", "leaving"])
 def test_healthy_member_and_lost_volume_are_replaced(helm, variant):
+    """The scripts of the third variant replace a lost volume's member themselves."""
     helm.install(variant, 3)
     before = member_ids(helm)
     helm.do("replace-member", "db-etcd-1")
