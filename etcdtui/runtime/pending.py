@@ -9,7 +9,7 @@ from etcdtui.model.cluster import NO_ANSWER, ClusterState, Route, State
 from etcdtui.model.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.cross_checks import needs_comparison, quorum_in_doubt
-from etcdtui.runtime.readings import PollerState
+from etcdtui.runtime.readings import PollerState, outnumbered_clusters
 
 DISCOVERY_TIMEOUT = 30.0
 """Seconds after which etcdtui stops waiting. A login and a probe of a host can both time out before that."""
@@ -70,9 +70,11 @@ def _unfinished(state: ClusterState, known: PollerState, began: Mapping[str, flo
     direct = [row.reading for row in state.rows if row.reading.route is Route.DIRECT]
     can_ask = any(reading.answered or reading.state is State.NOT_PERMITTED for reading in direct)
     is_unread = state.members_error == NO_ANSWER or not (state.members_known or state.members_error)
-    if can_ask and (is_unread or known.members_pending):
-        work["the member list"] = "members"
     last_joined = max((reading.answering_since or 0 for reading in known.readings.values()), default=0)
+    # The first endpoint that answered may belong to another cluster than the majority.
+    is_doubtful = began.get("members", 0) < last_joined and outnumbered_clusters(known.readings.values())
+    if can_ask and (is_unread or is_doubtful or known.members_pending):
+        work["the member list"] = "members"
     if known.cross.quorum_read_at < last_joined and quorum_in_doubt(known):
         work["a linearizable read"] = "cross"
     if began.get("cross", 0) < last_joined and needs_comparison(known):

@@ -496,6 +496,8 @@ class Poller:
                     self._next_tick = min(self._next_tick, time.monotonic() + ELECTION_POLL_INTERVAL)
                 if new.answered != old.answered and self._known.members_known:
                     self._match_workers()
+                if new.answered != old.answered and outnumbered_clusters(self._known.readings.values()):
+                    self._wake_members(time.monotonic())
 
     def _refresh_members(self, status: EndpointStatus | None) -> None:
         """Reload the member list if it may have changed. Without a status, load it only if it is unknown."""
