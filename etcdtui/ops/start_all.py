@@ -41,7 +41,7 @@ def plan_start_all(request: Request) -> Plan:
     lost = [node for node in down if checks[node.name].problem and not checks[node.name].overridable]
     # Start the node with the newest data first.
     down = sorted((n for n in down if n not in lost), key=lambda n: _progress(checks[n.name]), reverse=True)
-    left = [f"{checks[node.name].problem}: it stays stopped; {checks[node.name].hint}" for node in lost]
+    left = [f"warning: {checks[n.name].problem}: it stays stopped; {checks[n.name].hint}" for n in lost]
     if not down:
         raise GuardRefused("; ".join(checks[node.name].problem for node in lost), checks[lost[0].name].hint)
     rows = [state.row_of_node(node.name) for node in down]

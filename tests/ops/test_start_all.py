@@ -121,7 +121,8 @@ def test_start_all_skips_nodes_that_lost_their_data() -> None:
     site = Disks(n1=empty, n2=empty, n3=disk(3, 100))
     plan = planned(ALL_DOWN, site)
     assert order(plan) == ["n3"]
-    assert [text.partition(":")[0] for text in plan.consequences[:3]] == [
+    assert all(text.startswith("warning: ") for text in plan.consequences[:2])
+    assert [text.removeprefix("warning: ").partition(":")[0] for text in plan.consequences[:3]] == [
         "n1 has lost its data", "n2 has lost its data", "too few members have data to form a quorum",
     ]  # fmt: skip
     plan = planned(ALL_DOWN, Disks(n1=empty, n2=disk(2, 100), n3=disk(3, 100)))
