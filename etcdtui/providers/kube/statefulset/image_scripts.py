@@ -11,7 +11,7 @@ from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import Json
-from etcdtui.providers.kube.statefulset.scripts import BITNAMI_SCRIPTS, code_of
+from etcdtui.providers.kube.statefulset.scripts import code_of
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
 
 EXEC_TIMEOUT = 30.0
@@ -23,7 +23,6 @@ for path in $*; do
 done
 """
 """Prints the scripts among the files that match the patterns. Binaries and credentials are skipped."""
-_START_SCRIPTS = (f"{BITNAMI_SCRIPTS}/libetcd.sh", f"{BITNAMI_SCRIPTS}/etcd/*.sh")
 
 
 def running_containers(state: StatefulSetState) -> dict[str, Json]:
@@ -63,10 +62,6 @@ class ImageScripts:
         if key not in self._cache:
             raise error
         return self._cache[key]
-
-    def start_scripts(self) -> str:
-        """Return Bitnami's scripts in the template's image; empty if it has none. Raises like `read`."""
-        return self.read(self._client.state().etcd.image, _START_SCRIPTS)
 
     def run(self, pod: str, script: str, *args: str) -> EtcdctlResult:
         """Run a shell script in a pod's etcd container. Raises ProviderError; NodeError if the pod fails."""

@@ -12,7 +12,13 @@ from etcdtui.model.settings.scripts import changed_script
 from etcdtui.model.settings.setting import variable_of
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.statefulset.field_owners import is_bootstrapped, managers_of
-from etcdtui.providers.kube.statefulset.resources import MANAGER, Json, command_of, container_of
+from etcdtui.providers.kube.statefulset.resources import (
+    DISASTER_RECOVERY,
+    MANAGER,
+    Json,
+    command_of,
+    container_of,
+)
 
 SAVED_STRATEGY = "etcdtui/update-strategy"
 """Annotation that records the original update strategy while it is replaced with ``OnDelete``."""
@@ -60,7 +66,7 @@ def without_join_settings(template: Json) -> Json:
     for name in JOIN_SETTINGS:
         command = changed_script(command, name, None)
     # Bitnami's disaster recovery acts only at startup too. Plans suspend it while they start pods.
-    ignored = (*map(variable_of, JOIN_SETTINGS), "ETCD_DISASTER_RECOVERY")
+    ignored = (*map(variable_of, JOIN_SETTINGS), DISASTER_RECOVERY)
     env = [entry for entry in etcd.get("env") or () if entry["name"] not in ignored]
     reduced = {**etcd, "command": command, "args": None, "env": env}
     containers = [reduced if entry == etcd else entry for entry in template["spec"]["containers"]]

@@ -40,9 +40,7 @@ mkdir -p -- "${2%/*}"; cp -- "$1" "$2.part"; chmod 755 "$2.part"
 sync "$2.part" 2>/dev/null || sync
 mv -nT -- "$2.part" "$2"
 """
-PACKAGE_HINT = (
-    "if the package has started an etcd that nobody uses, stop it and move member/ out of its data directory"
-)
+PACKAGE_HINT = "if the package has started an unused etcd, stop it and move member/ out of its data directory"
 
 
 def exists(host: EtcdHost, path: str) -> bool:
