@@ -41,7 +41,7 @@ def render(args: argparse.Namespace) -> str:
         hint = "such as snapshots: {to: s3://bucket/prod/, keep: 14, every: 6h}"
         raise UsageError(f"profile {profile.name}: snapshots.to is not an object storage URL", hint)
     if not isinstance(profile, KubeProfile | EndpointsProfile):
-        hint = "run `etcdtui record` as a service, see docs/backups.md"
+        hint = "run `etcdtui record` as a service, see docs/record.md"
         raise UsageError(f"profile {profile.name}: its members run on hosts, not in Kubernetes", hint)
     name = f"etcdtui-{re.sub(r'[^a-z0-9]+', '-', profile.name.lower()).strip('-')}"[:40].rstrip("-")
     static = isinstance(profile, KubeProfile) and profile.static_pods

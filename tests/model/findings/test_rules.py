@@ -43,7 +43,7 @@ def test_most_urgent_finding_comes_first() -> None:
 
 def test_documented_table_matches_the_rules() -> None:
     table = "".join(f"| [{r.name}]({r.link}) | {r.limit} | {r.cause} |\n" for r in RULES)
-    assert table in (ROOT / "docs" / "diagnosis.md").read_text(encoding="utf-8"), table
+    assert table in (ROOT / "docs" / "findings.md").read_text(encoding="utf-8"), table
 
 
 @pytest.mark.parametrize(
