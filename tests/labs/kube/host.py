@@ -3,6 +3,7 @@
 import contextlib
 import json
 import os
+import socket
 import subprocess
 from pathlib import Path
 
@@ -11,7 +12,7 @@ from tests.labs.kube.settings import Settings
 
 
 def make(s: Settings) -> None:
-    if not Path("/sys/class/net", s.bridge).exists():
+    if not _has_bridge(s):
         _ip("link", "add", s.bridge, "type", "bridge")
         octets = [int(x) for x in s.node_ip.split(".")]
         # Set a fixed MAC address. Otherwise it changes as ports are added and removed.
@@ -32,7 +33,7 @@ def make(s: Settings) -> None:
 def remove(s: Settings) -> None:
     for link in Path("/sys/class/net", s.bridge, "brif").glob("*"):
         _ip("link", "del", link.name, check=False)
-    if Path("/sys/class/net", s.bridge).exists():
+    if _has_bridge(s):
         _ip("link", "del", s.bridge)
     for root in _cgroup_mounts():
         for d, _, _ in os.walk(root / s.cgroup, topdown=False):
@@ -65,9 +66,14 @@ def left(s: Settings) -> list[str]:
         for m in Path("/proc/self/mounts").read_text().splitlines()
         if (m.split()[1] + "/").startswith(f"{s.state_dir}/")
     ]
-    out += [f"interface {s.bridge}"] if Path("/sys/class/net", s.bridge).exists() else []
+    out += [f"interface {s.bridge}"] if _has_bridge(s) else []
     out += [f"cgroup {r / s.cgroup}" for r in _cgroup_mounts() if (r / s.cgroup).exists()]
     return out
+
+
+def _has_bridge(s: Settings) -> bool:
+    # /sys/class/net shows the network namespace that mounted it, which may not be the current one.
+    return any(name == s.bridge for _, name in socket.if_nameindex())
 
 
 def _ip(*args: str, check: bool = True) -> None:
