@@ -38,7 +38,7 @@ def run(_root: Path, quick: bool) -> Iterator[Row]:
             with closing(BarePoll([provider.dial(url).target.address for url in provider.seeds()])) as bare:
                 figures = interleave(ours.poll, bare.poll, 5 if quick else 41, warm_up=True)
         yield Row("one poll of 3 pods", "etcd3 through the same port-forwards", "ms", 1.3, *figures)
-        samples = [_delete_pod(place, kubectl) for _ in range(1 if quick else 3)]
+        samples = [_delete_pod(place, kubectl) for _ in range(1 if quick else 5)]
         figures = medians(*map(list, zip(*samples, strict=True)))
         yield Row("a deleted pod is noticed", "`kubectl get pods --watch`", "ms", 1.3, *figures)
 

@@ -102,6 +102,14 @@ class HasNodes(Protocol):
 
 
 @runtime_checkable
+class WatchesNodes(Protocol):
+    """A provider that learns about the deletion of a node sooner than `HasNodes.nodes` can report it."""
+
+    def mark_terminating(self, nodes: tuple[Node, ...]) -> tuple[Node, ...]:
+        """Return earlier nodes with their descriptions updated. Must not block or take a lock."""
+
+
+@runtime_checkable
 class HasClusterIdentity(Protocol):
     """A provider that can distinguish clusters of the same name, even if no member is responding."""
 

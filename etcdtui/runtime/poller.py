@@ -36,6 +36,7 @@ from etcdtui.model.cluster import (
     ClusterState,
     DataLoss,
     EndpointStatus,
+    Node,
     Reading,
     RevisionHistory,
     Route,
@@ -43,7 +44,7 @@ from etcdtui.model.cluster import (
     with_revision,
 )
 from etcdtui.model.topology import join_rows, mark_unreachable
-from etcdtui.providers.base import HasClusterIdentity, HasFindings, HasNodes, Provider, Remote
+from etcdtui.providers.base import HasClusterIdentity, HasFindings, HasNodes, Provider, Remote, WatchesNodes
 from etcdtui.runtime import cross_checks
 from etcdtui.runtime.pending import Pending
 from etcdtui.runtime.readings import (
@@ -114,6 +115,7 @@ class Poller:
         self._note: Callable[[], str] = provider.note if isinstance(provider, HasFindings) else str
         self._place: Callable[[], str] = provider.place if isinstance(provider, HasClusterIdentity) else str
         self._remote = provider if isinstance(provider, Remote) else None
+        self._watcher = provider if isinstance(provider, WatchesNodes) else None
         self.refresh = refresh
         self.timeout = timeout
         self.paused = False
@@ -363,6 +365,8 @@ class Poller:
         """Wake all workers before the next tick, because a connection closed or a node changed."""
         with self._cv:
             if not self._closed and not self.paused:
+                if self._nodes() != self._known.nodes:
+                    self._due(time.monotonic())
                 self._wake_all()
 
     def _worker_done(self, worker: Worker) -> None:
@@ -611,9 +615,12 @@ class Poller:
 
     # -- the cluster state -----------------------------------------------------------------
 
+    def _nodes(self) -> tuple[Node, ...]:
+        return self._watcher.mark_terminating(self._known.nodes) if self._watcher else self._known.nodes
+
     def _state(self, late: set[str], waited: float) -> ClusterState:
         """Return the current state, with the results of `late` workers as unknown. Requires the lock."""
-        known = self._known
+        known, nodes = self._known, self._nodes()
         readings = dict(known.readings)
         for url in late & readings.keys():
             has_failed = readings[url].read_at and not (readings[url].answered or readings[url].pending)
@@ -623,7 +630,7 @@ class Poller:
             readings[url] = lost(readings[url], error, time.monotonic())
         for urls, route in ((known.proxies, Route.PROXY), (known.cross.clones, Route.CLONE)):
             readings |= {url: replace(readings[url], route=route) for url in urls & readings.keys()}
-        rows = join_rows(known.members, known.nodes, readings)
+        rows = join_rows(known.members, nodes, readings)
         confirmed = (
             known.cross.quorum_confirmed and "cross" not in late and cross_checks.quorum_in_doubt(known)
         )
@@ -642,7 +649,7 @@ class Poller:
             members_denied=known.members_denied,
             alarms=alarms,
             alarms_error=known.alarms_error,
-            nodes=known.nodes,
+            nodes=nodes,
             provider_error=known.provider_error or (NODES_TIMEOUT if "nodes" in late else ""),
             taken_at=time.monotonic(),
             wall_time=time.time(),

@@ -7,6 +7,7 @@ import re
 import threading
 import time
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -82,6 +83,8 @@ class KubeProviderBase(LoggedIn):
         self.failures: dict[str, tuple[str, str]] = {}
         """Maps a node to its last failed run and the failure reason from its log."""
         self._runs: dict[str, str] = {}
+        self._deleted_runs: dict[str, str] = {}
+        """By pod name, the last run whose deletion the watch has reported."""
         self._callbacks: list[Callable[[], None]] = []
         self._closed = False
         self.events = KubernetesEvents()
@@ -324,6 +327,15 @@ class KubeProviderBase(LoggedIn):
         if reader is not None:
             reader.close()
 
+    def mark_terminating(self, nodes: tuple[Node, ...]) -> tuple[Node, ...]:
+        """Show the deletion of a pod while the StatefulSet and its related objects are still being read."""
+        return tuple(
+            replace(node, brief="terminating", detail=f"terminating · {node.detail}")
+            if self._deleted_runs.get(node.name) == node.run != "" and "terminating" not in node.brief
+            else node
+            for node in nodes
+        )
+
     def _pod_changed(self, pod: str) -> None:
         """Close the port-forwards to a pod that was replaced or restarted, and run the callbacks."""
         reader = self._reader
@@ -331,6 +343,8 @@ class KubeProviderBase(LoggedIn):
             with contextlib.suppress(ProviderError):
                 pod_json = reader.pods().get(pod)
                 run = run_of(pod_json, self._state.etcd.container) if pod_json and self._state else ""
+                if pod_json and pod_json["metadata"].get("deletionTimestamp"):
+                    self._deleted_runs[pod] = run
                 if self._runs.get(pod, run) != run:
                     self._forwards.cut(pod)
                 self._runs[pod] = run
