@@ -23,6 +23,7 @@ from etcdtui.errors import UsageError
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import group_of
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.audit import sync_directory
 
 FORMAT = 1
 SUFFIX = ".keys"
@@ -108,6 +109,9 @@ def save(path: Path, origin: Origin, keys: Iterable[KeyValue]) -> int:
             ).rowcount
             database.commit()
         Path(name).replace(path)
+        # The commit has synced only the content. The directory may be new, too.
+        sync_directory(path.parent)
+        sync_directory(path.parent.parent)
     except sqlite3.Error as error:
         raise OSError(errno.EIO, str(error)) from None
     finally:

@@ -32,6 +32,13 @@ def test_random_keys_are_read_back_by_prefix(tmp_path, seed):
         assert read(path, prefix) == sorted(kv for kv in keys if kv.key.startswith(prefix))
 
 
+def test_directory_is_synced_once_the_file_has_its_name(tmp_path, monkeypatch):
+    path, synced = tmp_path / "deleted" / "a.keys", []
+    monkeypatch.setattr(os, "fsync", lambda descriptor: synced.append(os.listdir(descriptor)))  # noqa: PTH208
+    save(path, ORIGIN, [KEY])
+    assert ["a.keys"] in synced
+
+
 def test_file_is_private_and_recognized_by_content(tmp_path):
     path, other = tmp_path / "deleted" / "renamed", tmp_path / "other.keys"
     save(path, ORIGIN, [KEY])
