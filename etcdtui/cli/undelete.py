@@ -32,6 +32,7 @@ from etcdtui.ops.keys import to_bytes, to_text
 from etcdtui.ops.undelete.compare import Moment, Source, TracksRecreation, differences
 from etcdtui.ops.undelete.deletions import Deletion, before_terminating, deletion_json, format_time
 from etcdtui.ops.undelete.files import write_files
+from etcdtui.ops.undelete.key_map import KeyMap
 from etcdtui.ops.undelete.plan import discard, prepare
 from etcdtui.ops.undelete.review import Review
 from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
@@ -191,7 +192,7 @@ def _to_files(args: argparse.Namespace) -> int:
     return 0
 
 
-def _exported(scope: Scope, left_out: dict[bytes, tuple[str, Deletion]]) -> Iterator[KeyValue]:
+def _exported(scope: Scope, left_out: KeyMap[tuple[str, Deletion]]) -> Iterator[KeyValue]:
     """Yield the keys for ``--to-files``, and add the others to `left_out`."""
     then, now = scope.source.then, scope.catalog.now
     for kv in then.keys(scope.options.prefix):

@@ -14,7 +14,7 @@ import struct
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from functools import cache
+from functools import cache, lru_cache
 from pkgutil import get_data
 from typing import Any, NamedTuple
 
@@ -112,6 +112,8 @@ def _document(value: bytes) -> Any:
     return _cbor(value, len(CBOR), 0)[0] if value.startswith(CBOR) else read_json(value)
 
 
+# Each check of an undelete asks about the same value again.
+@lru_cache(maxsize=1)
 def identity(value: bytes) -> Identity | None:
     """Return the identity of the object in a value without decoding the rest; None if it cannot be read."""
     try:

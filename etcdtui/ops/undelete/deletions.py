@@ -16,6 +16,7 @@ from etcdtui.model.kubernetes.keys import NAMESPACES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import identity
 from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.compare import Source
+from etcdtui.ops.undelete.key_map import KeyMap
 from etcdtui.ops.undelete.objects import body_of, field, is_terminating, read_volume
 
 _NOT_YET = 1 << 62
@@ -43,30 +44,24 @@ _UNKNOWN = Deletion()
 
 
 class Group(NamedTuple):
-    """The keys of one deletion."""
+    """The summary of one deletion."""
 
     first: int
     last: int
     cause: bytes
     time: float | None
-    keys: list[bytes]
+    size: int
+    """The number of keys."""
 
 
-def group_deletions(deleted: Iterable[tuple[bytes, Deletion]]) -> list[Group]:
-    """Return keys grouped by deletion, the newest first. Keys with an unknown revision are the last group."""
-    members: dict[int, list[tuple[bytes, Deletion]]] = {}
-    for key, deletion in deleted:
-        members.setdefault(deletion.group, []).append((key, deletion))
-    return [
-        Group(
-            first,
-            max(deletion.revision for _, deletion in pairs),
-            max(deletion.cause for _, deletion in pairs),
-            min((deletion.time for _, deletion in pairs if deletion.time), default=None),
-            sorted(key for key, _ in pairs),
-        )
-        for first, pairs in sorted(members.items(), reverse=True)
-    ]
+def group_deletions(deletions: Iterable[Deletion]) -> list[Group]:
+    """Group the deletions of keys, the newest first. Keys with an unknown revision are the last group."""
+    groups: dict[int, Group] = {}
+    for revision, _, first, cause, time in deletions:
+        old = groups.get(first) or Group(first, 0, b"", None, 0)
+        earliest = min(filter(None, (old.time, time)), default=None)
+        groups[first] = Group(first, max(old.last, revision), max(old.cause, cause), earliest, old.size + 1)
+    return sorted(groups.values(), reverse=True)
 
 
 def format_time(at: float | None, pattern: str = "%Y-%m-%d %H:%M:%S") -> str:
@@ -104,16 +99,16 @@ class Deletions:
 
     def __init__(self, source: Source, catalog: Catalog) -> None:
         self._log, self._time_of, self._catalog = source.log, source.time_of, catalog
-        self._known: dict[bytes, Deletion] = {}
+        self._known = KeyMap[Deletion]()
         self._terminating: dict[tuple[bytes, int], int] = {}
 
     def of(self, key: bytes) -> Deletion:
         """Return the last deletion of a key."""
-        if key not in self._known:
+        if (deletion := self._known.get(key)) is None:
             # This entry ends the recursion if owners form a cycle.
             self._known[key] = _UNKNOWN
-            self._known[key] = self._read(key)
-        return self._known[key]
+            self._known[key] = deletion = self._read(key)
+        return deletion
 
     def of_container(self, key: bytes) -> Deletion:
         """Return the last deletion of a namespace or definition, even if it has not finished yet."""

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, islice
 from typing import Any
 
 from etcdtui.model.text import plural, sanitize
@@ -11,6 +12,7 @@ from etcdtui.ops.keys import to_text
 from etcdtui.ops.undelete import risks
 from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.deletions import Group, deletion_json, format_time, group_deletions
+from etcdtui.ops.undelete.key_map import KeyMap
 from etcdtui.ops.undelete.objects import kind_of
 from etcdtui.ops.undelete.selection import RECREATED, Selection
 
@@ -20,9 +22,14 @@ _MAX_GROUPS, _MAX_REASONS, _MAX_KINDS = 12, 20, 8
 _MIN_NAMES_PER_GROUP = 5
 
 
-def join_names(names: Sequence[str], limit: int = MAX_NAMES) -> str:
-    """Return names separated by commas, with a count for those beyond the limit."""
-    return ", ".join(names[:limit]) + (f" and {len(names) - limit} more" if len(names) > limit else "")
+def join_names(names: Sequence[str], limit: int = MAX_NAMES, total: int = 0) -> str:
+    """Return names separated by commas, with a count for those beyond the limit.
+
+    Args:
+        total: the number of all names, if `names` has only the first ones.
+    """
+    more = (total or len(names)) - limit
+    return ", ".join(names[:limit]) + (f" and {more} more" if more > 0 else "")
 
 
 def name_deletion(group: Group, catalog: Catalog) -> str:
@@ -39,7 +46,7 @@ class Review:
 
     def __init__(self, selection: Selection, catalog: Catalog) -> None:
         self._selection, self._catalog = selection, catalog
-        self._groups = group_deletions(selection.restored.items())
+        self._groups = group_deletions(deletion for _, deletion in selection.restored.pairs())
 
     def warnings(self) -> list[str]:
         """Return the risks, followed by the keys that are left out."""
@@ -47,22 +54,26 @@ class Review:
 
     def _risks(self) -> Iterator[str]:
         for risk in risks.ORDER:
-            details = sorted(self._selection.risks.get(risk, {}).items())
-            names = [self._catalog.describe(key) + (f" ({text})" if text else "") for key, text in details]
-            if names:
-                limit = len(names) if risk in risks.ALWAYS_LISTED else MAX_NAMES
-                yield f"RISK: {risk}: {join_names(names, limit)}"
+            if details := self._selection.risks.get(risk):
+                limit = len(details) if risk in risks.ALWAYS_LISTED else MAX_NAMES
+                shown = islice(details.pairs(), limit)
+                names = [self._catalog.describe(key) + (f" ({text})" if text else "") for key, text in shown]
+                yield f"RISK: {risk}: {join_names(names, limit, len(details))}"
 
     def _left_out(self) -> Iterator[str]:
-        selection, names = self._selection, dict[str, list[str]]()
-        for key, (reason, deletion) in sorted(selection.left_out.items()):
-            if reason != RECREATED:
+        selection, names, counts = self._selection, dict[str, list[str]](), Counter[str]()
+        for key, (reason, deletion) in selection.left_out.pairs():
+            if reason == RECREATED:
+                continue
+            label = f": {reason}"
+            if label not in counts and len(counts) >= _MAX_REASONS:
+                label = " for other reasons (-o json)"
+            counts[label] += 1
+            if counts[label] <= MAX_NAMES:
                 when = f" (revision {deletion.revision})" if deletion.revision else ""
-                names.setdefault(reason, []).append(self._catalog.describe(key) + when)
-        for reason, keys in list(names.items())[:_MAX_REASONS]:
-            yield f"left out: {plural(len(keys), 'key')}: {reason}: {join_names(keys)}"
-        if others := [name for keys in list(names.values())[_MAX_REASONS:] for name in keys]:
-            yield f"left out: {plural(len(others), 'key')} for other reasons (-o json): {join_names(others)}"
+                names.setdefault(label, []).append(self._catalog.describe(key) + when)
+        for label, count in counts.items():
+            yield f"left out: {plural(count, 'key')}{label}: {join_names(names[label], total=count)}"
         if selection.short_lived:
             count = plural(selection.short_lived, "short-lived object")
             yield f"left out: {count}, such as events and pods with an owner (--short-lived includes them)"
@@ -76,24 +87,34 @@ class Review:
         lines, count = list[str](), sum(bool(group.first) for group in self._groups)
         if count > 1:
             lines.append(f"{count} separate deletions are restored; choose with --since and --until REVISION")
-        runs = self._runs()
+        runs, all_keys = self._runs(), self._keys_by_group()
         limit = max(_MIN_NAMES_PER_GROUP, MAX_NAMES // max(1, len(runs)))
         indent = "  " if len(runs) > 1 else ""
         for run in runs:
-            keys = [key for group in run for key in group.keys]
+            keys = islice(all_keys, size := sum(group.size for group in run))
+            shown = list(islice(keys, limit))
             title = name_deletion(run[0], self._catalog)
             if len(run) > 1:
                 title = f"{len(run)} deletions in revisions {run[-1].first}-{max(g.last for g in run)}"
-            lines.append(f"{title}: {self._count_kinds(keys)}")
+            lines.append(f"{title}: {plural(size, 'key')}{self._count_kinds(chain(shown, keys))}")
             if with_keys:
-                lines += [indent + self._catalog.describe(key) for key in keys[:limit]]
-                lines += [f"{indent}and {len(keys) - limit} more"] * (len(keys) > limit)
+                lines += [indent + self._catalog.describe(key) for key in shown]
+                lines += [f"{indent}and {size - limit} more"] * (size > limit)
         if needed := sorted(self._selection.needed):
             names = join_names([self._catalog.describe(key) for key in needed])
             lines.append(f"included because they belong to the selected keys: {names}")
-        if with_keys and any(sum(len(group.keys) for group in run) > limit for run in runs):
+        if with_keys and any(sum(group.size for group in run) > limit for run in runs):
             lines.append("`etcdtui undelete --dry-run -o json` lists every key")
         return lines
+
+    def _keys_by_group(self) -> Iterator[bytes]:
+        """Return the restored keys in the order of their groups."""
+        if len(self._groups) == 1:
+            return iter(self._selection.restored)
+        ordered = KeyMap[None]()
+        for key, deletion in self._selection.restored.pairs():
+            ordered[(self._groups[0].first - deletion.group).to_bytes(8) + key] = None
+        return (key[8:] for key in ordered)
 
     def _runs(self) -> list[list[Group]]:
         """Join neighboring deletions until few enough are left. Large and distant ones stay separate."""
@@ -101,22 +122,22 @@ class Review:
 
         def importance(index: int) -> tuple[int, int]:
             newer, older = groups[index - 1], groups[index]
-            size = max(len(newer.keys), len(older.keys)) if older.first else len(self._selection.restored)
+            size = max(newer.size, older.size) if older.first else len(self._selection.restored)
             return size, newer.first - older.last
 
         starts = [0, *sorted(sorted(range(1, len(groups)), key=importance, reverse=True)[: _MAX_GROUPS - 1])]
         ends = [*starts[1:], len(groups)]
         return [groups[start:end] for start, end in zip(starts, ends, strict=True) if groups]
 
-    def _count_kinds(self, keys: Sequence[bytes]) -> str:
+    def _count_kinds(self, keys: Iterable[bytes]) -> str:
         kinds = Counter(kind_of(parts) for parts in map(self._catalog.parse_name, keys) if parts)
         counts = [f"{sanitize(kind)}: {count}" for kind, count in kinds.most_common()]
-        return plural(len(keys), "key") + (f" ({join_names(counts, _MAX_KINDS)})" if kinds else "")
+        return f" ({join_names(counts, _MAX_KINDS)})" if kinds else ""
 
     def to_json(self) -> dict[str, Any]:
         """Return every key, deletion and risk."""
         selection = self._selection
-        restored = {key: ("", deletion) for key, deletion in selection.restored.items()}
+        restored = {key: ("", deletion) for key, deletion in selection.restored.pairs()}
         return {
             "selection": [
                 {"key": to_text(key), "restore": not reason, "reason": reason or None, **deletion_json(how)}
@@ -127,13 +148,13 @@ class Review:
                     "first_revision": group.first or None,
                     "last_revision": group.last or None,
                     "cause": to_text(group.cause) or None,
-                    "keys": len(group.keys),
+                    "keys": group.size,
                 }
                 for group in self._groups
             ],
             "risks": [
                 {"risk": risk, "key": to_text(key), "detail": detail or None}
                 for risk in risks.ORDER
-                for key, detail in sorted(selection.risks.get(risk, {}).items())
+                for key, detail in selection.risks.get(risk, KeyMap()).pairs()
             ],
         }

@@ -19,6 +19,7 @@ from etcdtui.ops.undelete import objects, risks
 from etcdtui.ops.undelete.chosen import LAST_RANK, ChosenKey, ChosenKeys, Position, Requirement
 from etcdtui.ops.undelete.compare import Difference, LiveCluster, differences
 from etcdtui.ops.undelete.deletions import Deletion, before_terminating
+from etcdtui.ops.undelete.key_map import KeyMap
 from etcdtui.ops.undelete.objects import body_of, claims_prefix, read_volume, uid_of
 from etcdtui.ops.undelete.scope import Scope
 
@@ -36,14 +37,14 @@ EXPIRED = "their lease has expired (--leased restores them without a lease)"
 class Selection:
     """The result of a `Selector`."""
 
-    restored: dict[bytes, Deletion] = field(default_factory=dict)
+    restored: KeyMap[Deletion] = field(default_factory=KeyMap)
     needed: set[bytes] = field(default_factory=set)
     """Restored keys that the filter does not select, but that belong to selected ones."""
-    left_out: dict[bytes, tuple[str, Deletion]] = field(default_factory=dict)
+    left_out: KeyMap[tuple[str, Deletion]] = field(default_factory=KeyMap)
     """The reason for each key."""
     is_blocked: bool = False
     """Whether a key was left out because it cannot be restored, and not because of an option."""
-    risks: dict[str, dict[bytes, str]] = field(default_factory=dict)
+    risks: dict[str, KeyMap[str]] = field(default_factory=dict)
     """For each risk, the keys that have it, with a detail that may be empty."""
     changed: int = 0
     """Keys that have another value now, and keep it."""
@@ -80,8 +81,10 @@ class Selector:
     def __init__(self, scope: Scope, now: LiveCluster, chosen: ChosenKeys) -> None:
         self._scope, self._options, self._catalog = scope, scope.options, scope.catalog
         self._then, self._now, self._chosen = scope.source.then, now, chosen
-        self._candidates: dict[bytes, _Candidate | str | None] = {}
-        """A string is the reason why the key is blocked. None means that it is being resolved."""
+        self._candidates: dict[bytes, _Candidate | None] = {}
+        """The keys that are neither chosen nor blocked yet. None means that a key is being resolved."""
+        self._decided = KeyMap[tuple[Position, bool] | str]()
+        """The position and `may_be_collected` of a chosen key, or the reason why a key is blocked."""
         self._claims: list[tuple[bytes, str, bytes]] = []
         """Key, UID and volume key of each restored claim."""
         self._undecoded_volumes: dict[bytes, _Candidate] = {}
@@ -140,7 +143,7 @@ class Selector:
         self._result.is_blocked |= is_blocked
 
     def _add_risk(self, risk: str, key: bytes, detail: str = "") -> None:
-        self._result.risks.setdefault(risk, {})[key] = detail
+        self._result.risks.setdefault(risk, KeyMap())[key] = detail
 
     # -- choosing --------------------------------------------------------------------------
 
@@ -174,8 +177,8 @@ class Selector:
             is_missing = key not in result.restored and self._catalog.current(key) is None
             if is_missing and not self._options.excludes(key) and (companion := self._then.get(key)):
                 self._try_to_choose(companion, None, is_needed=True)
-        # All values together may not fit into memory.
-        candidate.kv, candidate.now = KeyValue(kv.key, b"", *kv[2:]), None
+        self._decided[kv.key] = candidate.position, candidate.may_be_collected
+        del self._candidates[kv.key]
 
     def _companions(self, kv: KeyValue, parts: KubernetesKey) -> Iterator[bytes]:
         """Yield the keys that come back with an object although they are written after it."""
@@ -206,16 +209,20 @@ class Selector:
 
     def _resolve(self, kv: KeyValue, now: KeyValue | None) -> _Candidate | None:
         """Return a key with everything it needs; None within a cycle of owners. Raises _BlockedError."""
+        decision = self._decided.get(kv.key)
+        if isinstance(decision, str):
+            raise _BlockedError(decision)
+        if decision is not None:
+            return _Candidate(kv, now, None, decision[0], may_be_collected=decision[1])
         if kv.key not in self._candidates:
             self._candidates[kv.key] = None
             try:
                 self._candidates[kv.key] = self._make_candidate(kv, now)
             except _BlockedError as error:
-                self._candidates[kv.key] = str(error)
-        candidate = self._candidates[kv.key]
-        if isinstance(candidate, str):
-            raise _BlockedError(candidate)
-        return candidate
+                self._decided[kv.key] = str(error)
+                del self._candidates[kv.key]
+                raise
+        return self._candidates[kv.key]
 
     def _make_candidate(self, kv: KeyValue, now: KeyValue | None) -> _Candidate:
         parts = self._catalog.parse(kv)

@@ -80,13 +80,14 @@ def test_flood_is_purged_and_restored(place, tmp_path, count, with_alarm):
         )
         print(f"{words[0]}: {time.monotonic() - began:.0f} s\n{result.stdout}{result.stderr}", flush=True)
         assert "Traceback" not in result.stderr
+        if words[0] in ("purge", "undelete"):
+            assert int(result.stdout.split("VmHWM:")[1].split()[0]) >> 10 < MAX_MEMORY_MB
         return result
 
     def purge():
         writer = "kubectl-client-side-apply,kubectl"
         result = run("purge", prefix, "--label", "app=runner", "--writer", writer, "--yes")
         assert result.returncode == 0
-        assert int(result.stdout.split("VmHWM:")[1].split()[0]) >> 10 < MAX_MEMORY_MB
         wait_until(lambda: listed() == 3, "kubectl lists only the other Secrets", 300, 1)
         assert place.get("secret")["items"] == sorted(kept, key=lambda item: item["metadata"]["name"])
 
