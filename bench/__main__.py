@@ -14,15 +14,30 @@ from unittest import mock
 
 import pytest
 
-from bench import console, keys, kube, purge, result, scale, snapshot, ssh, status, undelete
+from bench import (
+    console,
+    keys,
+    kube,
+    purge,
+    purge_writer,
+    result,
+    scale,
+    snapshot,
+    ssh,
+    status,
+    undelete,
+    undelete_memory,
+)
 from bench.measure import Row
 
 PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
     "status": ("Status and single commands", status.run),
     "console": ("Console", console.run),
     "undelete": ("Undelete and snapshots", undelete.run),
+    "undelete-memory": ("Undelete and snapshots", undelete_memory.run),
     "snapshot": ("Undelete and snapshots", snapshot.run),
     "purge": ("Purge", purge.run),
+    "purge-writer": ("Purge", purge_writer.run),
     "scale": ("Membership", scale.run),
     "keys": ("Key browser", keys.run),
     "ssh": ("SSH and Kubernetes", ssh.run),

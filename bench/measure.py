@@ -14,7 +14,7 @@ from etcdtui.etcd.rpc import generated
 from tests.support.tools import etcd as binary
 
 ETCDTUI = (sys.executable, "-m", "etcdtui")
-COMMAND_TIMEOUT = 300
+COMMAND_TIMEOUT = 1200
 LARGE_QUOTA = "--quota-backend-bytes=8000000000"
 IMPORT_ETCD3 = f"""
 import importlib.util, sys
@@ -30,6 +30,14 @@ clients = [etcd3.client(*url.removeprefix("http://").split(":")) for url in sys.
 
 With a current protobuf, etcd3 imports only in the slow pure-Python mode. That would favor etcdtui, so the
 peer gets etcdtui's loader for the message classes, and nothing else of etcdtui.
+"""
+_WITH_PEAK_MEMORY = """
+import re, sys
+from etcdtui.cli import main
+code = main()
+# ru_maxrss would start at the value of the parent process.
+print(re.search(r"VmHWM:\\s+(\\d+)", open("/proc/self/status").read())[1])
+sys.exit(code)
 """
 
 
@@ -85,6 +93,12 @@ def command(*argv: object, stdin: str = "", exit_codes: tuple[int, ...] = (0,)) 
     if done.returncode not in exit_codes:
         raise RuntimeError(f"{' '.join(words)[:200]}: exit code {done.returncode}: {done.stderr[-1000:]}")
     return done.stdout
+
+
+def peak_memory(*argv: object) -> tuple[str, float]:
+    """Run etcdtui; return its output and its peak memory in MB, without child processes."""
+    output = command(sys.executable, "-c", _WITH_PEAK_MEMORY, *argv)
+    return output, int(output.split()[-1]) * 1024 / 1e6
 
 
 def etcdctl(*urls: str) -> tuple[str, ...]:

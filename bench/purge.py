@@ -1,62 +1,63 @@
-"""A writer's latency while a prefix is deleted, compared with its latency before and afterwards.
+"""The duration of a purge without other writers. Every measurement gets a new member that syncs to disk.
 
-The writer sends puts at a fixed rate. Latency counts from the time at which a put was due, so a blocked
-member is not hidden by the puts that could not be sent. `etcdctl del` ends so soon that it has no meaningful
-p99, so the longest waits are compared. It saves nothing and checks nothing; the row shows both durations.
+Both sides save the keys durably, and then delete those that have not changed. The peer reads all keys with
+one request, shows no review and does not pause.
 """
 
 from __future__ import annotations
 
-import time
+import sys
+import tempfile
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from functools import partial
 from pathlib import Path
 
-from bench.measure import ETCDTUI, Row, command, etcdctl
+from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, seconds
 from etcdtui.etcd.rpc import dial
 from etcdtui.providers.endpoints import target
-from tests.support.etcd import running
+from tests.support.etcd import raise_alarm, running
 from tests.support.keys import QUICK, fill
 
-PUT_INTERVAL = 0.01
+SCRIPT = """
+import base64, json, os, subprocess, sys
+path, *etcdctl = sys.argv[1:]
+saved = subprocess.check_output([*etcdctl, "get", "/flood/", "--prefix", "-w", "json"])
+with open(path, "wb") as file:
+    file.write(saved)
+    file.flush()
+    os.fsync(file.fileno())
+quote = lambda text: json.dumps(base64.b64decode(text).decode())
+keys = [(quote(kv["key"]), kv["mod_revision"]) for kv in json.loads(saved)["kvs"]]
+for first in range(0, len(keys), 128):
+    batch = keys[first : first + 128]
+    compares = "".join(f'mod({key}) = "{revision}"\\n' for key, revision in batch)
+    deletes = "".join(f"del {key}\\n" for key, _ in batch)
+    subprocess.run([*etcdctl, "txn"], input=f"{compares}\\n{deletes}\\n\\n", text=True, check=True)
+"""
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
-    count, idle_seconds = (1000, 0.2) if quick else (50_000, 10.0)
-    # The member syncs to disk, as in production.
+    count, rounds = (1000, 1) if quick else (50_000, 3)
+    peer = "a script that saves the keys, then `etcdctl txn`, 128 keys each"
+    for alarm in ("", "NOSPACE"):
+        sides = (partial(_purge, root, count, alarm, with_etcdtui=is_ours) for is_ours in (True, False))
+        work = f"purge {count:,} keys" + (f" under a {alarm} alarm" if alarm else " without other writers")
+        yield Row(work, peer, "s", 1.5, *interleave(*sides, rounds))
+
+
+def _purge(root: Path, count: int, alarm: str, *, with_etcdtui: bool) -> float:
     with (
-        running(root / "etcd", 1, extra=QUICK[:1]) as cluster,
+        tempfile.TemporaryDirectory(dir=root) as directory,
+        running(Path(directory), 1, extra=QUICK[:1]) as cluster,
         closing(dial(target(url := cluster.urls[0]))) as api,
-        ThreadPoolExecutor(1) as pool,
     ):
-
-        def latencies_during(work: partial[object]) -> list[float]:
-            job, latencies, due = pool.submit(work), list[float](), time.perf_counter()
-            ended = list[float]()
-            job.add_done_callback(lambda _: ended.append(time.perf_counter()))
-            while not ended or due < ended[0]:
-                time.sleep(max(0.0, due - time.perf_counter()))
-                api.put(b"/writer", b"x" * 100, 30)
-                latencies.append((time.perf_counter() - due) * 1000)
-                due += PUT_INTERVAL
-            job.result()
-            return latencies
-
-        for prefix in (b"/ours", b"/peer"):
-            fill(cluster, ((b"%s/%07d" % (prefix, number), b"x" * 200) for number in range(count)))
-        latencies_during(partial(time.sleep, idle_seconds / 10))
-        idle = latencies_during(partial(time.sleep, idle_seconds))
-        ours = latencies_during(partial(command, *ETCDTUI, "purge", "/ours/", "--endpoints", url, "--yes"))
-        idle += latencies_during(partial(time.sleep, idle_seconds))
-        peer = latencies_during(partial(command, *etcdctl(url), "del", "--prefix", "/peer/"))
-        assert api.read_range(b"/", b"0", 30, count_only=True).count == 1
-    work = f"during a purge of {count:,} keys ({len(ours) * PUT_INTERVAL:.0f} s)"
-    yield Row(f"a writer's p99 {work}", "the writer alone", "ms", 2, 1, _p99(ours), _p99(idle))
-    name = f"`etcdctl del --prefix` ({len(peer) * PUT_INTERVAL:.1f} s)"
-    yield Row(f"a writer's longest wait {work}", name, "ms", 1, 1, max(ours), max(peer))
-
-
-def _p99(latencies: list[float]) -> float:
-    return sorted(latencies)[len(latencies) * 99 // 100]
+        fill(cluster, ((b"/flood/%07d" % number, b"x" * 200) for number in range(count)))
+        if alarm:
+            raise_alarm(url, api.status(30).member_id, alarm)
+        if with_etcdtui:
+            took = seconds(command, *ETCDTUI, "purge", "/flood/", "--endpoints", url, "--yes")
+        else:
+            took = seconds(command, sys.executable, "-c", SCRIPT, f"{directory}/saved", *etcdctl(url))
+        assert api.read_range(b"/flood/", b"/flood0", 30, count_only=True).count == 0
+        return took

@@ -9,12 +9,11 @@ from __future__ import annotations
 import os
 import shutil
 import subprocess
-import sys
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
-from bench.measure import ETCDTUI, LARGE_QUOTA, Row, command, etcdctl, interleave, seconds
+from bench.measure import ETCDTUI, LARGE_QUOTA, Row, command, etcdctl, interleave, peak_memory, seconds
 from etcdtui.etcd.rpc import dial
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import EtcdCluster, free_ports, running
@@ -24,14 +23,6 @@ from tests.support.tools import etcd as binary
 PREFIX, SECRETS = "/registry/secrets/", 1000
 POD = b"x" * 4000
 PODS_PER_TRANSACTION = 250
-WITH_PEAK_MEMORY = """
-import re, sys
-from etcdtui.cli import main
-code = main()
-# ru_maxrss would start at the value of the parent process.
-print(re.search(r"VmHWM:\\s+(\\d+)", open("/proc/self/status").read())[1])
-sys.exit(code)
-"""
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
@@ -85,11 +76,10 @@ def _grow(cluster: EtcdCluster, pods: int, size: int) -> int:
 def _read(file: Path) -> float:
     """Write the keys of the prefix to files; return the peak memory in MB, without child processes."""
     files = file.with_suffix(".files")
-    output = command(
-        sys.executable, "-c", WITH_PEAK_MEMORY, "undelete", PREFIX, "--from", file, "--to-files", files
-    )
+    shutil.rmtree(files, ignore_errors=True)
+    output, peak = peak_memory("undelete", PREFIX, "--from", file, "--to-files", files)
     assert output.startswith(f"{SECRETS} keys"), output
-    return int(output.split()[-1]) * 1024 / 1e6
+    return peak
 
 
 def _read_with_etcd(file: Path) -> float:

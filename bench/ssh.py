@@ -1,7 +1,8 @@
 """Creating a cluster over SSH, and reading its status. Three sshd processes on loopback act as the hosts.
 
 The peer works on all hosts in parallel, as etcdtui does. Both copy the same tarball to every host. etcdtui
-also checks ports, data directories, clocks and disks first.
+also checks ports, data directories, clocks and disks first. For the last row, a fourth sshd is the jump host,
+and only the link to it is slow.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ import os
 import shlex
 import signal
 import tarfile
+import tempfile
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -19,6 +21,7 @@ from pathlib import Path
 import yaml
 
 from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, seconds
+from bench.slow_link import slow_link
 from tests.support.etcd import free_ports
 from tests.support.sshd import USER, keygen, sshds
 from tests.support.tools import etcd as binary
@@ -26,10 +29,11 @@ from tests.support.tools import release
 
 HOSTS = range(3)
 HEALTH_TIMEOUT = 60
+ROUND_TRIP = 0.05
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
-    with sshds(root, len(HOSTS), home=root) as servers, _stopping_members(root):
+    with sshds(root, len(HOSTS) + 1, home=root) as servers, _stopping_members(root):
         tarball = root / f"etcd-v{release()}-linux-amd64.tar.gz"
         with tarfile.open(tarball, "w:gz", compresslevel=1) as tar:
             for tool in ("etcd", "etcdctl"):
@@ -42,23 +46,42 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             f"Host *\n HostName 127.0.0.1\n IdentityFile {key}\n UserKnownHostsFile {known}\n User {USER}\n"
             + "".join(f"Host h{n}\n Port {server.port}\n" for n, server in enumerate(servers))
         )
-        profile, urls = _write_profile(root / "ours", config, tarball)
+
+        def bootstrap() -> float:
+            with _stopping_members(directory := Path(tempfile.mkdtemp(dir=root))):
+                profile, _ = _write_profile(directory / "ours", config, tarball)
+                return seconds(command, *ETCDTUI, "bootstrap", *profile, "--yes")
+
         figures = interleave(
-            lambda: seconds(command, *ETCDTUI, "bootstrap", *profile, "--yes"),
-            lambda: _bootstrap_with_ssh(root / "script", config, tarball),
-            1,
+            bootstrap,
+            lambda: _bootstrap_with_ssh(Path(tempfile.mkdtemp(dir=root)), config, tarball),
+            1 if quick else 3,
         )
         yield Row("bootstrap 3 members over SSH", "`scp` and `ssh`, in parallel", "s", 2, *figures)
 
-        def status(n: int) -> None:
-            command("ssh", "-F", config, f"h{n}", *etcdctl(urls[n]), "endpoint", "status")
-
-        figures = interleave(
-            lambda: seconds(command, *ETCDTUI, "status", *profile),
-            lambda: seconds(_on_all_hosts, status),
-            1 if quick else 5,
-        )
+        profile, urls = _write_profile(root / "ours", config, tarball)
+        command(*ETCDTUI, "bootstrap", *profile, "--yes")
+        figures = _compare_status(profile, config, urls, quick)
         yield Row("`etcdtui status` of 3 SSH hosts", "`ssh HOST etcdctl`, in parallel", "s", 1, *figures)
+        with slow_link(servers[-1].port, ROUND_TRIP) as port:
+            jump = f"Host jump\n Port {port}\n HostKeyAlias [127.0.0.1]:{servers[-1].port}\n"
+            config.write_text(f"{config.read_text()}{jump}Host h*\n ProxyJump jump\n")
+            figures = _compare_status(profile, config, urls, quick)
+        work = f"the same behind a jump host, with {ROUND_TRIP * 1000:.0f} ms of round-trip time"
+        yield Row(work, "`ssh -J JUMP HOST etcdctl`, in parallel", "s", 1, *figures)
+
+
+def _compare_status(
+    profile: tuple[object, ...], config: Path, urls: list[str], quick: bool
+) -> tuple[int, float, float]:
+    def status(n: int) -> None:
+        command("ssh", "-F", config, f"h{n}", *etcdctl(urls[n]), "endpoint", "status")
+
+    return interleave(
+        lambda: seconds(command, *ETCDTUI, "status", *profile),
+        lambda: seconds(_on_all_hosts, status),
+        1 if quick else 5,
+    )
 
 
 def _on_all_hosts(call: Callable[[int], None]) -> None:
