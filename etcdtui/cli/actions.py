@@ -11,17 +11,19 @@ import shlex
 import signal
 import sys
 from collections.abc import Sequence
+from contextlib import closing, suppress
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from etcdtui import exit_codes
 from etcdtui.cli import bootstrap, command_signals
 from etcdtui.cli.action_arguments import options
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.follow_up import program, with_target
+from etcdtui.cli.plan_output import PlanLines
 from etcdtui.cli.planning import prepared
-from etcdtui.cli.printing import confirm, print_error, table
+from etcdtui.cli.printing import can_redraw, confirm, print_error, table
 from etcdtui.cli.results import print_json, print_outcome
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
@@ -36,6 +38,9 @@ from etcdtui.ops.engine.review import leading_warnings, summary
 from etcdtui.ops.engine.runner import Progress
 from etcdtui.ops.registry import follow_up
 from etcdtui.runtime.session import Session
+
+if TYPE_CHECKING:
+    from etcdtui.cli.live_output import LivePlan
 
 
 def act(args: argparse.Namespace) -> int:
@@ -161,11 +166,28 @@ def _refusals(args: argparse.Namespace, plan: Plan, verdicts: Sequence[Verdict])
     return [v for v in verdicts if not v.yields(override=override, accept_data_loss=args.accept_data_loss)]
 
 
+def _display(args: argparse.Namespace) -> PlanLines | LivePlan:
+    if args.verbose or args.output == "json" or not can_redraw(sys.stdout):
+        return PlanLines()
+    from etcdtui.cli.live_output import LivePlan
+
+    return LivePlan()
+
+
 def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details: Any) -> int:
-    stop = command_signals.OrderlyStop(plan)
-    show = ProgressLines(stop, silent=args.output == "json")
+    stop, display = command_signals.OrderlyStop(plan), _display(args)
+
+    def show(progress: Progress) -> None:
+        stop.follow(progress)
+        try:
+            if args.output != "json":
+                display.show(progress)
+        except OSError:
+            # stdout was closed. Stop after the current step instead of interrupting it.
+            stop.request(signal.SIGPIPE)
+
     try:
-        with command_signals.handling(stop.handle), command_signals.ignoring_suspend():
+        with command_signals.handling(stop.handle), command_signals.ignoring_suspend(), closing(display):
             result = session.execute(
                 plan,
                 override=args.override,
@@ -177,8 +199,9 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
         return _stopped(args, session, plan, stop, stopped)
     if result.outcome is Outcome.DONE and plan.steps and not result.steps_done:
         raise AlreadyDone(result.message)
-    result = dataclasses.replace(result, next_steps=tuple(_for_target(args, t) for t in result.next_steps))
-    if result.can_resume:
+    report = dataclasses.replace(result.summary, next_steps=_for_target(args, result.summary.next_steps))
+    result = dataclasses.replace(result, next_steps=_for_target(args, result.next_steps), summary=report)
+    if result.can_resume and isinstance(display, PlanLines):
         result = _with_resume_command(args, result)
     if args.output == "json":
         print_outcome(
@@ -189,28 +212,34 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
             steps_done=result.steps_done,
             overridable=result.overridable,
             next_steps=result.next_steps,
+            summary=dataclasses.asdict(report),
             **details,
         )
-    elif result.outcome is Outcome.DONE:
-        print(
-            f"done: {sanitize(result.message)}",
-            *(f"next: {task}" for task in result.next_steps),
-            sep="\n",
-        )
     if result.outcome is not Outcome.DONE:
-        print_error(f"{result.outcome.value}: {sanitize(result.message)}{_hint(result)}")
-        # The message already has the command that resumes the plan.
-        for task in result.next_steps[result.can_resume :]:
-            print_error(f"next: {task}")
+        _print_failure(result, is_brief=not isinstance(display, PlanLines))
+    if args.output != "json":
+        with suppress(OSError):
+            display.summarize(result)
     if result.outcome is Outcome.CANCELLED and stop.number:
         return exit_codes.after_signal(stop.number)
     return exit_codes.OF_OUTCOME[result.outcome]
 
 
-def _for_target(args: argparse.Namespace, task: str) -> str:
-    """Make the command in a task select the same cluster as the running command."""
-    target = "".join(f" {shlex.quote(word)}" for word in target_arguments(args))
-    return with_target(task).replace(" PROFILE`", f"{sanitize(target)}`")
+def _print_failure(result: Result, *, is_brief: bool) -> None:
+    """Print the cause to stderr. With `is_brief`, omit the completed steps and tasks, which are on screen."""
+    message = result.message
+    if is_brief:
+        message = re.sub(r"; (done before|to undo): [^;]*", "", message)
+    print_error(f"{result.outcome.value}: {sanitize(message)}{_hint(result)}")
+    # The message already has the command that resumes the plan.
+    for task in () if is_brief else result.next_steps[result.can_resume :]:
+        print_error(task if task.startswith("warning: ") else f"next: {task}")
+
+
+def _for_target(args: argparse.Namespace, tasks: Sequence[str], profile: str = "") -> tuple[str, ...]:
+    """Make the commands in tasks select the same cluster as the running command."""
+    target = sanitize("".join(f" {shlex.quote(word)}" for word in target_arguments(args, profile)))
+    return tuple(re.sub(" PROFILE(?=`| --)", lambda _: target, with_target(task)) for task in tasks)
 
 
 def _with_resume_command(args: argparse.Namespace, result: Result) -> Result:
@@ -239,39 +268,6 @@ def _stopped(
         print_outcome(outcome, text, plan=plan, state=session.state())
     print_error(f"{outcome}: {text}")
     return exit_codes.after_signal(stopped.number)
-
-
-_BAR = re.compile(r": \[[#-]{10}\] ")
-
-
-class ProgressLines:
-    """Prints the progress of a plan as human-readable lines."""
-
-    def __init__(self, stop: command_signals.OrderlyStop, *, silent: bool) -> None:
-        self._stop = stop
-        self._silent = silent
-        self._live = sys.stdout.isatty()
-        self._reported: set[tuple[int, str, str]] = set()
-        self._last = ""
-
-    def __call__(self, progress: Progress) -> None:
-        """Print new progress. If stdout is not a terminal, skip lines that differ only in their numbers."""
-        self._stop.follow(progress)
-        text = sanitize(progress.text)
-        line = f"[{progress.step_index + 1}/{progress.total}] {progress.phase.value}: {text}"
-        key = (progress.step_index, progress.phase.value, re.sub(r"[\d.]+", "", text))
-        if self._silent or line == self._last or (not self._live and key in self._reported):
-            return
-        # On a terminal, a progress bar replaces the previous one.
-        replaces = self._live and all(_BAR.search(shown) for shown in (line, self._last))
-        self._last = line
-        self._reported.add(key)
-        try:
-            print(f"\x1b[A\x1b[K{line}" if replaces else line, flush=True)
-        except OSError:
-            # stdout was closed. Stop after the current step instead of interrupting it.
-            self._silent = True
-            self._stop.request(signal.SIGPIPE)
 
 
 def _hint(result: Result) -> str:
@@ -385,4 +381,8 @@ def _reply(args: argparse.Namespace, given: dict[str, Any], stop: Stop, session:
     code = exit_codes.OF_OUTCOME[result.outcome]
     details = {"outcome": result.outcome.value, "steps": len(plan.steps), "steps_done": result.steps_done}
     text = "done" if result.outcome is Outcome.DONE else result.outcome.value
-    return Reply(code, f"{text}: {result.message}", details)
+    tasks = _for_target(args, result.summary.next_steps, session.profile)
+    report = dataclasses.asdict(dataclasses.replace(result.summary, next_steps=tasks))
+    return Reply(
+        code, f"{text}: {result.message}. {result.summary.sentence()}", {**details, "summary": report}
+    )

@@ -11,6 +11,8 @@ from collections.abc import Callable, Iterator
 from types import FrameType
 from typing import TYPE_CHECKING
 
+from etcdtui.cli.printing import can_redraw
+
 if TYPE_CHECKING:
     from etcdtui.ops.engine.cancelling import End
     from etcdtui.ops.engine.plan import Plan
@@ -130,7 +132,9 @@ class OrderlyStop:
         )
         # Do not use print(), because the signal may have interrupted another print().
         with contextlib.suppress(OSError, ValueError):
-            os.write(sys.stderr.fileno(), text.encode())
+            # On a terminal, the cursor may be at the end of the running step's line.
+            start = "\r\x1b[K" if can_redraw(sys.stderr) else ""
+            os.write(sys.stderr.fileno(), f"{start}{text}".encode())
 
     def request(self, number: int) -> None:
         """Cancel the plan."""

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import sys
 import unicodedata
-from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any, TextIO
 
 from etcdtui.cli.follow_up import with_target
 from etcdtui.errors import UsageError
@@ -14,6 +15,11 @@ from etcdtui.model.text import sanitize
 
 MAX_KEY_PADDING = 100
 """Maximum width of a column of keys. A key can be a megabyte long."""
+
+
+class Prompts:
+    guard: Callable[[], contextlib.AbstractContextManager[object]] = contextlib.nullcontext
+    """Entered during a prompt, so that a running plan does not draw over the question."""
 
 
 def width(text: str) -> int:
@@ -43,6 +49,11 @@ def table(titles: Sequence[str], rows: Iterable[Sequence[str]], *, max_padding: 
 
     body = [draw(line) for line in lines[1:]]
     return "\n".join([frame, draw(lines[0]), frame, *body, *([frame] if body else [])])
+
+
+def can_redraw(stream: TextIO) -> bool:
+    """Return whether a stream is a terminal on which a line can be replaced."""
+    return stream.isatty() and os.environ.get("TERM") not in ("dumb", "unknown")
 
 
 def print_error(text: str) -> None:

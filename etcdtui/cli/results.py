@@ -77,6 +77,7 @@ def print_outcome(
         "steps_done": steps_done,
         "overridable": overridable,
         "next_steps": [],
+        "summary": None,
         **_ids_as_text(more, ids),
     }
     print_json(value)

@@ -7,13 +7,14 @@ import re
 import sys
 import time
 from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
 from fnmatch import fnmatchcase
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import select
-from etcdtui.cli.printing import confirm, table
+from etcdtui.cli.printing import can_redraw, confirm, table
 from etcdtui.cli.results import Output, print_json, print_outcome
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import by_name, choose_several, read_config
@@ -51,7 +52,7 @@ def save(args: argparse.Namespace) -> int:
             raise UsageError("--file cannot be used with several clusters", "use --directory")
         return run_on_each(profiles, args, partial(_reply, args, config))
     with opened(args, config) as session:
-        saved = _save(args, config, session, _progress_printer)
+        saved = _save(args, config, session, has_bar=can_redraw(sys.stderr))
     if as_etcdctl:
         print(f"Snapshot saved at {args.file}")
         if (version := minor_version(saved.version)) >= (3, 6):
@@ -82,12 +83,7 @@ class _Saved(NamedTuple):
     """The fields of the JSON output."""
 
 
-def _save(
-    args: argparse.Namespace,
-    config: Config,
-    session: Session,
-    progress: Callable[[int], Callable[[int], None]],
-) -> _Saved:
+def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar: bool = False) -> _Saved:
     """Save one cluster. Flags override the profile's ``snapshots`` settings."""
     profile = session.profile
     settings = config.profiles[profile].snapshots if profile in config.profiles else Snapshots()
@@ -105,16 +101,17 @@ def _save(
     file = Path(args.file).expanduser().absolute() if args.file else None
     location = file.parent if file else args.to or args.directory or settings.to or directory_for(profile)
     api = session.reader(row.endpoint)
-    saved = save_snapshot.save(
-        api,
-        state,
-        row,
-        SnapshotStore.at(location),
-        progress(save_snapshot.status_of(row).db_size),
-        cluster=profile,
-        name=file.name if file else "",
-        recipient=recipient,
-    )
+    with _progress(save_snapshot.status_of(row).db_size, is_shown=has_bar) as progress:
+        saved = save_snapshot.save(
+            api,
+            state,
+            row,
+            SnapshotStore.at(location),
+            progress,
+            cluster=profile,
+            name=file.name if file else "",
+            recipient=recipient,
+        )
     if warning := save_snapshot.v2_warning(api, row):
         print(f"{sanitize(profile)}: {warning}", file=sys.stderr)
     behind = save_snapshot.revisions_behind(state, row, saved.status.revision)
@@ -126,7 +123,7 @@ def _save(
 def _reply(args: argparse.Namespace, config: Config, session: Session) -> Reply:
     from etcdtui.cli.fleet import Reply
 
-    saved = _save(args, config, session, lambda _expected: lambda _size: None)
+    saved = _save(args, config, session)
     return Reply(0, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
 
 
@@ -148,16 +145,12 @@ def _wait_for_quorum(session: Session, *, allow_stale: bool) -> ClusterState:
     return retry_during_transition(require_quorum, session)
 
 
-def _progress_printer(expected: int) -> Callable[[int], None]:
-    last = 0.0
+def _progress(expected: int, *, is_shown: bool) -> AbstractContextManager[Callable[[int], None]]:
+    if not is_shown:
+        return nullcontext(lambda _size: None)
+    from etcdtui.cli.live_output import transfer_bar
 
-    def progress(size: int) -> None:
-        nonlocal last
-        if sys.stderr.isatty() and time.monotonic() - last > 0.5:
-            last = time.monotonic()
-            print(f"\r{si_bytes(size)} of about {si_bytes(expected)} ", end="", file=sys.stderr, flush=True)
-
-    return progress
+    return transfer_bar("saving the snapshot", expected)
 
 
 def list_snapshots(args: argparse.Namespace) -> int:

@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from etcdtui.cli.follow_up import FollowUp
-from etcdtui.cli.printing import print_error
+from etcdtui.cli.printing import Prompts, print_error
 from etcdtui.config import profiles
 from etcdtui.config.etcdctl_environment import EtcdctlEnvironment, etcdctl_environment
 from etcdtui.config.load import find_file, load
@@ -376,7 +376,7 @@ class TerminalPrompter:
         self._lock = threading.Lock()
 
     def ask_secret(self, prompt: str) -> str | None:
-        with self._lock:
+        with self._lock, Prompts.guard():
             try:
                 return getpass.getpass(sanitize(prompt))
             except (EOFError, OSError):
@@ -384,7 +384,7 @@ class TerminalPrompter:
 
     def confirm_host_key(self, host: str, fingerprint: str) -> bool:
         """Show the fingerprint; accept the key only if the answer is ``yes``."""
-        with self._lock:
+        with self._lock, Prompts.guard():
             print(
                 f"Unknown host key for {sanitize(host)}:\n{sanitize(fingerprint)}\n"
                 "Accept it and add it to known_hosts? [yes/no] ",
@@ -395,7 +395,7 @@ class TerminalPrompter:
             return sys.stdin.readline().strip().lower() == "yes"
 
     def confirm_login(self, source: str, hint: str) -> bool:
-        with self._lock:
+        with self._lock, Prompts.guard():
             question = f"Log in as root with the password in {sanitize(source)}? [y/N] "
             print(
                 f"etcd requires a login. In scripts, {sanitize(hint)}.\n{question}",

@@ -36,6 +36,7 @@ from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import check_resumed
+from etcdtui.ops.summary import summarize
 from etcdtui.providers.base import StartStop, reach_hint
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.open_cluster import OpenCluster
@@ -257,7 +258,7 @@ class ActionService:
         cancel: threading.Event | None = None,
     ) -> Result:
         """Run a reviewed plan. Blocks until it finishes."""
-        session = self._session
+        session, before = self._session, self._session.state()
         overridden = " (safety check overridden)" if override or accept_data_loss else ""
         session.note(Severity.OK, f"{plan.title}: started{overridden}")
         result = self._run(plan, override, progress, cancel, accept_data_loss=accept_data_loss)
@@ -281,8 +282,10 @@ class ActionService:
             result = replace(result, can_resume=self._can_resume(plan))
         severity = _SEVERITY.get(result.outcome, Severity.CRITICAL)
         session.note(severity, f"{plan.title}: {result.outcome.value}: {result.message}")
+        # The runner has just polled the cluster, unless a step has ended without an answer.
+        after = session.fresh() if result.outcome is Outcome.UNKNOWN else session.state()
         session.refresh_now()
-        return result
+        return replace(result, summary=summarize(result, before, after))
 
     def _can_resume(self, plan: Plan) -> bool:
         state = self._session.state()
@@ -367,7 +370,8 @@ class ActionService:
             if undo_result.outcome is Outcome.DONE
             else f"{undo.title}: {undo_result.message}"
         )
-        return replace(result, message=f"{result.message}; {ending}")
+        rollback = ending if undo_result.outcome is Outcome.DONE else "the undo failed too"
+        return replace(result, message=f"{result.message}; {ending}", rollback=rollback)
 
     def _remove_learner(
         self, plan: Plan, result: Result, progress: Callable[[runner.Progress], None] | None
@@ -377,10 +381,12 @@ class ActionService:
             undo = self.undo(next(own for own in self.interrupted() if own.id == plan.id))
             if removal := learner_removal(undo, self._session.fresh()):
                 undone = self._run(removal, None, progress)
-                ending = "the learner was removed again: fix the cause, then run `etcdtui add-member`"
+                rollback = "the learner was removed again"
+                ending = f"{rollback}: fix the cause, then run `etcdtui add-member`"
                 if undone.outcome is not Outcome.DONE:
-                    ending = f"{removal.title}: {undone.message}"
-                return replace(result, message=f"{result.message.partition('; to undo: ')[0]}; {ending}")
+                    rollback, ending = "the undo failed too", f"{removal.title}: {undone.message}"
+                message = f"{result.message.partition('; to undo: ')[0]}; {ending}"
+                return replace(result, message=message, rollback=rollback)
         return result
 
     # -- interrupted operations ------------------------------------------------------------

@@ -94,7 +94,7 @@ def _wait(condition, what, findings):
 
 
 def run_in_terminal(cli, line):
-    """Run a command line in a shell on a terminal, and answer its confirmation with yes."""
+    """Run a shell command on a terminal, answer its confirmation with yes, and return its output."""
     master, slave = pty.openpty()
     env = cli.environ(PATH=f"{Path(sys.executable).parent}{os.pathsep}{cli.environ()['PATH']}")
     output = b""
@@ -108,3 +108,4 @@ def run_in_terminal(cli, line):
                     os.write(master, b"y\n")
     os.close(master)
     assert shell.returncode == 0, f"{line}\n{output.decode(errors='replace')}"
+    return output.decode(errors="replace")

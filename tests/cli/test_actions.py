@@ -71,7 +71,10 @@ def test_kill_the_leader_then_restart_and_start(demo: Cli) -> None:
     first = leader(demo)
     killed = demo("kill", first, "demo", "--yes")
     assert killed.returncode == 0, killed.stderr
-    assert killed.stdout.splitlines()[-1].startswith("done: ")
+    done, summary, task = killed.stdout.splitlines()[-3:]
+    assert done.startswith("done: ")
+    assert summary.startswith(f"summary: Killed {first}. 2 of 3 voters ") and f"leader {first}" not in summary
+    assert task == f"next: to start again, run `etcdtui start {first} demo`"
     assert states(demo)[first] == "down"
     assert leader(demo) != first
     assert demo("start", first, "demo", "--yes").returncode == 0

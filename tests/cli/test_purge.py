@@ -321,7 +321,7 @@ def test_purge_works_under_nospace(tmp_path, cli, version):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("answer", "outcome"), [("y", "free-space was skipped"), ("prod", "a write was acknowledged")]
+    ("answer", "outcome"), [("y", "free-space was skipped"), ("prod", "Freed space on prod.")]
 )
 def test_terminal_offers_free_space_with_its_own_override(api, run, cli, answer, outcome):
     flood(api)

@@ -199,6 +199,24 @@ class Outcome(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
+class Summary:
+    """The report at the end of a plan. All texts are safe to print on a terminal."""
+
+    changed: str = ""
+    """A sentence about what the plan has changed, or where it has stopped."""
+    cluster: str = ""
+    """Sentences about the cluster's state afterwards; empty if the plan has removed the cluster."""
+    details: tuple[str, ...] = ()
+    """The results of steps that have paths or figures."""
+    warnings: tuple[str, ...] = ()
+    next_steps: tuple[str, ...] = ()
+    """Tasks for the operator. In their commands, ``PROFILE`` stands for the cluster's arguments."""
+
+    def sentence(self) -> str:
+        return f"{self.changed} {self.cluster}".strip()
+
+
+@dataclass(frozen=True, slots=True)
 class Result:
     plan: Plan
     outcome: Outcome
@@ -213,6 +231,12 @@ class Result:
     """The tasks that are left to the operator, safe to print on a terminal."""
     can_resume: bool = False
     """Whether the plan has stopped midway, and resuming can finish it."""
+    step_results: tuple[str, ...] = ()
+    """The result of each completed step."""
+    rollback: str = ""
+    """Describes the automatic undo after a failure; empty if there was none."""
+    summary: Summary = Summary()
+    """Set by `ActionService.execute`."""
 
 
 FORMAT = 2

@@ -9,7 +9,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from etcdtui.config.profiles import ChangeLock
@@ -108,6 +108,12 @@ class Progress:
 
     end: End = FIRST
     """The point at which the plan would stop if it were cancelled now."""
+    title: str = ""
+    """The title of the current step."""
+    plan_title: str = ""
+    """Changes when a failed plan is undone automatically."""
+    is_routine: bool = False
+    """Whether the text only announces the guards or repeats the step's call."""
 
 
 class _PlanStopped(Exception):
@@ -162,7 +168,8 @@ def run(
             stop = cancel or threading.Event()
             run = _Run(plan, context, log, override, progress, stop, executors, accept_data_loss, check_data)
             result = run.all(None if only_reads(plan.steps) else lock)
-            return log.end(replace(result, next_steps=(*result.next_steps, *run.owner_tasks)))
+            tasks = (*result.next_steps, *run.owner_tasks)
+            return log.end(replace(result, next_steps=tasks, step_results=tuple(run.results)))
     except GuardRefused as error:
         return Result(plan, Outcome.REFUSED, str(error))
 
@@ -200,6 +207,7 @@ class _Run:
     index: int = 0
     has_begun: bool = False
     owner_tasks: tuple[str, ...] = ()
+    results: list[str] = field(default_factory=list)
 
     def __post_init__(self) -> None:
         self.state = self.context.state()
@@ -207,7 +215,6 @@ class _Run:
 
     def all(self, lock: ChangeLock | None) -> Result:
         """Execute the steps in order until all are done or one stops the plan."""
-        results: list[str] = []
         try:
             self._check_override()
             self.log.write(Phase.PLAN, before=self.state)
@@ -217,9 +224,9 @@ class _Run:
                     for index in range(len(self.plan.steps)):
                         self.index = index
                         # Reread the step, because an earlier step may have filled in a member ID.
-                        results.append(self._step(self.plan.steps[index]))
+                        self.results.append(self._step(self.plan.steps[index]))
                 finally:
-                    self._end_plan(is_done=len(results) == len(self.plan.steps))
+                    self._end_plan(is_done=len(self.results) == len(self.plan.steps))
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
             return Result(self.plan, Outcome.REFUSED, str(error), overridable=error.overridable)
@@ -236,7 +243,7 @@ class _Run:
             text = f"stopped before step {self.index + 1} of {len(self.plan.steps)}: {error}"
             text += self._completed_before()
             return Result(self.plan, Outcome.FAILED, text + self._stopped_now(text), self.index)
-        return _success(self.plan, results)
+        return _success(self.plan, self.results)
 
     def _end_plan(self, *, is_done: bool) -> None:
         """Let the provider revert its temporary changes. A failure does not change the plan's outcome."""
@@ -297,7 +304,7 @@ class _Run:
     def _guard(self, step: Step) -> None:
         """Evaluate the guards until they pass, the retry time runs out, or the operator overrides them."""
         deadline = time.monotonic() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
-        self._report(StepPhase.GUARD, "reading the cluster")
+        self._report(StepPhase.GUARD, "reading the cluster", is_routine=True)
         while refused := self._refused(step):
             is_decided = self.override is not None or all(verdict.loses_data for verdict in refused)
             can_retry = not is_decided and guards.is_in_transition(self.state)
@@ -359,7 +366,7 @@ class _Run:
 
     def _run_step(self, step: Step) -> tuple[Outcome, str]:
         """Execute a step and its verification, and return the outcome and a message."""
-        self._report(StepPhase.RUN, step.call)
+        self._report(StepPhase.RUN, step.call, is_routine=True)
         try:
             with (
                 extended_timeouts(),
@@ -475,7 +482,8 @@ class _Run:
         undo = [step.title for step in undos if step is not None and step.title not in done]
         return f"{text}; to undo: {', '.join(undo)}" if undo else text
 
-    def _report(self, phase: StepPhase, text: str) -> None:
+    def _report(self, phase: StepPhase, text: str, *, is_routine: bool = False) -> None:
         if self.progress is not None:
             end = end_if_cancelled(self.plan, self.index + (phase is not StepPhase.GUARD), self.idle)
-            self.progress(Progress(self.index, len(self.plan.steps), phase, text, end))
+            titles = self.plan.steps[self.index].title, self.plan.title
+            self.progress(Progress(self.index, len(self.plan.steps), phase, text, end, *titles, is_routine))
