@@ -9,7 +9,7 @@ from etcdtui.ops import reconfigure
 from etcdtui.ops.dependent_plans import retires_node, started_nodes
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
-from etcdtui.providers.owned import ADVICE_FOLLOWS, HasOwner
+from etcdtui.providers.owned import ADVICE_FOLLOWS, HELM_ADVICE, HasOwner
 
 
 def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
@@ -23,4 +23,5 @@ def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> 
         return plan
     lines = provider.revert_warnings(added, removed, versions[-1] if versions else "")
     warnings = [line for line in lines if line != ADVICE_FOLLOWS]
-    return replace(plan, consequences=(*warnings, *plan.consequences, *([ADVICE_FOLLOWS] if lines else ())))
+    others = [line for line in plan.consequences if not (warnings and line.endswith(HELM_ADVICE))]
+    return replace(plan, consequences=(*warnings, *others, *([ADVICE_FOLLOWS] if lines else ())))

@@ -7,6 +7,8 @@ from typing import Protocol, runtime_checkable
 
 ADVICE_FOLLOWS = "the result shows how to keep the change"
 """The line in `Plan.consequences` that makes the runner call `HasOwner.tasks_to_keep`."""
+HELM_ADVICE = "change its values too, or the next `helm upgrade` reverts the change"
+"""The end of the general warning about Helm, which a specific one replaces."""
 
 
 @runtime_checkable

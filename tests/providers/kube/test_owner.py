@@ -4,18 +4,24 @@ import base64
 import gzip
 import json
 import random
+from unittest.mock import create_autospec
 
 import pytest
 import yaml
 
+from etcdtui.model.cluster import ClusterState
+from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.owner_plans import with_owner_warnings
 from etcdtui.providers.kube.statefulset.helm_release import parse_release
 from etcdtui.providers.kube.statefulset.helm_values import values_to_keep
+from etcdtui.providers.kube.statefulset.owners import owners_of
 from etcdtui.providers.kube.statefulset.password_secret import root_password_sources
 from etcdtui.providers.kube.statefulset.update_strategy import (
     suspended_strategy,
     with_on_delete,
     without_join_settings,
 )
+from etcdtui.providers.owned import ADVICE_FOLLOWS, HasOwner
 
 CHART = {"ETCD_ON_K8S": "yes", "ETCD_LOG_LEVEL": "info", "ETCD_CLUSTER_DOMAIN": "d", "ETCD_AUTO_TLS": "true"}
 PARTITION = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
@@ -167,3 +173,15 @@ def test_root_password_is_traced_to_its_secret(fields, expected):
         list(root_password_sources(statefulset({**fields, "volumeMounts": mounts}, volumes=volumes)))
         == expected
     )
+
+
+@pytest.mark.parametrize("specific", [(), ("warning: the next `helm upgrade` would downgrade etcd",)])
+def test_specific_helm_warning_replaces_the_general_one(specific):
+    general = (owners_of({"annotations": {"meta.helm.sh/release-name": "db"}})[0].sentence(),)
+    provider = create_autospec(HasOwner, instance=True)
+    provider.revert_warnings.return_value = (*specific, ADVICE_FOLLOWS)
+    step = Step("release.switch", {"node": "db-0", "version": "3.6.5"}, "", "")
+    plan = with_owner_warnings(
+        Plan("p", "upgrade", "", "db", 1, (step,), general), provider, ClusterState("db")
+    )
+    assert plan.consequences == (*(specific or general), ADVICE_FOLLOWS)

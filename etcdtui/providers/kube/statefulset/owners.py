@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.statefulset.resources import MANAGER, Json
+from etcdtui.providers.owned import HELM_ADVICE
 
 _ARGO, _FLUX = "argocd.argoproj.io", "toolkit.fluxcd.io"
 
@@ -60,8 +61,7 @@ def owners_of(meta: Json) -> tuple[Owner, ...]:
             owners.append(Owner(f"Flux {kind} {name}", advice))
     release = sanitize(annotations.get("meta.helm.sh/release-name", ""))
     if release and not owners:
-        advice = "change its values too, or the next `helm upgrade` reverts the change"
-        owners.append(Owner(f"Helm release {release}", advice))
+        owners.append(Owner(f"Helm release {release}", HELM_ADVICE))
     return tuple(owners)
 
 
