@@ -139,7 +139,7 @@ async def large(session: Session) -> None:
     """Capture the console in a large terminal."""
     app = EtcdtuiApp(session)
     async with app.run_test(size=(200, 50)) as pilot:
-        await shows(app, pilot, "c findings", "is down", "disk fsync")
+        await shows(app, pilot, "[c] Findings", "is down", "disk fsync")
         keep(app, "large")
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -32,6 +33,34 @@ class Event:
     text: str
     """Sanitized text; see `etcdtui.model.text.sanitize`."""
     member_id: int | None = None
+    plan: str = ""
+    """ID of the plan that the session was running, if any. Its ``action`` events are its start and result."""
+
+
+_ROUTINE_KINDS = frozenset({"action", "node", "member", "up"})
+
+
+def fold_plans(events: Sequence[Event]) -> list[tuple[Event, list[Event]]]:
+    """Return the timeline's entries, oldest first: an event, and the events that are folded into it.
+
+    A plan's routine events are folded into its result, or into its start while it runs. Problems, elections
+    and the recovery of a member that failed during the plan keep their own entries.
+    """
+    heads = {event.plan: event for event in events if event.plan and event.kind == "action"}
+    folded: dict[str, list[Event]] = {plan: [] for plan in heads}
+    failed = {(event.plan, event.member_id) for event in events if event.kind == "down"}
+    entries = []
+    for event in events:
+        # A lost route is reported for several members at once, without an ID.
+        recovers = event.kind == "up" and bool({(event.plan, event.member_id), (event.plan, None)} & failed)
+        is_routine = event.severity is Severity.OK and event.kind in _ROUTINE_KINDS and not recovers
+        if event is heads.get(event.plan):
+            entries.append((event, folded[event.plan]))
+        elif event.plan in heads and is_routine:
+            folded[event.plan].append(event)
+        else:
+            entries.append((event, []))
+    return entries
 
 
 def _reachability(now: float, old: EndpointRow, new: EndpointRow) -> Event | None:
@@ -128,7 +157,7 @@ def _nodes(now: float, old: ClusterState, new: ClusterState) -> list[Event]:
         ):
             continue
         bad = node.run_state in (RunState.FAILED, RunState.FROZEN)
-        detail = f" ({sanitize(node.detail)})" if node.detail else ""
+        detail = f" ({sanitize(node.detail)})" if node.detail not in ("", node.run_state.value) else ""
         text = f"node {sanitize(node.name)} is {node.run_state.value}{detail}"
         out.append(Event(now, "node", Severity.WARNING if bad else Severity.OK, text))
     return out

@@ -260,7 +260,7 @@ class ActionService:
         """Run a reviewed plan. Blocks until it finishes."""
         session, before = self._session, self._session.state()
         overridden = " (safety check overridden)" if override or accept_data_loss else ""
-        session.note(Severity.OK, f"{plan.title}: started{overridden}")
+        session.note(Severity.OK, f"{plan.title}: started{overridden}", plan=plan.id)
         result = self._run(plan, override, progress, cancel, accept_data_loss=accept_data_loss)
         if result.outcome is Outcome.DONE and self._gives_up_data(plan, accepted=accept_data_loss):
             session.accept_data()
@@ -281,7 +281,7 @@ class ActionService:
         if result.outcome not in (Outcome.DONE, Outcome.REFUSED):
             result = replace(result, can_resume=self._can_resume(plan))
         severity = _SEVERITY.get(result.outcome, Severity.CRITICAL)
-        session.note(severity, f"{plan.title}: {result.outcome.value}: {result.message}")
+        session.note(severity, f"{plan.title}: {result.outcome.value}: {result.message}", plan=plan.id)
         # The runner has just polled the cluster, unless a step has ended without an answer.
         after = session.fresh() if result.outcome is Outcome.UNKNOWN else session.state()
         session.refresh_now()

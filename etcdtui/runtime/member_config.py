@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.facts import ClusterFacts
-from etcdtui.model.settings.values import DEFAULT_QUOTA, QUOTA, TYPES, is_per_member, is_same
+from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts
+from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, TYPES, is_per_member, is_same
 from etcdtui.model.text import sanitize
+from etcdtui.model.versions import minor_version
 from etcdtui.ops.settings import read_settings, running_quota
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.layout import TlsLayout
@@ -22,6 +23,17 @@ from etcdtui.runtime.session import Session
 READ_TIMEOUT = 20.0
 ONLY_QUOTA = "etcd's API reports only the quota; use an ssh or kube profile for the other settings"
 _DEFAULT = {"value": None, "source": "default"}
+TUNED = {
+    QUOTA: str(DEFAULT_QUOTA),
+    MODE: "periodic",
+    RETENTION: "0",
+    **COMPARED_SETTINGS,
+    "snapshot-count": "",
+    "max-request-bytes": "1572864",
+    "max-txn-ops": "128",
+    "log-level": "info",
+}
+"""The settings that operators tune most, with etcd's defaults. An empty default depends on the version."""
 
 
 class SettingRow(NamedTuple):
@@ -29,7 +41,7 @@ class SettingRow(NamedTuple):
 
     name: str
     value: str
-    """Empty for the default."""
+    """Empty for a default that is not filled in."""
     running: str
     """The value of the running process, if that is another one."""
     members: str
@@ -50,6 +62,8 @@ class SettingsReport:
     errors: dict[str, str]
     """The error for each member whose settings could not be read."""
     has_sources: bool
+    defaults: dict[str, dict[str, str]] = field(default_factory=dict)
+    """etcd's defaults for `TUNED`, by member. Empty if a part of its configuration could not be read."""
 
     @property
     def names(self) -> list[str]:
@@ -71,14 +85,19 @@ class SettingsReport:
     def rows(self) -> Iterator[SettingRow]:
         """Yield a row for each combination of setting, value and source."""
         for name in self.names:
-            groups: dict[tuple[str, str, str], list[str]] = {}
-            for member, own in self.members.items():
-                setting = own.get(name, _DEFAULT)
-                key = (setting["value"] or "", setting.get("running", ""), setting["source"])
-                groups.setdefault(key, []).append(member)
-            for (value, running, source), group in groups.items():
-                members = "all" if len(group) == len(self.members) > 1 else ", ".join(group)
-                yield SettingRow(sanitize(name, 60), *map(sanitize, (value, running, members, source)))
+            yield from self.rows_of(name)
+
+    def rows_of(self, name: str, *, with_defaults: bool = False) -> Iterator[SettingRow]:
+        """Yield a row for each value and source of one setting."""
+        groups: dict[tuple[str, str, str], list[str]] = {}
+        for member, own in self.members.items():
+            setting = own.get(name, _DEFAULT)
+            default = self.defaults.get(member, {}).get(name, "") if with_defaults else ""
+            key = (setting["value"] or default, setting.get("running", ""), setting["source"])
+            groups.setdefault(key, []).append(member)
+        for (value, running, source), group in groups.items():
+            members = "all" if len(group) == len(self.members) > 1 else ", ".join(group)
+            yield SettingRow(sanitize(name, 60), *map(sanitize, (value, running, members, source)))
 
 
 def settings_report(session: Session, state: ClusterState) -> SettingsReport:
@@ -87,20 +106,26 @@ def settings_report(session: Session, state: ClusterState) -> SettingsReport:
     for row in state.rows:
         if row.member is not None or not state.members_known:
             try:
-                report.members[row.name] = _settings_of(session, row)
+                report.members[row.name], report.defaults[row.name] = _settings_of(session, row)
             except EtcdtuiError as error:
                 report.errors[row.name] = error.message
     return report
 
 
-def _settings_of(session: Session, row: EndpointRow) -> dict[str, dict[str, Any]]:
-    """Return value and source by name, with ``running`` where the process has another value."""
+def _defaults(row: EndpointRow) -> dict[str, str]:
+    if (status := row.reading.status) is None:
+        return TUNED
+    return TUNED | {"snapshot-count": "10000" if minor_version(status.version) >= (3, 6) else "100000"}
+
+
+def _settings_of(session: Session, row: EndpointRow) -> tuple[dict[str, dict[str, Any]], dict[str, str]]:
+    """Return a member's entries for `SettingsReport.members` and `SettingsReport.defaults`."""
     provider, settings = session.provider, dict[str, dict[str, Any]]()
     quota = running_quota(row, session.reader)
     if row.node is None or not isinstance(provider, HasNodeConfig):
         if quota is None:
             raise EtcdtuiError(row.reading.reason or "it does not report its settings")
-        return {QUOTA: {"value": str(quota), "source": "running process"}}
+        return {QUOTA: {"value": str(quota), "source": "running process"}}, {}
     own = read_settings(provider, row.node.name)
     for name, setting in own.values.items():
         settings[name] = {
@@ -115,7 +140,7 @@ def _settings_of(session: Session, row: EndpointRow) -> dict[str, dict[str, Any]
     configured = own.get(QUOTA, "0")
     if quota is not None and str(quota) != (str(DEFAULT_QUOTA) if configured == "0" else configured):
         settings[QUOTA] = {**settings.get(QUOTA, _DEFAULT), "running": str(quota)}
-    return settings
+    return settings, _defaults(row) if own.is_complete else {}
 
 
 def certificate_facts(provider: Provider, state: ClusterState) -> ClusterFacts:

@@ -114,6 +114,8 @@ class Session:
         self._reported_interrupted = False
         self._began = time.monotonic()
         self._events: deque[Event] = deque(maxlen=MAX_EVENTS)
+        self._running_plan = ""
+        """ID of the plan that is running, for `Event.plan`."""
         self._watchers: list[Callable[[ClusterState], None]] = []
         self._listeners: list[Callable[[Event], None]] = []
         self._lock = threading.RLock()
@@ -399,8 +401,8 @@ class Session:
         with self._lock:
             return tuple(self._events)
 
-    def note(self, severity: Severity, text: str, kind: str = "action") -> None:
-        self._publish([Event(time.time(), kind, severity, sanitize(text))])
+    def note(self, severity: Severity, text: str, kind: str = "action", plan: str = "") -> None:
+        self._publish([Event(time.time(), kind, severity, sanitize(text), plan=plan)])
 
     def _arrived(self, state: ClusterState) -> None:
         state = self._keep_latest(state)
@@ -475,6 +477,8 @@ class Session:
         return not (state.pending or is_starting or _is_planned_outage(state))
 
     def _publish(self, events: list[Event]) -> None:
+        if plan := self._running_plan:
+            events = [event if event.kind == "action" else replace(event, plan=plan) for event in events]
         with self._lock:
             self._events.extend(events)
             listeners = list(self._listeners)
@@ -632,9 +636,13 @@ class Session:
         progress: Callable[[Progress], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
-        return self.changes.execute(
-            plan, override=override, accept_data_loss=accept_data_loss, progress=progress, cancel=cancel
-        )
+        self._running_plan = plan.id
+        try:
+            return self.changes.execute(
+                plan, override=override, accept_data_loss=accept_data_loss, progress=progress, cancel=cancel
+            )
+        finally:
+            self._running_plan = ""
 
 
 def _is_planned_outage(state: ClusterState) -> bool:

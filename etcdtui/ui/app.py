@@ -23,10 +23,11 @@ from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
 from etcdtui.ui.column_store import remembered
 from etcdtui.ui.flow import ActionFlow
+from etcdtui.ui.footer import footer_line, useful_keys
 from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, effective_keys, format_key, keymap_problems
 from etcdtui.ui.prompter import ConsolePrompter
-from etcdtui.ui.screens.main import MainScreen, footer_line
+from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.spans import Line, Span, width_of
 from etcdtui.ui.threads import EventHappened, StateReady, report_crashes, run
 
@@ -146,9 +147,11 @@ class EtcdtuiApp(AppActions):
             if self.flow.preparing:
                 return (Span(" esc", "key"), Span(f" cancel  Preparing: {sanitize(self.flow.preparing)}"))
             back = (Span(" esc", "key", "app.clusters"), Span(" clusters ")) if self.from_list else ()
-            return (
-                *back,
-                *footer_line(self.keys, self.actions, self.bound, width - width_of(back), main.worst),
+            actions = self.actions if self.past.at is None else ()
+            useful, room = useful_keys(main.state, main.selected), width - width_of(back)
+            labels = {"details": "fold/unfold"} if main.is_on_plans else {}
+            return *back, *footer_line(
+                self.keys, actions, self.bound, [*labels, *useful], room, main.worst, labels
             )
 
         def key_of(remedy: str) -> str:
@@ -156,7 +159,9 @@ class EtcdtuiApp(AppActions):
                 self.keys["health"]
             )
 
-        main = MainScreen(self.session.state(), self.session.read_only, keys, key_of, demo=self._demo)
+        main = MainScreen(
+            self.session.state(), self.session.read_only, keys, key_of, self.keys, demo=self._demo
+        )
         main.choice = remembered(self.settings)
         return main
 

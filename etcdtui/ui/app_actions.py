@@ -209,6 +209,13 @@ class AppActions(Console):
             a.id: f"{a.title} ({keys.get(a.id) or format_key(self.keys['palette'])})" for a in self.actions
         }
 
+    def action_open(self) -> None:
+        """Open the plans in the focused timeline, or else the selected member's details."""
+        if self.main.is_on_plans:
+            self.main.timeline.toggle_plans()
+        else:
+            self.action_details()
+
     def action_details(self) -> None:
         from etcdtui.ui.screens.reports import DetailsScreen
 
@@ -294,7 +301,8 @@ class AppActions(Console):
         """Open the list of the members' settings."""
         from etcdtui.ui.screens.member_config import SettingsScreen
 
-        self.push_screen(SettingsScreen(self.session, self.remedies()), self._begin_remedy)
+        member = row.name if (row := self.main.selected) else ""
+        self.push_screen(SettingsScreen(self.session, self.remedies(), member), self._begin_remedy)
 
     def action_certificates(self) -> None:
         """Open the list of certificates."""

@@ -226,7 +226,7 @@ class ActionFlow:
     ) -> None:
         from etcdtui.ui.screens.action import Review
 
-        self._review = Review(plan, verdicts, options=options is not None)
+        self._review = Review(plan, verdicts, self._session.state().rows, options=options is not None)
         self._app.push_screen(self._review, lambda answer: self._decided(plan, answer, options))
 
     def _decided(self, plan: Plan, answer: Approval | None, options: Callable[[], None] | None) -> None:

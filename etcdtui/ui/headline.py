@@ -142,4 +142,4 @@ def tour(state: ClusterState, selected: EndpointRow | None, key_of: Callable[[st
     )
     if selected is not None and selected.key == leader.key:
         return (kill, Span(" kills the leader, "), start, Span(" starts it again"))
-    return (Span("select the leader: "), kill, Span(" kills it, "), start, Span(" starts it again"))
+    return (Span("select the leader: "), kill, Span(" kills it, "), start, Span(" starts it"))

@@ -17,18 +17,18 @@ class Key(NamedTuple):
     """Textual action of the application or of the main screen."""
     title: str
     group: str
-    footer: bool = False
-    """Whether the footer shows the key if there is room."""
+    footer: str = ""
+    """The key's label in the footer; empty if the footer omits the key."""
 
 
 GROUPS: tuple[str, ...] = ("Cluster", "Time", "View", "Move", "Console")
 
 KEYS: tuple[Key, ...] = (
-    Key("health", "c", "app.health", "health check", "Cluster", footer=True),
-    Key("details", "enter", "app.details", "member details", "Cluster", footer=True),
+    Key("health", "c", "app.health", "health check", "Cluster", footer="health"),
+    Key("details", "enter", "app.open", "member details", "Cluster", footer="details"),
     Key("log", "v", "app.log", "node log", "Cluster"),
     Key("refresh", "ctrl+r", "app.refresh_now", "refresh and connect now", "Cluster"),
-    Key("pause", "p", "app.pause", "pause", "Cluster", footer=True),
+    Key("pause", "p", "app.pause", "pause", "Cluster", footer="pause"),
     Key("faster", "plus", "app.faster", "refresh faster", "Cluster"),
     Key("slower", "minus", "app.slower", "refresh slower", "Cluster"),
     Key("audit", "e", "app.audit", "audit log", "Cluster"),
@@ -43,7 +43,7 @@ KEYS: tuple[Key, ...] = (
     Key("past.after", "right_curly_bracket", "app.past_event(1)", "next failure or election", "Time"),
     Key("now", "escape", "app.now", "back to now", "Time"),
     Key("unfinished", "u", "app.unfinished", "interrupted operations", "Cluster"),
-    Key("wide", "w", "screen.wide", "all columns", "View", footer=True),
+    Key("wide", "w", "screen.wide", "all columns", "View", footer="columns"),
     Key("columns", "o", "app.columns", "choose and sort columns", "View"),
     Key("filter", "slash", "screen.filter", "filter", "View"),
     Key("copy", "y", "app.copy_value", "copy a value", "View"),
@@ -63,14 +63,17 @@ KEYS: tuple[Key, ...] = (
     Key("page_down", "ctrl+d", "screen.go('page_down')", "half a page down", "Move"),
     Key("page_up", "ctrl+u", "screen.go('page_up')", "half a page up", "Move"),
     Key("clusters", "f", "app.clusters", "all clusters", "Console"),
-    Key("help", "question_mark", "app.help", "help", "Console", footer=True),
-    Key("palette", "colon,ctrl+p", "app.run_command", "run by name", "Console", footer=True),
-    Key("quit", "q", "app.quit", "quit", "Console", footer=True),
+    Key("help", "question_mark", "app.help", "help", "Console", footer="help"),
+    Key("palette", "colon,ctrl+p", "app.run_command", "run by name", "Console", footer="commands"),
+    Key("quit", "q", "app.quit", "quit", "Console", footer="quit"),
 )
 """Keys of the console. The keys of actions are defined with the actions."""
 
 KEYMAP_IDS: frozenset[str] = frozenset(key.id for key in KEYS)
 """IDs that ``ui.keymap`` accepts, besides ``action.<id>`` for actions."""
+
+NOT_IN_PALETTE = frozenset({"palette", *(key.id for key in KEYS if key.group == "Move")})
+"""IDs of keys that are not listed as commands."""
 
 _KEY_SYMBOLS = {
     "question_mark": "?", "plus": "+", "minus": "-", "enter": "⏎", "escape": "esc", "space": "space",

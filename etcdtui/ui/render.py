@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from rich.cells import cell_len
 
-from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS, ClusterState, EndpointRow, State
+from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS, ClusterState, EndpointRow, EndpointStatus, State
 from etcdtui.model.events import Severity
 from etcdtui.model.quorum import (
     QuorumStatus,
@@ -19,17 +19,18 @@ from etcdtui.model.quorum import (
     too_few_run,
     waits_for_peers,
 )
-from etcdtui.model.text import coarse_rtt, duration, plural, sanitize
+from etcdtui.model.text import coarse_rtt, duration, plural, sanitize, si_bytes
+from etcdtui.model.versions import minor_version
 from etcdtui.model.views.tables import (
     MEMBER_TITLES,
     NODE_COLUMN,
-    NODE_COLUMN_PREFIX,
     Cell,
     Column,
     ColumnLayout,
     Sheet,
     errors_text,
     member_cells,
+    not_in_use,
     status_columns,
 )
 from etcdtui.ui.headline import INTERRUPTED, Headline, headline
@@ -52,8 +53,12 @@ SIGN = {
     Severity.ADVICE: ("i", "dim"),
     Severity.NOT_CHECKED: ("?", "dim"),
 }
-COLUMNS_IN_DETAILS = frozenset({"errors", "is_leader", "is_learner", "rtt", "age"})
-"""Columns whose values already appear in the detail lines below the table."""
+PLAIN_DETAILS = frozenset({"endpoint", "id", "version", "raft_term", "raft_index"})
+"""Columns that the detail lines show as title and value if the table hides them."""
+MIN_BACKLOG = 100
+"""Fewer unapplied raft entries than this are normal under load, so the detail lines omit them."""
+_VERBS = {INTERRUPTED: "resume", "snapshot-save": "save a snapshot", "settings-set": "change settings"}
+"""Labels for the remedies whose ID does not read as a verb."""
 MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(
     ColumnLayout(title.lower().replace(" ", "_"), title, 9, rank=rank)
     for title, rank in zip(MEMBER_TITLES, (0, 0, 0, 0, 0, 1, 2), strict=True)
@@ -147,10 +152,18 @@ def _voter_markers(state: ClusterState, well: str = "ok") -> Line:
     return tuple(markers)
 
 
-def _unknown_line(state: ClusterState, width: int) -> Line:
+def _key_hint(key_of: Callable[[str], str], remedy: str = "", row: str = "") -> Line:
+    """Return a remedy's key with its verb, or the health check's key if the remedy has none."""
+    key, verb, action = key_of(remedy), "check", "app.health"
+    if key != key_of(""):
+        verb = _VERBS.get(remedy) or remedy.removesuffix("-node").replace("-", " ")
+        action = "app.unfinished" if remedy == INTERRUPTED else f"app.perform('{remedy}','{row}')"
+    return (DOT, Span(key, "key", action), Span(f": {verb}", "", action)) if key else ()
+
+
+def _unknown_line(state: ClusterState, tail: Line, width: int) -> Line:
     """Return a line that explains why the quorum status is unknown, or an empty line if it is known."""
     now, markers = quorum_status(state), _voter_markers(state)
-    tail: Line = (DOT, Span("c", "key", "app.health"))
     if now.confirmed:
         return ()
     if state.pending and (not now.known or any(row.is_pending for row in state.voters)):
@@ -199,19 +212,15 @@ MIN_PROBLEM_WIDTH = 34
 """Width in cells that is reserved for the problem text before less urgent details are added."""
 
 
-def _problem_line(state: ClusterState, worst: Headline, key: str, width: int) -> Line:
+def _problem_line(state: ClusterState, worst: Headline, tail: Line, width: int) -> Line:
     """Return the most severe problem with the key that fixes it, plus other details if they fit."""
     now, rejected = quorum_status(state), worst.severity is Severity.CRITICAL and not worst.healthy
-    action = f"app.perform('{worst.remedy}','{worst.row}')" if worst.remedy else "app.health"
-    if worst.remedy == INTERRUPTED:
-        action = "app.unfinished"
     lead: Line = _voter_markers(state, "warn" if rejected else "ok")
     if not now.has_quorum and (state.answers or too_few_run(state)):
         lead += (Span(" No quorum ", "alert"), Span(" "))
     glyph, tone = SIGN[worst.severity]
     text = f"{glyph} {worst.text}" if worst.healthy else worst.text
-    tail: Line = (DOT, Span(key, "key", action))
-    room = width - width_of(lead) - width_of(tail) - 2
+    room = width - width_of(lead) - width_of(tail)
     if worst.healthy:
         *longer, short, _ = _tolerance(now)
         status = next((line for line in longer if width_of(line) + 3 + cell_len(text) <= room), short)
@@ -221,9 +230,9 @@ def _problem_line(state: ClusterState, worst: Headline, key: str, width: int) ->
     facts: list[Line] = [(Span(f" ⚠ Alarm {alarm} ", "alert"),) for alarm in alarms if rejected]
     facts += [line for line in _tolerance(now) if now.has_quorum and not worst.healthy]
     needed = min(cell_len(text), MIN_PROBLEM_WIDTH)
-    fact: Line = next((f for f in facts if needed + width_of(f) + 2 <= room), ())
-    text = cut_words(text, room - (width_of(fact) + 2 if fact else 0))
-    return (*lead, Span(text, tone), *tail, *((Span("  "), *fact) if fact else ()))
+    fact: Line = next((f for f in facts if needed + width_of(f) + 3 <= room), ())
+    text = cut_words(text, room - (width_of(fact) + 3 if fact else 0))
+    return (*lead, Span(text, tone), *tail, *((DOT, *fact) if fact else ()))
 
 
 def _planned_line(state: ClusterState) -> Line:
@@ -273,10 +282,11 @@ def header_lines(
         badges[-1:] = [Span(" "), Span(" Paused ", "caution")]
     first = spread(_identity(state), badges, width)
     if (worst := headline(state, interrupted, demo=tour is not None)) is not None:
-        return first, (Span(" "), *_problem_line(state, worst, key_of(worst.remedy), width - 1))
+        hint = _key_hint(key_of, worst.remedy, worst.row)
+        return first, (Span(" "), *_problem_line(state, worst, hint, width - 1))
     if state.as_planned and (state.activities or not quorum_status(state).has_quorum):
         return first, fitted((Span(" "), *_planned_line(state)), width)
-    if unknown := _unknown_line(state, width - 2):
+    if unknown := _unknown_line(state, _key_hint(key_of), width - 1):
         return first, (Span(" "), *unknown)
     markers = _voter_markers(state)
     longest, *shorter, _ = ((Span(" "), *markers, *line) for line in _tolerance(quorum_status(state)))
@@ -344,9 +354,25 @@ def _node(row: EndpointRow) -> list[Sequence[Span]]:
     detail = sanitize(node.detail)
     if node.pid is not None and str(node.pid) not in detail:
         parts.append([Span(f"pid {node.pid}")])
-    if detail:
+    if detail not in ("", node.run_state.value):
         parts.append([Span(detail)])
     return parts
+
+
+def _storage(status: EndpointStatus) -> Iterator[str]:
+    """Describe the database, and any apply backlog or version change."""
+    quota = f" of {si_bytes(status.db_size_quota)}" if status.db_size_quota else ""
+    unused = not_in_use(status) or 0
+    yield f"db {si_bytes(status.db_size)}{quota}" + (f", {unused}% reclaimable" if unused > 0 else "")
+    if status.downgrade_enabled:
+        yield f"downgrade to {sanitize(status.downgrade_target_version or '?')} enabled"
+    if status.storage_version and minor_version(status.storage_version) != minor_version(status.version):
+        yield f"storage version {sanitize(status.storage_version)}"
+    if (
+        status.raft_applied_index
+        and (backlog := status.raft_index - status.raft_applied_index) >= MIN_BACKLOG
+    ):
+        yield f"{backlog} entries not applied yet"
 
 
 def detail_lines(
@@ -355,11 +381,11 @@ def detail_lines(
     """Return the detail lines for the selected row: failure impact, state, node and hidden columns."""
     if row is None:
         return [(Span(" No row selected", "dim"),)]
-    rest: list[Sequence[Span]] = []
+    status = row.reading.answer
+    rest = [[Span(text)] for text in _storage(status)] if status else []
     for column in hidden:
         text = column.text(state, row)
-        shown = column.key in COLUMNS_IN_DETAILS or column.key.startswith(NODE_COLUMN_PREFIX)
-        if not shown and text not in ("", "-"):
+        if column.key in PLAIN_DETAILS and text not in ("", "-"):
             rest.append([Span(f"{column.title} ", "dim"), Span(text)])
     known = row.member is not None or row.reading.status is not None
     first: Line = (_loss(state, row),) if known else (Span(sanitize(row.name, 40), "strong"),)

@@ -26,7 +26,7 @@ class Span(NamedTuple):
 
 
 Line = tuple[Span, ...]
-_BULLET = re.compile(r" *(?:(?:\d+\.|\W) )?")
+_BULLET = re.compile(r" *(?:(?:\d+(?:-\d+)?\.|\W) )?")
 """Matches the start of a line: indentation and an optional bullet or number."""
 
 
@@ -96,7 +96,7 @@ def wrapped(line: Sequence[Span], width: int) -> list[Line]:
 
 
 def folded(line: Line, width: int) -> list[Line]:
-    """Wrap a line at word boundaries, with a hanging indent after a bullet or number.
+    """Wrap a line at word boundaries, with a hanging indent after a bullet, number or key.
 
     Long words are split.
     """
@@ -104,7 +104,8 @@ def folded(line: Line, width: int) -> list[Line]:
     if cell_len(text.rstrip()) <= width:
         return [line]
     start = _BULLET.match(text)
-    hang = min(cell_len(start[0]) if start else 0, width // 2)
+    lead = line[0].text if line[0].tone == "key" else start[0] if start else ""
+    hang = min(cell_len(lead), width // 2)
     lines: list[list[Span]] = [[]]
     used = 0
 

@@ -1,4 +1,4 @@
-"""The table, static lines and timeline widgets.
+"""The widgets for tables and static lines.
 
 Textual's DataTable is not used for three reasons. `update_cell` repaints the whole widget (2.6 kB per
 refresh). Its cursor is a coordinate, so it lands on another member when rows are added or removed. Two
@@ -7,11 +7,9 @@ DataTables also account for a tenth of the time to the first frame.
 
 from __future__ import annotations
 
-import time
 from bisect import bisect
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from itertools import accumulate, zip_longest
-from textwrap import wrap
 from typing import ClassVar
 
 from rich.cells import cell_len
@@ -25,11 +23,9 @@ from textual.scroll_view import ScrollView
 from textual.strip import Strip
 from textual.widget import Widget
 
-from etcdtui.model.events import Event, Severity
-from etcdtui.model.text import has_words, sanitize
 from etcdtui.model.views.tables import Cell, Sheet, changed_cells
 from etcdtui.ui.render import Slot, title_lines
-from etcdtui.ui.spans import Line, Span, Variables, cut, tone_style, variables_of
+from etcdtui.ui.spans import Line, Variables, cut, tone_style, variables_of
 
 
 def aligned(text: str, slot: Slot) -> str:
@@ -279,119 +275,3 @@ class Lines(Widget):
     def render_line(self, y: int) -> Strip:
         line = self.lines[y] if y < len(self.lines) else ()
         return strip_of(self, line, self.size.width)
-
-
-GLYPH = {
-    Severity.OK: Span("● ", "ok"),
-    Severity.WARNING: Span("▲ ", "warn"),
-    Severity.CRITICAL: Span("✖ ", "bad"),
-}
-MAX_EVENTS = 1000
-MAX_EVENT_DELAY = 30
-"""Seconds by which an event (from Kubernetes, for example) may arrive late. More means a clock change."""
-_INDENT = len(" 00:00:00 ● ")
-
-
-def event_lines(event: Event, width: int) -> list[Line]:
-    """Return an event as wrapped lines: local time, severity, text."""
-    clock = time.strftime("%H:%M:%S", time.localtime(event.wall_time))
-    text = sanitize(event.text)
-    pieces = wrap(text, max(20, width - _INDENT)) or [""]
-    tone = "strong" if event.severity is Severity.CRITICAL else ""
-    first: Line = (Span(f" {clock} ", "dim"), GLYPH[event.severity], Span(pieces[0], tone))
-    return [first, *((Span(" " * _INDENT), Span(piece, tone)) for piece in pieces[1:])]
-
-
-def index_of(event: Event, events: Sequence[Event]) -> int:
-    """Return the position at which to insert an event, which may be older than the latest events."""
-    index = len(events)
-    while index and 0 < int(events[index - 1].wall_time) - int(event.wall_time) <= MAX_EVENT_DELAY:
-        index -= 1
-    return index
-
-
-class Timeline(ScrollView, can_focus=True):
-    """A list of events, newest first."""
-
-    def __init__(self, id: str) -> None:
-        super().__init__(id=id)
-        self._events: list[Event] = []
-        self._heights: list[int] = []
-        """Number of lines of each event; 0 if the filter hides it."""
-        self._lines: list[Line] = []
-        self._words = ""
-
-    def filter(self, words: str) -> None:
-        """Show only events that contain all of these words."""
-        self._words = words
-        self.on_resize()
-        self.scroll_to(y=0, animate=False)
-        self.refresh()
-
-    def texts(self) -> list[tuple[str, str]]:
-        """Return the time and text of the visible events, newest first."""
-        shown = [event for event, lines in zip(self._events, self._heights, strict=True) if lines]
-        return [
-            (time.strftime("%F %T", time.localtime(e.wall_time)), sanitize(e.text)) for e in reversed(shown)
-        ]
-
-    def _lines_of(self, event: Event) -> list[Line]:
-        return event_lines(event, self._room()) if has_words(event.text, self._words) else []
-
-    def add(self, events: Iterable[Event]) -> None:
-        """Add events; a scrolled view keeps its position."""
-        before = len(self._lines)
-        for event in events:
-            index, lines = index_of(event, self._events), self._lines_of(event)
-            above = sum(self._heights[index:])
-            self._events.insert(index, event)
-            self._heights.insert(index, len(lines))
-            self._lines[above:above] = lines
-        added = len(self._lines) - before
-        if len(self._events) > MAX_EVENTS:
-            del self._lines[sum(self._heights[-MAX_EVENTS:]) :]
-            del self._events[:-MAX_EVENTS], self._heights[:-MAX_EVENTS]
-        if not added:
-            return
-        self._resize()
-        if self.scroll_y > 0:
-            self.scroll_to(y=self.scroll_y + added, animate=False, force=True)
-        self.refresh()
-
-    def replace(self, events: Iterable[Event]) -> None:
-        self._events, self._heights, self._lines = [], [], []
-        self.add(events)
-        self._resize()
-        self.refresh()
-
-    def action_go(self, where: str) -> None:
-        """Scroll by a line or half a page, or to the top or bottom."""
-        half = max(1, self.size.height // 2)
-        steps = {"down": 1, "up": -1, "page_down": half, "page_up": -half}
-        if where in steps:
-            self.scroll_relative(y=steps[where], animate=False)
-        elif where in ("top", "bottom"):
-            self.scroll_to(y=0 if where == "top" else self.max_scroll_y, animate=False)
-
-    def _room(self) -> int:
-        return self.scrollable_content_region.width or 80
-
-    def _resize(self) -> None:
-        self.virtual_size = Size(self._room(), len(self._lines))
-
-    def on_resize(self) -> None:
-        """Wrap the lines again."""
-        wrapped = [self._lines_of(event) for event in self._events]
-        self._heights = [len(lines) for lines in wrapped]
-        self._lines = [line for lines in reversed(wrapped) for line in lines]
-        self._resize()
-
-    def render_line(self, y: int) -> Strip:
-        """Return one visible line."""
-        index = y + self.scroll_offset.y
-        if index < len(self._lines):
-            return strip_of(self, self._lines[index], self.size.width)
-        if y == 0 and not self._lines:
-            text = " No matching events" if self._events else " No events yet"
-            return strip_of(self, (Span(text, "dim"),), self.size.width)
-        return strip_of(self, (), self.size.width)

@@ -297,8 +297,8 @@ class ScriptedSession(Session):
         for watcher in list(self._watchers):
             watcher(new)
 
-    def note(self, severity: Severity, text: str, kind: str = "action") -> None:
-        event = Event(NOW + len(self._events), kind, severity, text)
+    def note(self, severity: Severity, text: str, kind: str = "action", plan: str = "") -> None:
+        event = Event(NOW + len(self._events), kind, severity, text, plan=plan)
         self._events.append(event)
         for listener in list(self._listeners):
             listener(event)

@@ -14,7 +14,8 @@ from etcdtui.model.cluster import State
 from etcdtui.model.events import Event, Severity
 from etcdtui.ui.render import MEMBER_COLUMNS, fit, header_lines, status_sheet, title_lines, title_width
 from etcdtui.ui.spans import Span, cut, fitted, spread, width_of, wrapped
-from etcdtui.ui.widgets import MIN_SKIPPED_CELLS, differences, index_of
+from etcdtui.ui.timeline import index_of
+from etcdtui.ui.widgets import MIN_SKIPPED_CELLS, differences
 from tests.ui.scripted import Ep as _Ep
 from tests.ui.scripted import newer, snapshot
 

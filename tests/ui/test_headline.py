@@ -8,14 +8,15 @@ import pytest
 
 from etcdtui.model.cluster import Alarm, ClusterState, RunState, State
 from etcdtui.ops.registry import ACTIONS
+from etcdtui.ui.footer import footer_line, useful_keys
 from etcdtui.ui.headline import headline
 from etcdtui.ui.keymap import effective_keys
 from etcdtui.ui.render import header_lines
-from etcdtui.ui.screens.main import footer_line
 from tests.ui.pilot import console, shows
 from tests.ui.scripted import IDS, SCENES, Ep, ScriptedSession, healthy, leader_killed, snapshot
 
 KEYS = {action.id: action.key for action in ACTIONS}
+VERBS = {"s": "start", "c": "check", "A": "start all", "N": "free space", "R": "replace member"}
 LONG = "etcd-0.prod-eu-west.example.com"
 
 
@@ -57,7 +58,7 @@ def test_headline_shows_the_problem_and_its_key(what: str, width: int) -> None:
     shot, problem, key = PROBLEMS[what]
     line = header_lines(shot, False, width, key_of=lambda remedy: KEYS.get(remedy) or "c")[1]
     text = "".join(span.text for span in line)
-    assert problem in text and f" · {key}" in text, text
+    assert problem in text and f" · {key}: {VERBS[key]}" in text, text
     assert len(text) <= width
     # A cluster that rejects writes must not show green markers.
     assert "rejected" not in text or not any(span.tone == "ok" for span in line)
@@ -65,24 +66,49 @@ def test_headline_shows_the_problem_and_its_key(what: str, width: int) -> None:
 
 def test_headline_shows_an_interrupted_operation() -> None:
     def text(shot: ClusterState) -> str:
-        line = header_lines(shot, False, 80, key_of=lambda remedy: remedy, interrupted="restore x.db")[1]
+        line = header_lines(shot, False, 80, key_of=lambda remedy: remedy[:1], interrupted="restore x.db")[1]
         return "".join(span.text for span in line)
 
-    assert "No quorum  interrupted: restore x.db · unfinished" in text(snapshot(_down("n1", "n2", "n3")))
-    assert "▲ interrupted: restore x.db · unfinished" in text(healthy())
+    assert "No quorum  interrupted: restore x.db · u: resume" in text(snapshot(_down("n1", "n2", "n3")))
+    assert "▲ interrupted: restore x.db · u: resume" in text(healthy())
     # A single failed member takes precedence: it has its own key and may be unrelated.
-    assert "n1 is down · start-node" in text(leader_killed())
+    assert "n1 is down · s: start" in text(leader_killed())
+
+
+def footer(state: ClusterState, width: int = 80, row: int = 0) -> str:
+    line = footer_line(
+        effective_keys({}), ACTIONS, KEYS, useful_keys(state, state.rows[row]), width, headline(state)
+    )
+    return "".join(span.text for span in line)
+
+
+def test_footer_shows_only_the_keys_that_apply() -> None:
+    assert footer(healthy()).startswith(" c health  x stop  S scale")
+    assert "S scale" in footer(SCENES["nospace"]())
+    for label in ("s start", "start all", "promote", "free space", "bootstrap", "move leader"):
+        assert label not in footer(healthy(), 500)
+    assert "P promote" in footer(SCENES["learner"](), row=3)
+    assert "scale" not in footer(SCENES["quorum_lost"](), 500)
+
+
+async def test_footer_follows_the_selected_member() -> None:
+    async with console(ScriptedSession(leader_killed())) as (app, pilot):
+        await shows(app, pilot, "s start  c health  S scale")
+        await pilot.press("j")
+        await shows(app, pilot, "s start  c health  x stop  S scale")
 
 
 def test_footer_starts_with_the_key_that_fixes_the_problem() -> None:
-    def footer(shot: ClusterState, width: int = 80) -> str:
-        line = footer_line(effective_keys({}), ACTIONS, KEYS, width, headline(shot))
-        return "".join(span.text for span in line)
-
     assert footer(healthy()).startswith(" c health")
     assert footer(SCENES["nospace"]()).startswith(" N free space")
     assert footer(leader_killed()).startswith(" s start  c health")
-    line = footer_line(effective_keys({"pause": "unbound"}), ACTIONS, KEYS | {"start-node": "unbound"}, 200)
+    line = footer_line(
+        effective_keys({"pause": "unbound"}),
+        ACTIONS,
+        KEYS | {"start-node": "unbound"},
+        ("pause", "start-node", "stop-node"),
+        200,
+    )
     text = "".join(span.text for span in line)
     assert "pause" not in text and " s start" not in text and "x stop" in text
     # Rare and dangerous actions are left out of the footer.

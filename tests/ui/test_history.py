@@ -63,7 +63,7 @@ async def test_history_steps_back_and_forward_by_minutes(session: ScriptedSessio
 async def test_member_metrics_are_shown_as_charts(session: ScriptedSession) -> None:
     async with console(session, (120, 36)) as (app, pilot):
         await feed(pilot, session, healthy())
-        await shows(app, pilot, "metrics of n1", "disk fsync p99", "4 ms")
+        await shows(app, pilot, "[m] Metrics of n1", "disk fsync p99", "4 ms")
         await pilot.press("m")
         await shows(app, pilot, "Metrics of n1  last 15 minutes", "disk fsync p99: 4 ms", "highest 50 MB")
         await pilot.press("minus", "right")
@@ -77,7 +77,7 @@ async def test_chart_pane_is_shown_before_any_metrics_arrive(tmp_path: Path) -> 
     session = ScriptedSession(healthy(), history=history)
     async with console(session, (120, 36)) as (app, pilot):
         await feed(pilot, session, healthy())
-        await shows(app, pilot, "metrics of n1", "No metrics yet")
+        await shows(app, pilot, "[m] Metrics of n1", "No metrics yet")
 
 
 async def test_charts_update_when_new_metrics_are_recorded(session: ScriptedSession) -> None:

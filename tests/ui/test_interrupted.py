@@ -87,7 +87,7 @@ async def test_interrupted_plans_can_be_postponed_selected_undone_and_dismissed(
         await shows(app, pilot, "undo: stop n2", "y: run")
         await pilot.press("escape", "u")
         await shows(app, pilot, "▸ scale to 5")
-        await shows(app, pilot, "interrupted: scale to 5 · u")
+        await shows(app, pilot, "interrupted: scale to 5 · u: resume")
         await pilot.press("D")
         await until(pilot, lambda: session.left == (RESTART,))
         await until(pilot, lambda: app.main.interrupted == "")

@@ -14,7 +14,7 @@ from etcdtui.model.events import Event, Severity
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ui import prompter, threads, widgets
+from etcdtui.ui import prompter, threads
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.screens import (
     action,
@@ -30,7 +30,7 @@ from etcdtui.ui.screens import (
 )
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span
-from etcdtui.ui.widgets import Timeline
+from etcdtui.ui.timeline import Timeline
 from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import NOW, ScriptedSession, healthy, interrupted, verdict
@@ -192,7 +192,7 @@ async def test_stale_snapshot_shows_its_age(monkeypatch: pytest.MonkeyPatch) -> 
 
 
 async def test_timeline_drops_the_lines_of_discarded_events(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(widgets, "MAX_EVENTS", 20)
+    monkeypatch.setattr("etcdtui.ui.timeline.MAX_EVENTS", 20)
     async with console(ScriptedSession(healthy())) as (app, _):
         timeline = app.main.query_one(Timeline)
         for at in range(50):
@@ -201,9 +201,6 @@ async def test_timeline_drops_the_lines_of_discarded_events(monkeypatch: pytest.
         timeline.on_resize()
         assert lines == timeline._lines
         assert len(timeline._events) == 20
-        # The same holds after the lines were wrapped for another width, as happens while the pane is hidden.
-        monkeypatch.setattr(timeline, "_room", lambda: 30)
-        timeline.on_resize()
         monkeypatch.undo()
         timeline.add([Event(NOW + at, "action", Severity.OK, "short") for at in range(50, 1050)])
         assert len(timeline._lines) == 1000

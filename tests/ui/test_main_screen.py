@@ -65,9 +65,11 @@ async def test_large_screen_shows_the_findings() -> None:
     session = ScriptedSession(leader_killed())
     async with console(session, (200, 50)) as (app, pilot):
         await feed(pilot, session, leader_killed())
-        await shows(app, pilot, "c findings", "▲ warning   members: n1 is down", "→ Start (s)", "3 timeline")
+        await shows(
+            app, pilot, "[c] Findings", "▲ warning   members: n1 is down", "→ Start (s)", "[3] Timeline"
+        )
         await pilot.resize_terminal(120, 36)
-        await until(pilot, lambda: "c findings" not in screen_text(app))
+        await until(pilot, lambda: "[c] Findings" not in screen_text(app))
 
 
 async def test_demo_shows_the_tour_hints() -> None:
@@ -82,7 +84,7 @@ async def test_demo_shows_the_tour_hints() -> None:
         await pilot.press("j")
         await shows(app, pilot, "select the leader: K kills it")
         await feed(pilot, session, leader_killed())
-        await shows(app, pilot, "n1 is down · s")
+        await shows(app, pilot, "n1 is down · s: start · 2 of 3")
 
 
 async def test_read_only_demo_shows_no_tour_hints() -> None:

@@ -8,7 +8,7 @@ from etcdtui.model.health import HealthReport, Remedy
 from etcdtui.ops.certs.actions import RENEW
 from etcdtui.ops.settings import SET, UNSET
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime.member_config import SettingsReport
+from etcdtui.runtime.member_config import TUNED, SettingsReport
 from etcdtui.ui.screens import member_config
 from tests.ui import scripted
 from tests.ui.pilot import console, focused, shows, until
@@ -66,3 +66,16 @@ async def test_result_is_visible_after_earlier_notifications_were_cleared(sessio
             await shows(app, pilot, f"round {number}: Done", f"next comes round {number + 1}")
             await pilot.press("escape")
             await until(pilot, lambda: not app.screen.query("Toast"))
+
+
+async def test_tuned_settings_come_first_with_defaults_and_one_row_each(session, monkeypatch):
+    members = {name: {"data-dir": {"value": f"/{name}", "source": "unit"}} for name in ("n1", "n2")}
+    report = SettingsReport(members, {}, True, dict.fromkeys(members, TUNED))
+    monkeypatch.setattr(member_config, "settings_report", lambda *_: report)
+    async with console(session) as (app, pilot):
+        app.action_member_settings()
+        text = await shows(app, pilot, "▸   quota-backend-bytes", "0 (off)", "1000ms", "1.5MiB", "/n1 | /n2")
+        assert text.count("data-dir") == 1
+        await pilot.press("enter")
+        await focused(app, pilot, "field-0")
+        assert app.focused.value == "quota-backend-bytes=2GiB"

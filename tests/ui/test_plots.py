@@ -51,6 +51,13 @@ def test_short_history_fills_the_whole_width() -> None:
 def test_only_values_above_the_limit_have_the_warning_color() -> None:
     charts: dict[str, Values] = {chart.key: [None] * 100 for chart in CHARTS}
     charts["fsync"] = [0.002] * 60 + [0.2] * 40
-    head, body, *_ = chart_lines(charts, 102, 3, 1_700_000_000.0, 3600)
+    head, _, body, *_ = chart_lines(charts, 102, 3, 1_700_000_000.0, 3600)
     assert head[0].tone == "warn"
     assert [(len(span.text), span.tone) for span in body[:2]] == [(30, "ok"), (20, "warn")]
+
+
+def test_titles_are_whole_at_80_columns() -> None:
+    charts: dict[str, Values] = {chart.key: [0.00343] * 74 for chart in CHARTS}
+    lines = ["".join(span.text for span in line) for line in chart_lines(charts, 76, 2, 1_700_000_000.0, 900)]
+    assert "db commit p99: 3.43 ms" in lines[0] and "limit 25 ms · highest 3.43 ms" in lines[1]
+    assert all(len(line) <= 76 and "…" not in line for line in lines)

@@ -9,6 +9,7 @@ import pytest
 from textual.pilot import Pilot
 
 from etcdtui.model.cluster import EndpointRow, State
+from etcdtui.model.events import fold_plans
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.local.demo import open_demo
@@ -74,6 +75,9 @@ async def test_kill_leader_then_refuse_second_stop_then_restart(
             await until(pilot, lambda: "Done" in _text(app), 30)
             await pilot.press("escape")
             await until(pilot, lambda: "3 of 3 voters healthy" in _text(app), 20)
+            *_, folded = (events for _, events in fold_plans(session.events()) if events)
+            assert folded[0].text == f"start {old.name}: started"
+            assert any(event.kind == "node" for event in folded)
     finally:
         session.close()
 

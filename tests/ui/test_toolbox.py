@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 import pytest
 
 from etcdtui.config.profiles import UiSettings
 from etcdtui.model.events import Severity
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.ui.keymap import KEYS
+from etcdtui.ui.keymap import KEYS, effective_keys
 from etcdtui.ui.listing import Entry, matching, text_of
 from etcdtui.ui.render import detail_lines, member_sheet, status_sheet
 from etcdtui.ui.screens.commands import commands, search, split_target
+from etcdtui.ui.screens.help import help_lines
 from etcdtui.ui.spans import Span, folded
 from tests.ui.pilot import console, screen_text, shows, until
 from tests.ui.scripted import IDS, ScriptedSession, healthy, newer
@@ -148,6 +150,7 @@ def test_detail_lines_hold_only_whole_fields(width: int) -> None:
     whole = {f"{column.title} {column.text(state, row)}" for column in columns} | {
         "node n1 running",
         "pid 4711",
+        "db 20 kB of 2.1 GB, 20% reclaimable",
     }
     assert len(lines) == 4 and all(len(text_of(line)) <= width for line in lines)
     assert set(text_of(lines[-1]).strip().split(" · ")) <= whole
@@ -156,3 +159,29 @@ def test_detail_lines_hold_only_whole_fields(width: int) -> None:
 def test_member_list_has_the_order_of_the_endpoint_table() -> None:
     state = healthy()
     assert member_sheet(replace(state, members=state.members[::-1])).keys == status_sheet(state)[1].keys
+
+
+def test_detail_lines_mention_a_downgrade_only_while_it_is_enabled() -> None:
+    state = newer()
+
+    def text(**values: Any) -> str:
+        row = state.rows[0]
+        assert row.reading.status is not None
+        row = replace(row, reading=replace(row.reading, status=replace(row.reading.status, **values)))
+        return text_of(detail_lines(state, row, (), 200, 4)[-1])
+
+    assert text().endswith("pid 4711 · db 20 kB of 2.1 GB, 20% reclaimable")
+    assert text(db_size_quota=None, db_size_in_use=20480).endswith("· db 20 kB")
+    downgrading = text(downgrade_enabled=True, downgrade_target_version="3.5.0", storage_version="3.5.0")
+    assert downgrading.endswith("downgrade to 3.5.0 enabled · storage version 3.5.0")
+
+
+def test_names_in_the_help_run_their_commands() -> None:
+    keys, bound = effective_keys({}), {action.id: action.key for action in ACTIONS}
+    palette = list(commands(ACTIONS, bound, keys, str))
+    lines = [line for line in help_lines(keys, ACTIONS, bound, False) if len(line) > 1]
+    titles = {line[0].text.strip(): line[1].text.lower() for line in lines}
+    assert "" not in titles and {":settings", ":recover-quorum"} <= titles.keys()
+    for typed, title in titles.items():
+        if typed.startswith(":") and " " not in typed:
+            assert search(palette, typed[1:])[0].title.lower() == title

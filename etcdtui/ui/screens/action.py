@@ -12,6 +12,7 @@ from textual.containers import Horizontal
 from textual.content import Content
 from textual.widgets import Button, Input, Label, Static
 
+from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.guards import Verdict
@@ -20,6 +21,7 @@ from etcdtui.ops.engine.review import passed_checks, summary
 from etcdtui.ui.listing import Entry
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
+from etcdtui.ui.step_groups import grouped_steps
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Prompt
@@ -130,11 +132,19 @@ _REMARK_STYLES = {
 """By kind of remark: its prefix, the tone of the prefix, and the tone of the text."""
 
 
-def review_lines(plan: Plan, verdicts: Sequence[Verdict], *, details: bool = False) -> list[Line]:
+MAX_LISTED_STEPS = 5
+"""A review groups the steps of a longer plan, and shows their calls only on request."""
+
+
+def review_lines(
+    plan: Plan, verdicts: Sequence[Verdict], rows: Sequence[EndpointRow], key: str, *, details: bool
+) -> list[Line]:
     """Return a plan as text. The steps come last, because a long plan can fill the whole panel.
 
     Args:
-        details: whether to list the checks that passed.
+        rows: the cluster's members.
+        key: the key that shows the details.
+        details: whether to list the checks that passed, and the calls of a long plan.
     """
     lines: list[Line] = []
     for kind, text in summary(plan, verdicts):
@@ -146,8 +156,11 @@ def review_lines(plan: Plan, verdicts: Sequence[Verdict], *, details: bool = Fal
     if details:
         lines += [(Span(f"  {reason}", "dim"),) for reason in passed_checks(verdicts)]
     ids = ", ".join(f"{i:x}" for i in plan.member_ids)
-    where = f"cluster {sanitize(plan.cluster_name)}" + (f" · member {ids}" if ids else "")
-    lines.append((Span(f"{plural(len(plan.steps), 'step')} on {where}", "dim"),))
+    heading = Span(f"{plural(len(plan.steps), 'step')} on cluster {sanitize(plan.cluster_name)}", "dim")
+    if len(plan.steps) > MAX_LISTED_STEPS and not details:
+        hint = (Span(" · ", "dim"), Span(key, "key"), Span(": show the exact calls", "dim"))
+        return [*lines, (heading, *hint), *grouped_steps(plan.steps, rows)]
+    lines.append((heading, Span(f" · member {ids}" if ids else "", "dim")))
     for n, step in enumerate(plan.steps, 1):
         lines.append((Span(f"{n}. ", "dim"), Span(sanitize(step.title))))
         lines.append((Span("   "), Span(sanitize(step.call), "learner")))
@@ -173,9 +186,17 @@ class Review(Panel[Approval]):
         Binding("d", "details", "details", show=False),
     ]
 
-    def __init__(self, plan: Plan, verdicts: Sequence[Verdict], *, options: bool = False) -> None:
+    def __init__(
+        self,
+        plan: Plan,
+        verdicts: Sequence[Verdict],
+        rows: Sequence[EndpointRow] = (),
+        *,
+        options: bool = False,
+    ) -> None:
         super().__init__(f"{sanitize(plan.title)}?")
         self.plan = plan
+        self._rows = rows
         self._options = options
         self._details = False
         self._verdicts: tuple[Verdict, ...] = tuple(verdicts)
@@ -224,7 +245,7 @@ class Review(Panel[Approval]):
         if not self.is_attached or (tuple(verdicts) == self._verdicts and not force):
             return
         old, before, self._verdicts = self._verdicts, self.overridable, tuple(verdicts)
-        self.show(review_lines(self.plan, verdicts, details=self._details))
+        self._draw()
         self.set_class(self.overridable, "-override")
         run = self.query_one("#run", Button)
         run.display = not self.refused or self.overridable
@@ -240,7 +261,7 @@ class Review(Panel[Approval]):
             if force or not before:
                 self.query_one("#override").focus()
         else:
-            hint = "y: run · Esc: cancel · jk: scroll · d: checks"
+            hint = "y: run · Esc: cancel · jk: scroll · d: details"
             if self.refused:
                 hint = "This check cannot be overridden · Esc: close"
             self.hint(f"{hint} · o: options" if self._options else hint)
@@ -280,9 +301,14 @@ class Review(Panel[Approval]):
             self.action_close()
 
     def action_details(self) -> None:
-        """Show or hide the checks that passed."""
+        """Show or hide the checks that passed, and the calls of a long plan."""
         self._details = not self._details
-        self.show(review_lines(self.plan, self._verdicts, details=self._details))
+        self._draw()
+
+    def _draw(self) -> None:
+        # The field for the cluster name takes all letters while it has the focus.
+        key = "Tab, then d" if self.overridable else "d"
+        self.show(review_lines(self.plan, self._verdicts, self._rows, key, details=self._details))
 
     def action_options(self) -> None:
         """Return to the form."""

@@ -17,7 +17,7 @@ from etcdtui.model.views.charts import CHARTS, Chart, Values, latest, sparkline,
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span, cut, spread, width_of
+from etcdtui.ui.spans import Line, Span, fitted, spread, width_of
 from etcdtui.ui.threads import run
 
 if TYPE_CHECKING:
@@ -216,9 +216,9 @@ class ChartStrip:
         until = at or time.time()
         read = partial(self._history.charts, row.key, until)
         run(app, lambda: fit_to_data(read, min(PERIODS), _sparkline_width(width)),
-            lambda fitted: self._show(*fitted, row, subject),
+            lambda data: self._show(*data, row, subject),
             # The history reports its errors itself.
-            lambda _: app.main.show_charts((), []))  # fmt: skip
+            lambda _: app.main.show_charts("", []))  # fmt: skip
 
     def _show(
         self, charts: Mapping[str, Values], covered: float, row: EndpointRow, subject: _Subject
@@ -242,13 +242,24 @@ class ChartStrip:
         age = min(age_of(values, covered) for values in charts.values())
         last = f"{duration(age)} ago" if known and age > _STALE_AGE else ""
         period = _period_label(PERIODS[min(PERIODS)], min(PERIODS), covered, subject[1] or time.time())
-        about = f"metrics of {sanitize(row.name, 40)}, {last or period} "
-        title = (Span(" m ", "key", "app.metrics"), Span(about, "dim"))
+        title = f"Metrics of {sanitize(row.name, 40)}, {last or period}"
         # Keep the pane visible while empty, so that the layout does not shift when the first values arrive.
         lines: list[Line] = [(Span(" No metrics yet", "dim"),)]
         if known:
             lines = strip_lines(charts, self._shown, subject[-1], old=bool(last))
         self._app.main.show_charts(title, lines)
+
+
+def _heading(chart: Chart, values: Values, seconds: float, quota: int | None) -> tuple[Span, Span]:
+    """Return a chart's title with the latest value, dimmed if that is stale, and its limit and peak."""
+    highest = max((value for value in values if value is not None), default=None)
+    if highest is None:
+        return Span(f"{chart.title}: -", "strong"), Span("")
+    age, (limit, limit_label) = age_of(values, seconds), limit_of(chart, quota)
+    ago = f", {duration(age)} ago" if age > max(_STALE_AGE, seconds / 50) else ""
+    tone = "dim" if ago else "warn" if _exceeds([latest(values)], limit) else "strong"
+    facts = " · ".join(filter(None, (limit_label, f"highest {chart.text(highest)}")))
+    return Span(f"{chart.title}: {_text(chart, latest(values))}{ago}", tone), Span(facts, "dim")
 
 
 def chart_lines(
@@ -267,31 +278,19 @@ def chart_lines(
         quota: the backend quota in bytes, or None if unknown.
     """
     column = width // 2 - 1
-    lines: list[Line] = []
-    for pair in zip(CHARTS[::2], CHARTS[1::2], strict=True):
-        heads, bodies = [], []
-        for chart in pair:
-            values = charts[chart.key]
-            highest = max((value for value in values if value is not None), default=None)
-            age = age_of(values, seconds)
-            ago = (
-                f", {duration(age)} ago"
-                if age > max(_STALE_AGE, seconds / 50) and highest is not None
-                else ""
-            )
-            now = cut(f"{chart.title}: {_text(chart, latest(values))}{ago}", column)
-            limit, limit_label = limit_of(chart, quota)
-            facts = " · ".join(filter(None, (limit_label, f"highest {_text(chart, highest)}")))
-            top = "" if highest is None else cut(facts, column - len(now) - 2)
-            tone = "dim" if ago else "warn" if _exceeds([latest(values)], limit) else "strong"
-            heads.append(spread((Span(now, tone),), (Span(top, "dim"),), column))
-            drawing = plot(values, height, limit)
-            bodies.append(
-                [_colored(row, values, 0 if ago else limit, "dim" if ago else "ok") for row in drawing]
-            )
-        lines.append((*heads[0], Span("  "), *heads[1]))
-        for one, other in zip(*bodies, strict=True):
-            lines.append((*one, Span(" " * (column + 2 - width_of(one))), *other))
+    heads = [_heading(chart, charts[chart.key], seconds, quota) for chart in CHARTS]
+    is_narrow = any(width_of(head) + 2 > column for head in heads)
+    blocks = []
+    for chart, (title, facts) in zip(CHARTS, heads, strict=True):
+        values, (limit, _), is_stale = charts[chart.key], limit_of(chart, quota), title.tone == "dim"
+        block: list[Line] = [(title,), (facts,)] if is_narrow else [spread((title,), (facts,), column)]
+        drawing, tone = plot(values, max(2, height - is_narrow), limit), "dim" if is_stale else "ok"
+        blocks.append(block + [_colored(row, values, 0 if is_stale else limit, tone) for row in drawing])
+    lines = [
+        (*spread(one, (), column), Span("  "), *fitted(other, column))
+        for left, right in zip(blocks[::2], blocks[1::2], strict=True)
+        for one, other in zip(left, right, strict=True)
+    ]
     form = "%H:%M:%S" if seconds < 600 else "%H:%M" if seconds <= 90_000 else "%d %b"
     start, end = (time.strftime(form, time.localtime(at)) for at in (until - seconds, until))
     scale = axis(start, end, column)
@@ -305,6 +304,7 @@ class ChartsScreen(Panel[None], AboutMember):
         at: end of the time range as Unix time, or None for now.
     """
 
+    DEFAULT_CSS = "ChartsScreen.-tall #panel { min-height: 84%; }"
     BINDINGS = [  # noqa: RUF012
         Binding("plus,equals_sign", "period(-1)", show=False),
         Binding("minus", "period(1)", show=False),
@@ -353,8 +353,8 @@ class ChartsScreen(Panel[None], AboutMember):
         width, row, seconds = self.size.width - 4, self._row, list(self._periods)[self._period]
         until = time.time() if self._at is None else self._at
 
-        def show(fitted: tuple[Mapping[str, Values], float]) -> None:
-            (charts, covered), label = fitted, self._periods[seconds]
+        def show(data: tuple[Mapping[str, Values], float]) -> None:
+            (charts, covered), label = data, self._periods[seconds]
             period = _period_label(label, seconds, covered, until)
             period = period if label in period else f"last {label}, with data {period}"
             self.heading((Span(f"Metrics of {sanitize(row.name, 40)}  ", "title"), Span(period, "dim")))

@@ -12,7 +12,7 @@ from textual.binding import Binding
 
 from etcdtui.model.text import sanitize
 from etcdtui.ui.filter import FilterField
-from etcdtui.ui.keymap import KEYS, format_key
+from etcdtui.ui.keymap import KEYS, NOT_IN_PALETTE, format_key
 from etcdtui.ui.listing import Entry
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Span
@@ -78,8 +78,6 @@ SYNONYMS: Mapping[str, str] = {
     "pane.timeline": "events",
 }
 """Additional search terms for actions and views, by keymap ID."""
-HIDDEN = frozenset({"palette", "down", "up", "left", "right", "top", "bottom", "page_down", "page_up"})
-"""IDs of keys that are not listed as commands."""
 _ON_ROW = frozenset({"details", "log", "metrics", "copy"})
 """IDs of keys that act on the selected member."""
 
@@ -94,6 +92,8 @@ class Command(NamedTuple):
     synonyms: str = ""
     on_row: bool = False
     """Whether the command acts on the selected member."""
+    id: str = ""
+    """The ID of the action or key. The help shows it as the name of a command that has no key."""
 
 
 def commands(
@@ -118,23 +118,29 @@ def commands(
             key,
             SYNONYMS.get(f"action.{action.id}", ""),
             str(action.scope) != "cluster",
+            action.id,
         )
     for item in KEYS:
-        if item.id not in HIDDEN:
+        if item.id not in NOT_IN_PALETTE:
             yield Command(
                 item.title.capitalize(),
-                partial(run, item.action),
+                partial(run, "details" if item.id == "details" else item.action),
                 "",
                 format_key(keys[item.id]),
                 SYNONYMS.get(item.id, ""),
                 item.id in _ON_ROW,
+                item.id,
             )
+
+
+def _name(command: Command) -> str:
+    return "" if command.key else command.id
 
 
 def _distance(word: str, command: Command) -> int | None:
     """Score how well a typed word matches a command. 0 is an exact match, None is no match."""
     title, synonyms = command.title.lower(), command.synonyms.lower()
-    names, others = re.findall(r"[\w-]+", title), synonyms.split()
+    names, others = re.findall(r"[\w-]+", title), [*synonyms.split(), _name(command)]
     if word in names:
         return 0
     if word in others:
@@ -161,7 +167,7 @@ def search(commands: Sequence[Command], typed: str) -> list[Command]:
     for place, command in enumerate(commands):
         distances = [_distance(word, command) for word in typed.lower().split()]
         if None not in distances:
-            is_exact = typed.lower().strip() == command.title.lower()
+            is_exact = bool(distances) and typed.lower().strip() in (command.title.lower(), _name(command))
             ranked.append((-1 if is_exact else sum(d for d in distances if d is not None), place, command))
     return [command for _, _, command in sorted(ranked, key=lambda entry: entry[:2])]
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from textual.binding import Binding
@@ -10,7 +10,7 @@ from textual.binding import Binding
 from etcdtui.config.profiles import OwnCommand
 from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS
 from etcdtui.model.text import sanitize
-from etcdtui.ui.keymap import GROUPS, KEYS, format_key
+from etcdtui.ui.keymap import GROUPS, KEYS, NOT_IN_PALETTE, format_key
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.spans import Line, Span
 
@@ -34,34 +34,42 @@ def help_lines(
         own: the user-defined commands.
     """
 
-    def entry(key: str, text: str, more: str = "") -> Line:
-        return (Span(f"  {key:<8}", "key"), Span(text), Span(f"  {more}" if more else "", "dim"))
+    def entry(key: str, text: str, more: str = "", width: int = 7) -> Line:
+        return (Span(f"  {key:<{width}} ", "key"), Span(text), Span(f"  {more}" if more else "", "dim"))
+
+    def entries(items: Sequence[tuple[str, str, str, str]]) -> Iterator[Line]:
+        """Yield the items (keys, name, title, help) that have a key, then the others by palette name."""
+        palette, named = format_key(keys["palette"]), []
+        for binding, name, title, more in items:
+            if format_key(binding) or not palette or name in NOT_IN_PALETTE:
+                yield entry("  ".join(map(format_key, binding.split(","))), sanitize(title), sanitize(more))
+            else:
+                named.append((f":{name}" if palette == ":" else f"{palette} {name}", title, more))
+        for typed, title, more in named:
+            yield entry(sanitize(typed), sanitize(title), sanitize(more), max(len(n[0]) for n in named) + 1)
 
     lines: list[Line] = []
     for group in GROUPS:
         lines.append((Span(group, "title"),))
-        for key in KEYS:
-            if key.group == group:
-                every = "  ".join(format_key(k) for k in keys[key.id].split(","))
-                lines.append(entry(every, key.title))
+        lines += entries([(keys[key.id], key.id, key.title, "") for key in KEYS if key.group == group])
         if group == "Cluster":
             lines.append((Span("Actions", "title"),))
             if read_only:
                 lines.append(
                     (Span("  Read-only mode: actions that change the cluster are disabled", "warn"),)
                 )
-            for action in actions:
-                key_text = format_key(bound[action.id]) if bound.get(action.id) else ""
-                lines.append(entry(key_text, sanitize(action.title), sanitize(action.help)))
+            lines += entries([(bound.get(a.id, ""), a.id, a.title, a.help) for a in actions])
     if own:
         lines.append((Span("Own commands", "title"),))
-        lines += [
-            entry(format_key(command.key), sanitize(command.name), sanitize(" ".join(command.run)))
-            for command in own
-        ]
+        lines += entries(
+            [(command.key, command.name, command.name, " ".join(command.run)) for command in own]
+        )
     lines.append((Span("Symbols", "title"),))
     lines += [entry(glyph, state.value) for state, glyph in GLYPHS.items()]
     lines.append(entry(ACTIVITY_GLYPH, "starting, stopping or joining as planned"))
+    lines.append(
+        entry("▸", f"a plan's events in the timeline: {format_key(keys['details'])} there opens them")
+    )
     lines.append((Span("  Arrow keys, page keys and the mouse also work. Esc closes any panel.", "dim"),))
     return lines
 

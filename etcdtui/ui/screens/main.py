@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -16,7 +16,6 @@ from textual.widget import Widget
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Event
-from etcdtui.model.text import sanitize
 from etcdtui.model.topology import moved
 from etcdtui.model.views.column_choice import ColumnChoice, chosen, sort_rows
 from etcdtui.model.views.tables import Column, ColumnLayout, Sheet
@@ -27,10 +26,8 @@ from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.render import Slot, all_column_slots, fit
 from etcdtui.ui.spans import Line, Span, rule, width_of
 from etcdtui.ui.textual_patches.terminal import PartialCompositor
-from etcdtui.ui.widgets import Grid, Lines, Timeline
-
-if TYPE_CHECKING:
-    from etcdtui.ops.engine.action import Action
+from etcdtui.ui.timeline import Timeline
+from etcdtui.ui.widgets import Grid, Lines
 
 PANES = ("endpoints", "members", "timeline")
 CHART_LINES = 4
@@ -44,15 +41,6 @@ TIMELINE_WITH_MEMBERS = 4
 """Minimum timeline height in lines below the member list. With less space, only one of the two is shown."""
 STALE_GRACE = 5.0
 """Values are marked as stale if no state arrives for two refresh intervals plus this many seconds."""
-PINNED_KEYS = ("help", "palette", "quit")
-"""IDs of the keys that are always shown, at the right end."""
-HIDDEN_ACTIONS = frozenset({
-    "kill-node", "stop-all", "destroy", "remove-member", "replace-member", "downgrade", "update-peer-urls",
-    "disarm-alarm", "auth-disable",
-})  # fmt: skip
-"""IDs of rare or dangerous actions that the footer omits. Their keys still work and are in the help."""
-FOOTER_LABELS = {"help": "help", "palette": "commands", "quit": "quit", "health": "health", "wide": "columns",
-         "details": "details", "pause": "pause"}  # fmt: skip
 
 
 class MainScreen(Screen[None]):
@@ -69,6 +57,7 @@ class MainScreen(Screen[None]):
         read_only: bool,
         footer: Callable[[int], Line],
         key_of: Callable[[str], str],
+        keys: Mapping[str, str],
         *,
         demo: bool = False,
     ) -> None:
@@ -79,6 +68,7 @@ class MainScreen(Screen[None]):
         self._read_only = read_only
         self._footer = footer
         self._key_of = key_of
+        self._shortcuts = {key.id: (format_key(keys[key.id]), key.action) for key in KEYS}
         self._demo = demo
         """Whether the header shows the demo tour."""
         self.interrupted = ""
@@ -102,8 +92,6 @@ class MainScreen(Screen[None]):
         self._fitted: dict[str, tuple[object, tuple[Slot, ...]]] = {}
         """Column layout cache: for each pane, the inputs of the layout and the resulting columns."""
         self._area = Size(0, 0)
-        self._remedy = ("", "")
-        """The suggested action that the footer shows first, and the key of the row it applies to."""
         self._header = Lines(id="header")
         self.endpoints = Grid(id="endpoints")
         self._detail = Lines(id="detail")
@@ -167,6 +155,11 @@ class MainScreen(Screen[None]):
             self._pane = self.focused.id
         return self._pane
 
+    @property
+    def is_on_plans(self) -> bool:
+        """Whether Enter opens the timeline's plans instead of the member's details."""
+        return self.pane == "timeline" and self.timeline.has_plans
+
     def show(self, state: ClusterState) -> None:
         follow = moved(self.selected, state)
         if state is not self.state:
@@ -197,7 +190,7 @@ class MainScreen(Screen[None]):
             grid.show((), Sheet())
         self.state = ClusterState(state.name)
         self.timeline.replace(())
-        self.show_charts((), [])
+        self.show_charts("", [])
         self.show(state)
         self.action_pane("endpoints")
 
@@ -223,10 +216,7 @@ class MainScreen(Screen[None]):
             self._unfinished,
         )
         self._header.show(lines)
-        worst = self.worst
-        if (remedy := (worst.remedy, worst.row) if worst is not None else ("", "")) != self._remedy:
-            self._remedy = remedy
-            self.show_keys()
+        self.show_keys()
 
     @property
     def _outdated(self) -> float:
@@ -248,17 +238,24 @@ class MainScreen(Screen[None]):
         filters = (*active, Span(" esc", "key", "app.now"), Span(" all ", "", "app.now")) if active else ()
         self._keys.show([(*filters, *self._footer(self._area.width - width_of(filters)))])
 
-    def show_charts(self, title: Line, lines: list[Line]) -> None:
+    def _pane_title(self, key_id: str, text: str, *, is_active: bool = False) -> Line:
+        """Return a title such as ``[2] Members``."""
+        key, action = self._shortcuts[key_id]
+        return Span(f" [{key}] " if key else " ", "key", action), Span(
+            f"{text} ", "title" if is_active else "dim", action
+        )
+
+    def show_charts(self, title: str, lines: list[Line]) -> None:
         """Draw the selected member's charts, or hide them if `lines` is empty."""
         rearrange = bool(lines) != bool(self._chart_lines)
         self._chart_lines = lines
-        self._charts_rule.show([rule(title, self._area.width)])
+        self._charts_rule.show([rule(self._pane_title("metrics", title), self._area.width)])
         self._charts.show(lines)
         if rearrange:
             self._arrange()
 
     def show_findings(self, lines: Sequence[Line]) -> None:
-        title = (Span(" c ", "key", "app.health"), Span("findings ", "dim", "app.health"))
+        title = self._pane_title("health", "Findings")
         self._findings.show([rule(title, self._area.width), *lines])
 
     def _fill(self, pane: str, columns: Sequence[ColumnLayout], sheet: Sheet, follow: str | None) -> None:
@@ -340,19 +337,17 @@ class MainScreen(Screen[None]):
             widget.styles.height = height
 
     def _rules(self, both: bool, width: int) -> None:
-        def tab(number: int, pane: str, on: bool) -> list[Span]:
-            tone = "title" if on else "dim"
-            action = f"screen.pane('{pane}')"
-            return [Span(f" {number} ", "key", action), Span(f"{pane} ", tone, action)]
+        def tab(pane: str, on: bool) -> Line:
+            return self._pane_title(f"pane.{pane}", pane.capitalize(), is_active=on)
 
         members, timeline = self._members_rule, self._timeline_rule
         focused = self.pane
         if both:
-            members.show([rule(tab(2, "members", focused == "members"), width)])
-            timeline.show([rule(tab(3, "timeline", focused == "timeline"), width)])
+            members.show([rule(tab("members", focused == "members"), width)])
+            timeline.show([rule(tab("timeline", focused == "timeline"), width)])
         else:
-            tabs = [*tab(2, "members", self._lower == "members"), Span("│", "dim")]
-            members.show([rule([*tabs, *tab(3, "timeline", self._lower == "timeline")], width)])
+            tabs = [*tab("members", self._lower == "members"), Span("│", "dim")]
+            members.show([rule([*tabs, *tab("timeline", self._lower == "timeline")], width)])
 
     # -- events ----------------------------------------------------------------------------
 
@@ -370,7 +365,6 @@ class MainScreen(Screen[None]):
 
     def _lay_out(self, size: Size) -> None:
         self._area = size
-        self.show_keys()
         self.show(self.state)
 
     def on_grid_highlighted(self, event: Grid.Highlighted) -> None:
@@ -379,8 +373,7 @@ class MainScreen(Screen[None]):
         if event.grid is self._members and (key := self._members.selected_key) is not None:
             self.endpoints.move_to(key)
         self.show_detail()
-        if self._demo:
-            self.show_header()
+        self.show_header()
 
     def on_grid_title_clicked(self, event: Grid.TitleClicked) -> None:
         event.stop()
@@ -394,6 +387,7 @@ class MainScreen(Screen[None]):
     def on_descendant_focus(self) -> None:
         if self._area.width:
             self._arrange()
+            self.show_keys()
 
     # -- actions ---------------------------------------------------------------------------
 
@@ -463,35 +457,3 @@ class MainScreen(Screen[None]):
         widget = self.query_one(f"#{self.pane}")
         if isinstance(widget, Grid | Timeline):
             widget.action_go(where)
-
-
-def footer_line(
-    keys: Mapping[str, str],
-    actions: Sequence[Action],
-    bound: Mapping[str, str],
-    width: int,
-    worst: Headline | None = None,
-) -> Line:
-    """Return the footer: the key that fixes the worst problem, as many others as fit, then help and quit."""
-
-    def entry(key: str, text: str, action: str) -> Line:
-        # The binding has no key if the user assigned its only key to something else.
-        label = format_key(key)
-        return (Span(f" {label}", "key", action), Span(f" {text} ", "", action)) if label else ()
-
-    own = {k.id: entry(keys[k.id], FOOTER_LABELS[k.id], k.action) for k in KEYS if k.footer}
-    right: Line = tuple(span for name in PINNED_KEYS for span in own.pop(name))
-    middle: dict[str, Line] = {}
-    for action in actions:
-        is_remedy = worst is not None and action.id == worst.remedy
-        if bound.get(action.id) and (is_remedy or action.id not in HIDDEN_ACTIONS):
-            row = worst.row if worst is not None and is_remedy else ""
-            call = f"app.perform('{action.id}','{row}')" if row else f"app.perform('{action.id}')"
-            middle[action.id] = entry(bound[action.id], sanitize(action.title).lower(), call)
-    first = [middle.pop(worst.remedy)] if worst is not None and worst.remedy in middle else []
-    left: list[Span] = []
-    for part in [*first, own.pop("health"), *middle.values(), *own.values()]:
-        if width_of(left) + width_of(part) + width_of(right) <= width:
-            left += part
-    gap = width - width_of(left) - width_of(right)
-    return (*left, Span(" " * max(0, gap)), *right)

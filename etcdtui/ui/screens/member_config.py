@@ -3,25 +3,26 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 
 from textual.binding import Binding
 
 from etcdtui.model.facts import CertificateFact
 from etcdtui.model.health import Remedy
-from etcdtui.model.settings.values import TYPES
+from etcdtui.model.settings.values import RETENTION, TYPES
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.member_config import (
     ONLY_QUOTA,
+    TUNED,
     SettingRow,
     certificate_facts,
     rotation_note,
     settings_report,
 )
 from etcdtui.runtime.session import Session
-from etcdtui.ui.listing import Entry
+from etcdtui.ui.listing import Entry, text_of
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span, cut
+from etcdtui.ui.spans import Line, Span, cut, fitted
 from etcdtui.ui.threads import run
 
 
@@ -66,32 +67,70 @@ def _note(text: str, tone: str = "warn") -> Entry:
     return Entry(((Span(sanitize(text), tone),),), f"note: {text}", whole=True)
 
 
-class SettingsScreen(ConfigPanel):
-    """Lists the effective settings: first those that differ between members, then those that can be set."""
+def _with_unit(name: str, value: str) -> str:
+    """Return a value with its unit, in a form that `settings set` accepts."""
+    if not value.isdecimal() or len(value) > 19:
+        return value
+    if TYPES.get(name) == "size":
+        for unit, size in (("GiB", 1 << 30), ("GB", 10**9), ("MiB", 1 << 20), ("MB", 10**6)):
+            if size <= int(value) < size * 10_000 and int(value) * 2 % size == 0:
+                return f"{int(value) / size:g}{unit}"
+    return f"{value}ms" if TYPES.get(name) == "milliseconds" else value
 
-    TITLE_TEXT = "Settings: value, members and source (* differs between members)"
+
+def _value_text(row: SettingRow) -> str:
+    value = "0 (off)" if (row.name, row.value) == (RETENTION, "0") else _with_unit(row.name, row.value)
+    return row._replace(value=value, running=_with_unit(row.name, row.running)).shown(1000)
+
+
+def _distinct(texts: Iterable[str]) -> str:
+    return " | ".join(dict.fromkeys(texts))
+
+
+class SettingsScreen(ConfigPanel):
+    """Lists each setting once: differences between members, commonly tuned settings, then the others."""
+
+    TITLE_TEXT = "Settings: value and source (* differs between members)"
     ACTION_HINTS = (("settings-set", "Enter: change · a: add"), ("settings-unset", "d: unset"))
     BINDINGS = [  # noqa: RUF012
         Binding("a", "begin('settings-set', ('settings', ''))", show=False),
         Binding("d", "unset", show=False),
     ]
     _rows: Sequence[SettingRow] = ()
+    """For each setting, the row that fills in the forms."""
+
+    def __init__(self, session: Session, actions: Container[str], member: str = "") -> None:
+        super().__init__(session, actions)
+        self._member = member
 
     def read(self) -> list[Entry]:
         report = settings_report(self._session, self._session.state())
-        differing = report.differences
-        rows = sorted(report.rows(), key=lambda row: (row.name not in differing, row.name not in TYPES))
-        width = max(20, self.app.size.width // 3)
-        cells = [(row.name, cut(row.shown(width), width), cut(row.members, 20)) for row in rows]
+        differing, configured = report.differences, sorted(report.names, key=lambda name: name not in TYPES)
+        tuned = [name for name in TUNED if name in configured or any(report.defaults.values())]
+        names = dict.fromkeys((*differing, *tuned, *configured))
+        settings = [list(report.rows_of(name, with_defaults=True)) for name in names]
+        width = self.app.size.width
+        cells = [
+            (rows[0].name, cut(_distinct(map(_value_text, rows)), max(20, width // 3))) for rows in settings
+        ]
         entries = [_note(f"{name}: {reason}", "bad") for name, reason in report.errors.items()]
         entries += [] if report.has_sources else [_note(ONLY_QUOTA)]
-        for number, (row, line) in enumerate(zip(rows, _columns(cells), strict=True)):
-            mark = "*" if row.name in differing else " "
-            tone = "warn" if row.name in differing or row.running else ""
-            spans = (Span(f"{mark} {line}  ", tone), Span(row.source, "dim"))
-            more = ((Span(f"    {row.shown(1000)}"),),) if row.shown(1000) not in line else ()
-            entries.append(Entry((spans,), str(number), more=more))
-        self._rows = rows
+        for number, (rows, line) in enumerate(zip(settings, _columns(cells), strict=True)):
+            differs, source = rows[0].name in differing, _distinct(row.source for row in rows)
+            tone = "warn" if differs or any(row.running for row in rows) else ""
+            spans = fitted(
+                (Span(f"{'*' if differs else ' '} {line}  ", tone), Span(source, "dim")), width - 5
+            )
+            more = tuple(
+                (Span(f"    {row.members}: {_value_text(row)}  "), Span(row.source, "dim")) for row in rows
+            )
+            is_whole = len(rows) == 1 and "…" not in text_of(spans)
+            words = " ".join(row.value for row in rows)
+            entries.append(Entry((spans,), str(number), words, () if is_whole else more))
+        self._rows = [
+            next((row for row in rows if self._member in row.members.split(", ")), rows[0])
+            for rows in settings
+        ]
         return entries
 
     def action_take(self) -> None:
@@ -101,7 +140,9 @@ class SettingsScreen(ConfigPanel):
             if row.name not in TYPES and row.name.endswith("-urls") and "change-address" in self._actions:
                 self.action_begin("change-address", ("addresses", f"{row.members.split(',')[0]}="))
             else:
-                self.action_begin("settings-set", ("settings", f"{row.name}={row.value}"))
+                self.action_begin(
+                    "settings-set", ("settings", f"{row.name}={_with_unit(row.name, row.value)}")
+                )
 
     def action_unset(self) -> None:
         """Open the form that unsets the selected setting."""

@@ -1,0 +1,75 @@
+"""A plan with many steps stays short in its review and in the timeline."""
+
+from dataclasses import replace
+
+import pytest
+
+from etcdtui.model.events import Event, Severity, fold_plans
+from etcdtui.ops.engine.plan import Step
+from etcdtui.ui.listing import text_of
+from etcdtui.ui.screens.action import Review
+from etcdtui.ui.step_groups import grouped_steps
+from tests.ui.pilot import console, shows
+from tests.ui.scripted import ScriptedSession, healthy, verdict
+
+TITLES = ("stop n1", "stop n2", "add n10", "start n10", "move from n1 to n2", "compare", "start n1")
+STEPS = tuple(Step("wait", {"node": "n10"}, title, f"call {n}") for n, title in enumerate(TITLES, 1))
+
+
+def test_steps_are_grouped_without_changing_their_order():
+    assert list(map(text_of, grouped_steps(STEPS, healthy().rows))) == [
+        "1-2. stop n1, then n2",
+        "3-4. n10: add n10 → start n10",
+        "5. move from n1 to n2",
+        "6. compare",
+        "7. start n1",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("passes", "hint", "keys"), [(True, "d", ["d"]), (False, "Tab, then d", ["tab", "d"])]
+)
+async def test_review_shows_the_calls_on_request(passes, hint, keys):
+    session = ScriptedSession(healthy())
+    async with console(session) as (app, pilot):
+        app.push_screen(
+            Review(replace(session.prepare("scale"), steps=STEPS), [verdict(passes, "quorum", True)])
+        )
+        assert "call 1" not in await shows(app, pilot, f"· {hint}: show the exact calls", "Esc: cancel")
+        await pilot.press(*keys)
+        await shows(app, pilot, "call 1", "call 4")
+
+
+def test_failures_and_recoveries_during_a_plan_are_not_folded():
+    events = started, joined, down, elected, up, failed, done = [
+        Event(1, "action", Severity.OK, "started", plan="p"),
+        Event(2, "up", Severity.OK, "n4 is up", 4, "p"),
+        Event(3, "down", Severity.CRITICAL, "n1 down", 1, "p"),
+        Event(4, "leader", Severity.OK, "n2 leads", 2, "p"),
+        Event(5, "up", Severity.OK, "n1 is up", 1, "p"),
+        Event(6, "node", Severity.WARNING, "n3 failed", plan="p"),
+        Event(7, "action", Severity.OK, "done", plan="p"),
+    ]
+    assert fold_plans(events) == [
+        (down, []),
+        (elected, []),
+        (up, []),
+        (failed, []),
+        (done, [started, joined]),
+    ]
+    assert fold_plans(events[:2]) == [(started, [joined])]
+    assert fold_plans([joined]) == [(joined, [])]
+
+
+async def test_timeline_entry_opens_and_the_filter_finds_folded_events():
+    session = ScriptedSession(healthy())
+    async with console(session) as (app, pilot):
+        for kind, text in (("action", "grow: started"), ("member", "n4 promoted"), ("action", "grow: done")):
+            session.note(Severity.OK, text, kind, "p")
+        assert "n4" not in await shows(app, pilot, "grow: done  ▸ 2 events")
+        await pilot.press("3", "enter")
+        await shows(app, pilot, "│ n4 promoted", "⏎ fold/unfold")
+        await pilot.click("#timeline", offset=(15, 0))
+        assert "n4" not in await shows(app, pilot, "▸ 2 events")
+        await pilot.press("slash", "4")
+        await shows(app, pilot, "● n4 promoted")
