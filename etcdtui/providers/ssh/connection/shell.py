@@ -152,6 +152,10 @@ class Shell:
         finally:
             channel.close()
 
+    def output_of(self, argv: Sequence[str]) -> str:
+        """Return the output of a command, even if it fails. This saves the round trips of detecting sudo."""
+        return self._sudo.output_of(argv)
+
     def _exchange(
         self, channel: paramiko.Channel, argv: Sequence[str], stdin: bytes, deadline: float, secret: bytes
     ) -> CommandResult:
@@ -351,7 +355,8 @@ def shown(argv: Sequence[str]) -> str:
 
 
 _END = b"\x04\n"
-_LOOP = "while IFS= read -r _; do (%s\n); printf '\\004\\n'; done"
+_LOOP = "while (%s\n); printf '\\004\\n'; IFS= read -r _; do :; done"
+"""The first run does not wait for a request, which saves a round trip."""
 
 
 class Watch:
@@ -396,10 +401,10 @@ class Watch:
             self._channel = self._connection.session(max(0.1, deadline - time.monotonic()))
             self._channel.settimeout(max(0.1, deadline - time.monotonic()))
             self._channel.exec_command(shlex.join(self._argv))
-        channel = self._channel
-        channel.settimeout(max(0.1, deadline - time.monotonic()))
-        channel.sendall(b"\n")
-        data = b""
+        else:
+            self._channel.settimeout(max(0.1, deadline - time.monotonic()))
+            self._channel.sendall(b"\n")
+        channel, data = self._channel, b""
         while not data.endswith(_END):
             channel.settimeout(max(0.05, deadline - time.monotonic()))
             part = channel.recv(65536)

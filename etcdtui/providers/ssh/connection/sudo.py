@@ -45,6 +45,9 @@ We send stdin only after this marker. sudo-rs discards input that arrives togeth
 sudo treats it as more password attempts if the first one is wrong.
 """
 _ANNOUNCE = f'printf %s {_STARTED} >&2; exec "$@"'
+_DETECT = 'id -u; [ "$(id -u)" = 0 ] || sudo -k -n true'
+"""root skips sudo, which can hang while DNS is down."""
+_END = "etcdtui-end-of-output"
 _FORBIDDEN = ("may not run", "not allowed", "not in the sudoers", "can't do that")
 """Fragments of sudo and sudo-rs errors for a user who cannot become root even with a password."""
 _COMMAND_NOT_FOUND = 127
@@ -143,26 +146,37 @@ class Sudo:
         if self.root is not Root.IS:
             self.root = Root.UNKNOWN
 
+    def output_of(self, argv: Sequence[str]) -> str:
+        """Run a command as the login user. If the method is unknown, detect it in the same SSH session."""
+        with self._lock:
+            if self.root is Root.UNKNOWN:
+                result = self._run(["sh", "-c", f'"$@" 2>/dev/null; echo {_END}; {_DETECT}', "sh", *argv])
+                output, _, uid = result.text.rpartition(_END)
+                self._store_method(uid, result)
+                return output
+        return self._run(argv).text
+
     def _detect(self) -> Root:
         with self._lock:
-            if self.root is not Root.UNKNOWN:
-                return self.root
-            # root skips sudo, which can hang while DNS is down.
-            result = self._run(["sh", "-c", 'id -u; [ "$(id -u)" = 0 ] || sudo -k -n true'])
-            number = result.text.strip()
-            self.uid = int(number) if number.isdecimal() else -1
-            if self.uid == 0:
-                method = Root.IS
-            elif not self.allowed or result.code == _COMMAND_NOT_FOUND:
-                method = Root.NEVER
-            elif result.code == 0:
-                method = Root.SUDO
-            elif "must have a tty" in result.err:
-                method = Root.TERMINAL
-            else:
-                method = Root.NEVER if any(text in result.err for text in _FORBIDDEN) else Root.PASSWORD
-            self.root = method
-            return method
+            if (root := self.root) is not Root.UNKNOWN:
+                return root
+            result = self._run(["sh", "-c", _DETECT])
+            return self._store_method(result.text, result)
+
+    def _store_method(self, uid: str, result: CommandResult) -> Root:
+        self.uid = int(uid) if uid.strip().isdecimal() else -1
+        if self.uid == 0:
+            method = Root.IS
+        elif not self.allowed or result.code == _COMMAND_NOT_FOUND:
+            method = Root.NEVER
+        elif result.code == 0:
+            method = Root.SUDO
+        elif "must have a tty" in result.err:
+            method = Root.TERMINAL
+        else:
+            method = Root.NEVER if any(text in result.err for text in _FORBIDDEN) else Root.PASSWORD
+        self.root = method
+        return method
 
     def _password(self) -> str:
         """Return a password that sudo accepts, prompting if none is cached. Raises NodeError."""

@@ -197,6 +197,8 @@ class Host:
         pid_file = self.configured.pid_file
         args = probe_arguments(unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS)
         if full:
+            # On a new connection, this also detects sudo.
+            self._load_other_units()
             result = self.shell.run_privileged(["sh", "-c", PROBE + SURVEY, "sh", *args], timeout=timeout)
             probe = parse_probe(result.text)
         else:
@@ -215,13 +217,15 @@ class Host:
             exclude_others(probe, self.configured, detected, self._read)
         elif self._last_probe is not None:
             exclude_known_others(probe, self._last_probe)
-        beside = self._beside
-        if beside is None:
-            beside = self._beside = frozenset(map(str, self.kept(RETIRED).get("beside", ())))
-        for name in beside - {self.configured.unit}:
+        for name in self._load_other_units() - {self.configured.unit}:
             probe.candidates.pop(name, None)
             probe.processes = [process for process in probe.processes if process.unit != name]
         return probe
+
+    def _load_other_units(self) -> frozenset[str]:
+        if (units := self._beside) is None:
+            units = self._beside = frozenset(map(str, self.kept(RETIRED).get("beside", ())))
+        return units
 
     def _probe_fully(self, timeout: float) -> ProbeResult:
         timeout, asked = max(timeout, FULL_PROBE_TIMEOUT), self.etcd.unit or self.configured.unit
@@ -400,9 +404,9 @@ class Host:
     def kept(self, what: str = "") -> dict[str, Any]:
         """Return the values of a saved record. Empty if it is missing or has a newer format."""
         name = self._record + (f".{what}" if what else "")
-        result = self.shell.run(["sh", "-c", 'cat "$HOME/$1/$2.json" 2>/dev/null', "sh", RECORDS, name])
+        text = self.shell.output_of(["sh", "-c", 'cat "$HOME/$1/$2.json" 2>/dev/null', "sh", RECORDS, name])
         with contextlib.suppress(ValueError):
-            values = read_json(result.text)
+            values = read_json(text)
             return values if isinstance(values, dict) and not newer(values) else {}
         return {}
 
