@@ -24,6 +24,7 @@ _MAX_PAGE_BYTES = 64 << 20
 """Limit for a page with its overflow pages. Only garbage in a free page claims to be larger."""
 _MAX_BUCKET_PAGES = 4000
 """Limit for cached pages that list buckets. One or two are in use; the others are free pages."""
+_ALL_BITS = 0xFFFFFFFF
 _NO_FILE = File(lambda _parts: (), "the database", 0)
 """Placeholder for trees whose only page is already in memory."""
 
@@ -47,6 +48,9 @@ class _Leaf(NamedTuple):
     records: int = 0
     revision: int = 0
     """The first eight bytes of the last key. They are a revision only in the key bucket."""
+
+
+_NO_LEAF, _LEAF_FIELDS = _Leaf(), len(_Leaf._fields)
 
 
 class DatabaseHash:
@@ -114,7 +118,7 @@ class DatabaseHash:
             is_page = is_page and 16 + 16 * count <= end - at <= _MAX_PAGE_BYTES
             if is_page and end > len(data) and not at_end:
                 break
-            leaf = _Leaf()
+            leaf = _NO_LEAF
             if is_page and end <= len(data):
                 if flags == LEAF and count:
                     has_room = number == self._root or len(self._bucket_pages) < _MAX_BUCKET_PAGES
@@ -148,7 +152,7 @@ class DatabaseHash:
 
     def _walk(self) -> Contents | None:
         crc = revision = entries = 0
-        for page in [self._bucket_pages.get(number) for number in self._leaf_numbers(self._root)]:
+        for page in [self._bucket_pages.get(number) for number, _ in self._leaves(self._root)]:
             if page is None:
                 return None
             for name, header, _ in Tree(_NO_FILE, self._page_size, 0, page).items():
@@ -162,31 +166,30 @@ class DatabaseHash:
 
     def _bucket_leaves(self, header: bytes) -> Iterator[_Leaf]:
         """Yield the leaves of a bucket. A small bucket has its only page inline, after the header."""
-        yield from map(self._leaf, self._leaf_numbers(int.from_bytes(header[:8], "little")))
+        yield from (leaf for _, leaf in self._leaves(int.from_bytes(header[:8], "little")))
         if inline := header[16:]:
             yield self._summarize(inline, 0, len(inline))
 
     def _leaf(self, number: int) -> _Leaf:
-        width = len(_Leaf._fields)
-        return _Leaf(*self._summaries[number * width : (number + 1) * width])
+        return _Leaf(*self._summaries[number * _LEAF_FIELDS : (number + 1) * _LEAF_FIELDS])
 
-    def _leaf_numbers(self, root: int) -> Iterator[int]:
-        """Yield the numbers of the leaf pages under a page, in key order. Root 0 means an inline bucket."""
+    def _leaves(self, root: int) -> Iterator[tuple[int, _Leaf]]:
+        """Yield the leaves under a page with their numbers, in key order. Root 0 means an inline bucket."""
         stack, visited = [root] if root else [], 0
         while stack:
             number = stack.pop()
             visited += 1
             if (children := self._children.get(number)) is not None and visited <= self._page_count:
                 stack += reversed(children)
-            elif self._leaf(number).records:
-                yield number
+            elif (leaf := self._leaf(number)).records:
+                yield number, leaf
             else:
                 raise ValueError(f"page {number} is missing")
 
     def _combine(self, first: int, second: int, second_length: int) -> int:
         """Return the CRC of two concatenated byte strings, given the CRC of each."""
-        zeros = bytes(second_length)
-        return self._extend(first, zeros) ^ self._hash(zeros) ^ second
+        # `extend` inverts the bits before and afterwards. Without that, zeros only shift the first CRC.
+        return self._extend(first ^ _ALL_BITS, bytes(second_length)) ^ _ALL_BITS ^ second
 
 
 def _import_crc32c() -> Any:

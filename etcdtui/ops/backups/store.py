@@ -25,6 +25,20 @@ _SNAPSHOT_SUFFIXES = (".db", f".db{encryption.SUFFIX}")
 """The suffixes of generated names. Retention ignores a file that the operator gave another suffix."""
 _MAX_RECORD_BYTES = 1 << 16
 _PARALLEL_READS = 16
+_BLOCK_BYTES = 1 << 20
+
+
+def _blocks(chunks: Iterable[bytes], progress: Callable[[int], None]) -> Iterator[bytes]:
+    """Join etcd's chunks of 32 KiB, which are too small to be worth passing to another thread."""
+    parts, received, joined = list[bytes](), 0, 0
+    for chunk in chunks:
+        parts.append(chunk)
+        progress(received := received + len(chunk))
+        if received - joined >= _BLOCK_BYTES:
+            yield b"".join(parts)
+            parts, joined = [], received
+    if parts:
+        yield b"".join(parts)
 
 
 class Listing(NamedTuple):
@@ -133,14 +147,15 @@ class SnapshotStore:
         checksum, database, stored = Checksum(), DatabaseHash(), 0
 
         def received() -> Iterator[bytes]:
-            for chunk in chunks:
-                checksum.add(chunk)
-                database.add(chunk)
-                progress(checksum.size)
-                yield chunk
+            for block in _blocks(chunks, progress):
+                # hashlib releases the GIL, so this runs while the block is checked and written.
+                hashed = hasher.submit(checksum.add, block)
+                yield block
+                database.add(block)
+                hashed.result()
 
         # An exception inside this block discards the upload.
-        with self.storage.upload(name, expected_size) as write:
+        with self.storage.upload(name, expected_size) as write, ThreadPoolExecutor(1) as hasher:
 
             def count_and_write(data: bytes) -> None:
                 nonlocal stored
