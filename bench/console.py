@@ -57,7 +57,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             yield _fleet(root, cluster.urls, 10 if quick else 100, 3 if quick else 10)
             yield _memory(console, cluster.urls)
             yield from _idle(console, watch, 3 if quick else 10)
-            yield _crash(cluster, console, watch)
+        yield _crash(cluster, launch, watch_argv, 1 if quick else 3)
 
 
 def _first_frame(argv: list[str], pattern: str) -> float:
@@ -109,11 +109,17 @@ def _idle(console: Terminal, watch: Terminal, duration: float) -> Iterator[Row]:
     yield Row("terminal output with an idle cluster", WATCH, "bytes/s", 1, 1, *written)
 
 
-def _crash(cluster: EtcdCluster, console: Terminal, watch: Terminal) -> Row:
+def _crash(cluster: EtcdCluster, launch: list[str], watch_argv: list[str], rounds: int) -> Row:
     """Kill the leader. Both clocks start before the signal is sent."""
-    leader = cluster.leader()
-    began = time.monotonic()
-    leader.kill()
-    ours = console.wait_for("down", since=began) - began
-    peer = watch.wait_for("Failed|Error|error", since=began) - began
-    return Row("a killed leader is shown as down", WATCH, "ms", 0.1, *medians([ours * 1000], [peer * 1000]))
+    ours, peer = [], []
+    for _ in range(rounds):
+        with closing(Terminal(launch)) as console, closing(Terminal(watch_argv)) as watch:
+            console.wait_for("3 of 3 voters healthy")
+            time.sleep(3)
+            leader = cluster.leader()
+            began = time.monotonic()
+            leader.kill()
+            ours.append((console.wait_for("down", since=began) - began) * 1000)
+            peer.append((watch.wait_for("Failed|Error|error", since=began) - began) * 1000)
+        leader.start()
+    return Row("a killed leader is shown as down", WATCH, "ms", 0.1, *medians(ours, peer))

@@ -35,7 +35,7 @@ Period = tuple[float, float]
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
-    count, rounds = (20_000, 1) if quick else (200_000, 2)
+    count, rounds = (20_000, 1) if quick else (200_000, 3)
     with running(root, 1, extra=[*QUICK, LARGE_QUOTA]) as cluster:
         fill(cluster, objects(count))
         get = shlex.join(
@@ -64,7 +64,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
                 with subprocess.Popen([sys.executable, "-c", WRITER, *cluster.urls], stdout=log) as writer:
                     try:
                         wait_until(lambda: log.tell() > 0, "a write")
-                        periods = _compare(search, grep, 1)
+                        periods = _compare(search, grep, rounds)
                     finally:
                         writer.kill()
                 log.seek(0)

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
-from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, seconds
+from bench.measure import ETCDTUI, Row, command, etcdctl, medians, seconds
 from etcdtui.providers.local.demo import open_demo
 from tests.support.etcd import EtcdCluster, joining, running
 from tests.support.tools import etcd as binary
@@ -21,7 +21,13 @@ RETRY_INTERVAL = 0.2
 RETRY_TIMEOUT = 60
 
 
-def run(root: Path, _quick: bool) -> Iterator[Row]:
+def run(root: Path, quick: bool) -> Iterator[Row]:
+    ours, peer = zip(*(_measure(root / str(number)) for number in range(1 if quick else 3)), strict=True)
+    figures = medians([*ours], [*peer])
+    yield Row("scale from 3 to 5 to 3 members", "the same steps with etcdctl", "s", 1.2, *figures)
+
+
+def _measure(root: Path) -> tuple[float, float]:
     target = ("--local", "--dir", root / "demo", "--yes")
 
     def scale() -> None:
@@ -34,10 +40,9 @@ def run(root: Path, _quick: bool) -> Iterator[Row]:
             running(root / "script", 3, heartbeat_ms=100, election_ms=1000) as cluster,
         ):
             time.sleep(SETTLE_TIME)
-            figures = interleave(lambda: seconds(scale), lambda: seconds(_scale_with_etcdctl, cluster), 1)
+            return seconds(scale), seconds(_scale_with_etcdctl, cluster)
     finally:
         command(*ETCDTUI, "demo", "--stop", "--dir", root / "demo")
-    yield Row("scale from 3 to 5 to 3 members", "the same steps with etcdctl", "s", 1.2, *figures)
 
 
 def _scale_with_etcdctl(cluster: EtcdCluster) -> None:

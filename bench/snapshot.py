@@ -12,9 +12,21 @@ import subprocess
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
+from statistics import median
 
-from bench.measure import ETCDTUI, LARGE_QUOTA, Row, command, etcdctl, interleave, peak_memory, seconds
+from bench.measure import (
+    ETCDTUI,
+    LARGE_QUOTA,
+    Row,
+    command,
+    etcdctl,
+    interleave,
+    medians,
+    peak_memory,
+    seconds,
+)
 from etcdtui.etcd.rpc import dial
+from etcdtui.ops.backups import snapshots
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import EtcdCluster, free_ports, running
 from tests.support.keys import QUICK, fill
@@ -37,26 +49,37 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             small.unlink(missing_ok=True)
             return seconds(command, *argv, small)
 
-        figures = interleave(
+        def save_with_etcdctl() -> float:
+            saves.append(save(*etcdctl(url), "snapshot", "save"))
+            return saves[-1] + seconds(command, etcdutl, "snapshot", "status", small)
+
+        saves: list[float] = []
+        # The binary that etcdtui uses, because the versions differ in speed.
+        etcdutl, _ = snapshots.find() or (binary(tool="etcdutl"), "")
+        rounds, ours, verified = interleave(
             lambda: save(*ETCDTUI, "snapshot", "save", "--endpoints", url, "--file"),
-            lambda: save(*etcdctl(url), "snapshot", "save"),
-            1 if quick else 2,
+            save_with_etcdctl,
+            1 if quick else 5,
         )
-        yield Row(
-            f"save and verify a snapshot of {_size(small)}", "`etcdctl snapshot save`", "s", 1.2, *figures
-        )
+        work = f"save and verify a snapshot of {_size(small)}"
+        yield Row(work, "`etcdctl snapshot save`", "s", 1.2, rounds, ours, median(saves))
+        yield Row("the same", "that, then `etcdutl snapshot status`", "s", 1.2, rounds, ours, verified)
         _grow(cluster, pods, size)
         command(*etcdctl(url), "snapshot", "save", large)
     shutil.rmtree(root / "cluster")
 
     peaks: list[float] = []
     figures = interleave(
-        lambda: seconds(lambda: peaks.append(_read(large))), lambda: _read_with_etcd(large), 1
+        lambda: seconds(lambda: peaks.append(_read(large))), lambda: _read_with_etcd(large), 1 if quick else 3
     )
     peer = "`etcdutl snapshot restore`, etcd, `etcdctl get`"
     yield Row(f"read one prefix of a snapshot of {_size(large)}", peer, "s", 0.1, *figures)
     yield Row(
-        "peak memory of that command", f"itself, with {_size(small)}", "MB", 1.2, 1, *peaks, _read(small)
+        "peak memory of that command",
+        f"itself, with {_size(small)}",
+        "MB",
+        1.2,
+        *medians(peaks, [_read(small) for _ in peaks]),
     )
 
 
@@ -86,6 +109,7 @@ def _read_with_etcd(file: Path) -> float:
     """Return the seconds it takes to restore a snapshot, start etcd on it and get the prefix."""
     client, peer = (f"http://127.0.0.1:{port}" for port in free_ports(2))
     data = file.with_suffix(".etcd")
+    shutil.rmtree(data, ignore_errors=True)
     took = seconds(command, binary(tool="etcdutl"), "snapshot", "restore", file, "--data-dir", data)
     argv = [binary(), f"--data-dir={data}", f"--listen-client-urls={client}", LARGE_QUOTA,
             f"--advertise-client-urls={client}", f"--listen-peer-urls={peer}"]  # fmt: skip

@@ -121,7 +121,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
         figures = interleave(
             lambda: seconds(_print_status, *status),
             lambda: seconds(_print_status, *etcdctl(*urls), "endpoint", "status"),
-            1,  # etcdctl always waits for its timeout of 5 s.
+            1 if quick else 3,
         )
         yield Row("`etcdtui status`, 1 of 5 members down", "`etcdctl endpoint status`", "s", 1, *figures)
 
