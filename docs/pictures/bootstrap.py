@@ -101,7 +101,6 @@ async def console(profile: Profile, root: Path, name: str) -> None:
             await until(pilot, lambda: "▶ start all members" in screen_text(app)
                         or "▶ apply the StatefulSet" in screen_text(app)
                         or failed(app), 120)  # fmt: skip
-            await until(pilot, lambda: "verify" in screen_text(app) or "Done" in screen_text(app), 60)
             keep(app, f"bootstrap-{name}-run")
             await until(pilot, lambda: "Done" in screen_text(app) or failed(app), 180)
             if failed(app):

@@ -34,7 +34,7 @@ class Event:
     """Sanitized text; see `etcdtui.model.text.sanitize`."""
     member_id: int | None = None
     plan: str = ""
-    """ID of the plan that the session was running, if any. Its ``action`` events are its start and result."""
+    """ID of the plan that the session was running, if any. Its last ``action`` event is its result."""
 
 
 _ROUTINE_KINDS = frozenset({"action", "node", "member", "up"})

@@ -280,12 +280,16 @@ class ActionService:
             snapshot_copies.release_copies(plan, self.store)
         if result.outcome not in (Outcome.DONE, Outcome.REFUSED):
             result = replace(result, can_resume=self._can_resume(plan))
-        severity = _SEVERITY.get(result.outcome, Severity.CRITICAL)
-        session.note(severity, f"{plan.title}: {result.outcome.value}: {result.message}", plan=plan.id)
         # The runner has just polled the cluster, unless a step has ended without an answer.
         after = session.fresh() if result.outcome is Outcome.UNKNOWN else session.state()
         session.refresh_now()
-        return replace(result, summary=summarize(result, before, after))
+        summary = summarize(result, before, after)
+        for detail in summary.details:
+            session.note(Severity.OK, detail, plan=plan.id)
+        failure = f"{plan.title}: {result.outcome.value}: {result.message}"
+        text = summary.sentence() if result.outcome is Outcome.DONE else failure
+        session.note(_SEVERITY.get(result.outcome, Severity.CRITICAL), text, plan=plan.id)
+        return replace(result, summary=summary)
 
     def _can_resume(self, plan: Plan) -> bool:
         state = self._session.state()

@@ -38,9 +38,10 @@ class Console(InputApp[int]):
         """Show a notification; the text is not parsed as markup."""
         self.notify(sanitize(text), severity=severity, markup=False)
 
-    def tell(self, title: str, text: str) -> None:
+    def tell(self, title: str, *lines: str) -> None:
         """Show the result of an action until Esc is pressed, a panel opens, or a few seconds have passed."""
-        self.notify(sanitize(text), title=sanitize(title), timeout=RESULT_TOAST_DURATION, markup=False)
+        text = "\n".join(map(sanitize, lines))
+        self.notify(text, title=sanitize(title), timeout=RESULT_TOAST_DURATION, markup=False)
 
     def push_screen(self, *args: Any, **kwargs: Any) -> Any:
         """Open a panel, and clear the notifications, which would hide its buttons and key hints."""

@@ -8,10 +8,11 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from etcdtui.errors import EtcdtuiError, OptionNeeded, UsageError
-from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.cluster import EndpointRow
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
+from etcdtui.ui.listing import text_of
+from etcdtui.ui.spans import folded
 from etcdtui.ui.threads import post, run
 
 if TYPE_CHECKING:
@@ -23,6 +24,8 @@ if TYPE_CHECKING:
     from etcdtui.ui.screens.action import Approval, ProgressPanel, Review
 
 T = TypeVar("T")
+MAX_TOAST_LINES = 5
+"""A longer summary stays in the plan's panel. console.tcss leaves room for these lines and a title."""
 
 
 class ActionFlow:
@@ -241,15 +244,13 @@ class ActionFlow:
         from etcdtui.ui.screens.action import ProgressPanel
 
         cancel = threading.Event()
-        self.running = panel = ProgressPanel(plan, cancel)
+        self.running = panel = ProgressPanel(plan, cancel, self._session.profile)
         self._app.push_screen(panel, lambda accepted: self._follow_up(panel.result if accepted else None))
 
         def progress(report: Any) -> None:
-            at, note = int(report.step_index), f"{report.phase}: {report.text}"
+            at, note = int(report.step_index), "" if report.is_routine else report.text
             done = str(report.phase) == "done"
             post(self._app, lambda: panel.advance(at + done, "" if done else note, report.end))
-
-        before = self._session.state()
 
         def work() -> Result:
             return self._session.execute(
@@ -261,26 +262,29 @@ class ActionFlow:
             )
 
         def failed(error: EtcdtuiError) -> None:
-            self._finished(panel, Result(plan, Outcome.FAILED, str(error)), before)
+            self._finished(panel, Result(plan, Outcome.FAILED, str(error)))
 
-        run(self._app, work, lambda result: self._finished(panel, result, before), failed, "etcdtui-run")
+        run(self._app, work, lambda result: self._finished(panel, result), failed, "etcdtui-run")
 
-    def _finished(self, panel: ProgressPanel, result: Result, before: ClusterState) -> None:
+    def _finished(self, panel: ProgressPanel, result: Result) -> None:
+        from etcdtui.ui.result_lines import result_lines
+
         self._busy = False
         self.running = None
-        if (offer := self._offer_after(result)) or result.next_steps:
-            self._app.main.interrupted = ""
-            panel.finish(result, offer.action if offer else "")
-        elif str(result.outcome) == "done" and self._app.screen is panel:
+        offer, lines = self._offer_after(result), result_lines(result, self._session.profile)
+        needs_attention = result.next_steps or result.summary.warnings
+        fits = sum(len(folded(line, self._app.size.width - 6)) for line in lines) <= MAX_TOAST_LINES
+        is_done = str(result.outcome) == "done"
+        if is_done or result.next_steps:
             # Clear the notice. If another plan is interrupted, the periodic check shows it again.
             self._app.main.interrupted = ""
+        if is_done and fits and not (offer or needs_attention) and self._app.screen is panel:
             panel.dismiss(None)
-            text = result_message(result, before, self._session.state())
-            self._app.call_later(self._app.tell, f"{result.plan.title}: Done", text)
+            self._app.call_later(self._app.tell, f"{result.plan.title}: Done", *map(text_of, lines))
         else:
-            panel.finish(result)
+            panel.finish(result, offer.action if offer else "")
         # Stay open after a failure, so that the user sees it even though they asked to quit.
-        if self._leaving and str(result.outcome) in ("done", "cancelled") and not result.next_steps:
+        if self._leaving and str(result.outcome) in ("done", "cancelled") and not needs_attention:
             self._app.leave()
         self._leaving = False
         if self._on_result is not None:
@@ -321,29 +325,3 @@ class ActionFlow:
 
         if not isinstance(self._app.screen, QuitPanel):
             self._app.push_screen(QuitPanel(self.running.plan, self.running.end), decided)
-
-
-_SHRINKING_ACTIONS = ("defrag", "defrag-member", "free-space")
-"""IDs of the actions that shrink databases."""
-
-
-def result_message(result: Result, before: ClusterState, after: ClusterState) -> str:
-    """Return the result message of a successfully finished plan."""
-    if result.plan.action in _SHRINKING_ACTIONS and (sizes := describe_shrinkage(before, after)):
-        return sizes
-    return sanitize(result.message)
-
-
-def describe_shrinkage(before: ClusterState, after: ClusterState) -> str:
-    """Describe the size change of each database that has shrunk. Empty if none has."""
-    old = {row.member_id: status.db_size for row, status in before.answering}
-    members: dict[str, list[str]] = {}
-    for row, status in after.answering:
-        if status.db_size < old.get(row.member_id, 0):
-            change = f"{si_bytes(old[row.member_id])} -> {si_bytes(status.db_size)}"
-            members.setdefault(change, []).append(sanitize(row.name, 24))
-    if len(members) == 1:
-        (change, names), *_ = members.items()
-        subject = f"each of {len(names)} members" if len(names) > 1 else names[0]
-        return f"{change} on {subject}"
-    return ", ".join(f"{change} on {' and '.join(names)}" for change, names in members.items())

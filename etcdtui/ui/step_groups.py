@@ -40,11 +40,14 @@ def _titles(steps: Sequence[Step], rows: Sequence[EndpointRow]) -> Iterator[_Tit
 def grouped_steps(steps: Sequence[Step], rows: Sequence[EndpointRow]) -> Iterator[Line]:
     """Yield a line for each run of steps on one member, and for each step that repeats on several members."""
 
-    def wording(run: list[_Title]) -> object:
-        return run[0].parts[::2] if len(run) == 1 and len(run[0].parts) == 3 else run[0].number
+    def wording(title: _Title) -> object:
+        return title.parts[::2] if len(title.parts) == 3 else title.number
 
-    runs = [list(run) for _, run in groupby(_titles(steps, rows), lambda title: title.member or title.number)]
-    for _, alike in groupby(runs, wording):
+    def member(run: list[_Title]) -> object:
+        return run[0].member if len(run) == 1 and run[0].member else run[0].number
+
+    runs = [list(run) for _, run in groupby(_titles(steps, rows), wording)]
+    for _, alike in groupby(runs, member):
         titles = [title for run in alike for title in run]
         first, last = titles[0], titles[-1]
         numbers = Span(f"{first.number}-{last.number}. ", "dim")

@@ -1,5 +1,6 @@
 """A plan with many steps stays short in its review and in the timeline."""
 
+import threading
 from dataclasses import replace
 
 import pytest
@@ -7,18 +8,18 @@ import pytest
 from etcdtui.model.events import Event, Severity, fold_plans
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ui.listing import text_of
-from etcdtui.ui.screens.action import Review
+from etcdtui.ui.screens.action import ProgressPanel, Review
 from etcdtui.ui.step_groups import grouped_steps
 from tests.ui.pilot import console, shows
 from tests.ui.scripted import ScriptedSession, healthy, verdict
 
-TITLES = ("stop n1", "stop n2", "add n10", "start n10", "move from n1 to n2", "compare", "start n1")
+TITLES = ("stop n1", "stop n10", "add n10", "start n10", "move from n1 to n2", "compare", "start n1")
 STEPS = tuple(Step("wait", {"node": "n10"}, title, f"call {n}") for n, title in enumerate(TITLES, 1))
 
 
 def test_steps_are_grouped_without_changing_their_order():
     assert list(map(text_of, grouped_steps(STEPS, healthy().rows))) == [
-        "1-2. stop n1, then n2",
+        "1-2. stop n1, then n10",
         "3-4. n10: add n10 → start n10",
         "5. move from n1 to n2",
         "6. compare",
@@ -73,3 +74,14 @@ async def test_timeline_entry_opens_and_the_filter_finds_folded_events():
         assert "n4" not in await shows(app, pilot, "▸ 2 events")
         await pilot.press("slash", "4")
         await shows(app, pilot, "● n4 promoted")
+
+
+async def test_current_step_and_outcome_of_a_long_plan_stay_visible():
+    session = ScriptedSession(healthy())
+    plan = replace(session.prepare("scale"), steps=STEPS * 5, title="long " * 20)
+    async with console(session) as (app, pilot):
+        await app.push_screen(panel := ProgressPanel(plan, threading.Event()))
+        panel.advance(33, "1.0 MB of 4.0 MB")
+        await shows(app, pilot, "33 of 35 steps done", "▶ compare", " █████░")
+        panel.finish(session.execute(plan))
+        await shows(app, pilot, "…: Done")

@@ -10,13 +10,12 @@ import pytest
 
 from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import GuardRefused
-from etcdtui.model.cluster import Alarm, ClusterState, State
+from etcdtui.model.cluster import Alarm
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.ops.engine.cancelling import End
-from etcdtui.ops.engine.plan import Outcome, Plan, Step
-from etcdtui.ui.flow import describe_shrinkage
+from etcdtui.ops.engine.plan import Outcome, Plan, Step, Summary
 from etcdtui.ui.screens.action import ProgressPanel, QuitPanel, Review
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.reports import HealthScreen, details, report_lines
@@ -25,12 +24,10 @@ from tests.ui.scripted import (
     ACTIONS,
     IDS,
     NOW,
-    Ep,
     ScriptedSession,
     healthy,
     leader_killed,
     quorum_lost,
-    snapshot,
     verdict,
 )
 
@@ -78,19 +75,20 @@ async def test_result_message_does_not_capture_keys() -> None:
         await until(pilot, lambda: on_main(app))
 
 
-def test_defrag_result_shows_sizes_before_and_after() -> None:
-    def sizes(*sizes: int) -> ClusterState:
-        first, *others = (Ep(f"n{n}", size=size) for n, size in enumerate(sizes, 1))
-        return snapshot([replace(first, state=State.LEADER), *others])
-
-    before = sizes(24_000_000, 24_000_000, 24_000_000)
-    assert (
-        describe_shrinkage(before, sizes(10_000_000, 10_000_000, 10_000_000))
-        == "24 MB -> 10 MB on each of 3 members"
+@pytest.mark.parametrize(("count", "is_toast"), [(3, True), (4, False)])
+async def test_summary_stays_in_the_panel_if_it_is_too_long_for_a_toast(monkeypatch, count, is_toast) -> None:
+    session, sizes = ScriptedSession(healthy()), tuple(f"[b]n{n}: 24 MB -> 10 MB" for n in range(count))
+    execute, summary = (
+        session.execute,
+        Summary("Changed.", "1 voter.", sizes, (), ("etcdtui scale 3 PROFILE",)),
     )
-    text = "24 MB -> 10 MB on n1 and n3, 24 MB -> 12 MB on n2"
-    assert describe_shrinkage(before, sizes(10_000_000, 12_000_000, 10_000_000)) == text
-    assert describe_shrinkage(before, before) == ""
+    monkeypatch.setattr(session, "execute", lambda *a, **k: replace(execute(*a, **k), summary=summary))
+    async with console(session) as (app, pilot):
+        await pilot.press("x")
+        await shows(app, pilot, "y: run")
+        await pilot.press("y")
+        text = await shows(app, pilot, "Done", "Changed. 1 voter.", "Next: etcdtui scale 3 demo", *sizes)
+        assert "so it ended" not in text and on_main(app) == is_toast
 
 
 @pytest.mark.parametrize("keys", [["escape"], ["enter"]])

@@ -18,9 +18,11 @@ from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.review import passed_checks, summary
+from etcdtui.providers.progress import fraction_done
 from etcdtui.ui.listing import Entry
+from etcdtui.ui.result_lines import TONES, result_lines
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span
+from etcdtui.ui.spans import Line, Span, cut
 from etcdtui.ui.step_groups import grouped_steps
 
 if TYPE_CHECKING:
@@ -323,13 +325,8 @@ class Review(Panel[Approval]):
             self.dismiss(Approval(name, accept_data_loss=self.loses_data))
 
 
-TONES = {
-    Outcome.DONE: "ok",
-    Outcome.FAILED: "bad",
-    Outcome.UNKNOWN: "bad",
-    Outcome.REFUSED: "warn",
-    Outcome.CANCELLED: "warn",
-}
+BAR_WIDTH = 20
+"""Width of a transfer's progress bar in cells."""
 
 
 class ProgressPanel(Panel[bool]):
@@ -343,10 +340,11 @@ class ProgressPanel(Panel[bool]):
         Binding("r", "resume", "resume", show=False),
     ]
 
-    def __init__(self, plan: Plan, cancel: threading.Event) -> None:
+    def __init__(self, plan: Plan, cancel: threading.Event, profile: str = "") -> None:
         super().__init__(f"{sanitize(plan.title)}: running", "c: cancel after this step")
         self.plan = plan
         self._cancel = cancel
+        self._profile = profile
         self._at = 0
         self._note = ""
         self.end = FIRST
@@ -369,14 +367,19 @@ class ProgressPanel(Panel[bool]):
     def finish(self, result: Result, offer: str = "") -> None:
         """Show the result. `offer` is the ID of the action that Enter opens."""
         self.result = result
+        if not self.is_attached:
+            return
         word = result.outcome.value.capitalize()
-        self.heading((Span(f"{sanitize(self.plan.title)}: "), Span(word, TONES[result.outcome])))
+        title = cut(sanitize(self.plan.title), self.app.size.width - len(word) - 4)
+        self.heading((Span(f"{title}: "), Span(word, TONES[result.outcome])))
         keys = f"Enter: review {offer} · " if offer else "r: resume · " if result.can_resume else ""
         self.hint(f"{keys}Esc: close")
         self._draw()
         self.guard()
 
     def _draw(self) -> None:
+        if not self.is_attached:
+            return
         lines: list[Line] = []
         done = self.result.steps_done if self.result else self._at
         for n, step in enumerate(self.plan.steps):
@@ -386,27 +389,19 @@ class ProgressPanel(Panel[bool]):
             elif n == done and self.result is None:
                 note = Span(f" {self._note}", "dim") if self._note else Span("")
                 lines.append((Span("▶ ", "leader"), title, note))
+                if (fraction := fraction_done(self._note)) is not None:
+                    bar = ("█" * round(fraction * BAR_WIDTH)).ljust(BAR_WIDTH, "░")
+                    lines.append((Span(f"  {bar}", "leader"),))
             elif n == done and self.result and self.result.outcome in (Outcome.FAILED, Outcome.UNKNOWN):
                 lines.append((Span("✖ ", "bad"), title))
             else:
                 lines.append((Span("· ", "dim"), Span(title.text, "dim")))
-        tasks = [
-            (Span("Next: ", "warn"), Span(task)) for task in (self.result.next_steps if self.result else ())
-        ]
-        if self.result is not None and self.result.outcome is Outcome.DONE and tasks:
-            # All steps are done, and their list would push the tasks off a small screen.
-            lines = [(Span(sanitize(self.result.message)),), *tasks]
-        elif self.result is not None and self.result.can_resume:
-            # A long list of steps would push the cause and the remedy off a small screen.
-            cause = Span(sanitize(self.result.message), TONES[self.result.outcome])
-            lines = [
-                (Span("Press r to review and resume the remaining steps.", "warn"),),
-                (cause,),
-                *tasks,
-                *lines,
-            ]
-        elif self.result is not None:
-            lines += [(Span(sanitize(self.result.message), TONES[self.result.outcome]),), *tasks]
+        if done > 1 and len(lines) > self.app.size.height // 2:
+            # The completed steps would push the current one off the screen.
+            lines[:done] = [(Span("✔ ", "ok"), Span(f"{done} of {len(self.plan.steps)} steps done"))]
+        if self.result is not None:
+            steps = [] if self.result.outcome is Outcome.DONE else lines
+            lines = [*result_lines(self.result, self._profile), *steps]
         elif self._cancel.is_set() and self.end.down:
             lines.append((Span(f"Cancelling {self.end.sentence(self.plan)}", "warn"),))
             self.hint(f"Cancelling {self.end.sentence(self.plan, why=False)}")

@@ -1,0 +1,31 @@
+"""Renders the summary at the end of a plan, for the notification and the progress panel."""
+
+from __future__ import annotations
+
+import shlex
+
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.plan import Outcome, Result
+from etcdtui.ui.spans import Line, Span
+
+TONES = {
+    Outcome.DONE: "ok",
+    Outcome.FAILED: "bad",
+    Outcome.UNKNOWN: "bad",
+    Outcome.REFUSED: "warn",
+    Outcome.CANCELLED: "warn",
+}
+
+
+def result_lines(result: Result, profile: str) -> list[Line]:
+    """Return what changed, the cause of a failure, warnings, the operator's tasks, and paths and figures."""
+    summary, target = result.summary, f" {shlex.quote(sanitize(profile))}" if profile else ""
+    lines: list[Line] = [(Span(summary.sentence(), "strong"),)] if summary.changed else []
+    if result.outcome is not Outcome.DONE or not summary.changed:
+        lines.append((Span(sanitize(result.message), TONES[result.outcome]),))
+    if result.can_resume:
+        lines.insert(0, (Span("Press r to review and resume the remaining steps.", "warn"),))
+    lines += [(Span(f"▲ warning: {text}", "warn"),) for text in summary.warnings]
+    tasks = summary.next_steps if summary.changed else result.next_steps
+    lines += [(Span("Next: ", "warn"), Span(task.replace(" PROFILE", target))) for task in tasks]
+    return [*lines, *((Span(text),) for text in summary.details)]
