@@ -28,6 +28,7 @@ SUDOER = "# on {hosts}:\n{user} ALL=(root) NOPASSWD: ALL\n"
 NO_ROOT = "# A login on every host is enough.\n"
 OPERATING = """\
 # An account that may change a StatefulSet can run any command in its namespace and read all its Secrets.
+# Leave out the rule that patches Secrets if etcdtui does not manage your certificates.
 """
 ETCD = """\
 # etcd with authentication: any user may watch. Maintenance and changes of members need the role root.

@@ -31,7 +31,8 @@ def test_printed_role_matches_the_documentation(cli: Cli) -> None:
     assert granted(*printed["rules"]) == granted(*reading)
     printed = yaml.safe_load(cli("rights", "--context", "x", "-n", "db", "--tls-secret", "certs").stdout)
     assert printed["metadata"] == {"name": "etcdtui-operating", "namespace": "db"}
-    assert granted(*printed["rules"]) == granted(*reading, *operating) | {("get", "", "secrets")}
+    assert granted(*printed["rules"]) == granted(*reading, *operating)
+    assert ("patch", "", "secrets") in granted(*printed["rules"]) - granted(*reading)
     assert {
         "apiGroups": [""],
         "resources": ["secrets"],

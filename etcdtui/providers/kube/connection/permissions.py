@@ -91,6 +91,8 @@ ACTING = (
     DELETE_PVC,
     PATCH_BUDGET,
     *RELABELING,
+    Permission("get", "", "secrets", "renew certificates"),
+    Permission("patch", "", "secrets", "renew certificates"),
 )
 RESTORING = (
     Permission("create", "", "pods", "restore snapshots and recover a quorum"),
