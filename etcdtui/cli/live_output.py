@@ -147,4 +147,5 @@ class LivePlan:
         if (progress := self._running) is None:
             return Text()
         note = "" if progress.is_routine else sanitize(progress.text)
-        return _status_line(self._step_line(progress, "running"), note, self._console.width)
+        head = self._step_line(progress, "running").append(":" if note else "")
+        return _status_line(head, note, self._console.width)

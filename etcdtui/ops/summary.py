@@ -11,8 +11,10 @@ from collections.abc import Iterable, Iterator
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import is_responding, is_unknown, quorum_status
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.engine.plan import Outcome, Plan, Result, Summary
+from etcdtui.ops.engine.plan import UNDO_FAILED, Outcome, Plan, Result, Summary
 from etcdtui.ops.engine.resume import archive_task
+from etcdtui.ops.recovery.actions import WATCHER_NOTES
+from etcdtui.ops.recovery.executors import REVISION_BUMP
 
 _WARNING = "warning: "
 _PAST = {
@@ -52,9 +54,11 @@ def summarize(result: Result, before: ClusterState, after: ClusterState) -> Summ
     tasks = [text for text in result.next_steps if not text.startswith(_WARNING)]
     if is_done and not plan.undoes:
         named = _commands(tasks)
-        tasks[:0] = [task for task in _planned_tasks(result) if not named & _commands([task])]
+        tasks[:0] = [task for task in _planned_tasks(result, before, after) if not named & _commands([task])]
     if result.can_resume:
         tasks.insert(0, f"to finish, run `etcdtui resume {plan.id}`")
+    elif result.rollback == UNDO_FAILED:
+        tasks.insert(0, "fix the cause, then continue the interrupted plan: `etcdtui plans`")
     if not tasks and not is_gone and result.outcome is not Outcome.REFUSED:
         tasks.append(_suggestion(result, after))
     return Summary(
@@ -146,9 +150,13 @@ def _describe_cluster(state: ClusterState) -> Iterator[str]:
         yield f"Alarm {', '.join(sorted({alarm.kind for alarm in state.alarms}))} is active"
 
 
-def _planned_tasks(result: Result) -> Iterator[str]:
+def _planned_tasks(result: Result, before: ClusterState, after: ClusterState) -> Iterator[str]:
     """Yield the tasks that are named in a plan's review or result, but not in `Result.next_steps`."""
+    may_bump, restart_watchers = WATCHER_NOTES
+    old, new = (max((status.revision for status in state.answers), default=0) for state in (before, after))
     for line in result.plan.consequences:
+        if line.startswith(may_bump) and new < (old or REVISION_BUMP):
+            yield restart_watchers
         if match := _TASK.match(line.removeprefix(_WARNING)):
             yield match[1]
     if result.plan.action == "purge":

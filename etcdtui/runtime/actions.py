@@ -24,7 +24,7 @@ from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, check_plan
+from etcdtui.ops.engine.plan import UNDO_FAILED, Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.store import PlanStore
@@ -374,7 +374,7 @@ class ActionService:
             if undo_result.outcome is Outcome.DONE
             else f"{undo.title}: {undo_result.message}"
         )
-        rollback = ending if undo_result.outcome is Outcome.DONE else "the undo failed too"
+        rollback = ending if undo_result.outcome is Outcome.DONE else UNDO_FAILED
         return replace(result, message=f"{result.message}; {ending}", rollback=rollback)
 
     def _remove_learner(
@@ -388,7 +388,7 @@ class ActionService:
                 rollback = "the learner was removed again"
                 ending = f"{rollback}: fix the cause, then run `etcdtui add-member`"
                 if undone.outcome is not Outcome.DONE:
-                    rollback, ending = "the undo failed too", f"{removal.title}: {undone.message}"
+                    rollback, ending = UNDO_FAILED, f"{removal.title}: {undone.message}"
                 message = f"{result.message.partition('; to undo: ')[0]}; {ending}"
                 return replace(result, message=message, rollback=rollback)
         return result

@@ -6,6 +6,7 @@ import pytest
 
 from etcdtui.model.cluster import Alarm
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
+from etcdtui.ops.recovery.actions import restore_consequences
 from etcdtui.ops.summary import summarize
 from tests.ops.worlds import silent, simple
 
@@ -98,3 +99,10 @@ def test_recovery_suggests_scaling_only_once():
     result = ended("recover-quorum", consequences=("then scale back to 3 voters: `etcdtui scale 3`",))
     tasks = ("add the members again with `etcdtui scale 2 PROFILE`",)
     assert summary(replace(result, next_steps=tasks)).next_steps == tasks
+
+
+def test_watchers_must_restart_unless_the_revision_is_known_to_be_safe():
+    result = ended("restore", consequences=restore_consequences(1, ()))
+    assert summary(result).next_steps == ()
+    (task,) = summarize(result, simple(down=(1, 2, 3)), HEALTHY).next_steps
+    assert task.startswith("restart all clients with watches")

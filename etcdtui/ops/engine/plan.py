@@ -81,6 +81,8 @@ AFTERWARDS = "next: "
 """Prefix of the `Plan.consequences` that are left to the operator. They become `Result.next_steps`."""
 NEXT_STEPS = "next_steps"
 """The argument in which an executor adds to `Result.next_steps`; see `executors.Changed`."""
+UNDO_FAILED = "the undo failed too"
+"""The `Result.rollback` of a plan whose automatic undo did not finish."""
 
 WAIT_CALL = "Maintenance.Status of every endpoint"
 """The `Step.call` of a step that only waits for its verification."""
