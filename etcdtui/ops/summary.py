@@ -83,7 +83,7 @@ def _title(plan: Plan) -> str:
 
 
 def _change(result: Result, before: ClusterState) -> str:
-    """Describe what a successful plan has changed."""
+    """Describe the change of a successful plan."""
     plan, title = result.plan, _title(result.plan)
     if not result.steps_done:
         return f"Nothing was changed: {result.message}"
@@ -178,7 +178,7 @@ def _suggestion(result: Result, state: ClusterState) -> str:
         if plan.action == "compact":
             return "to shrink the database files, run `etcdtui defrag`"
         if plan.action == "salvage" and plan.founds is None:
-            return "review the second plan of the salvage, which shows what can be saved"
+            return "review the second plan of the salvage, which lists the recoverable data"
     is_healthy = quorum.has_quorum and quorum.healthy + quorum.unknown == quorum.voters and not state.alarms
     is_settled = result.outcome in (Outcome.DONE, Outcome.CANCELLED)
     return "" if is_healthy and is_settled else "check the cluster: `etcdtui diagnose`"

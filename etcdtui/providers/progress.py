@@ -17,7 +17,7 @@ def report_progress(text: str) -> None:
 
 
 def fraction_done(text: str) -> float | None:
-    """Return how much of a transfer is done, from 0 to 1. None if the report is not about a transfer.
+    """Return the completed share of a transfer, from 0 to 1. None if the report is not about a transfer.
 
     Examples: ``2.0 MB of about 1.1 GB``, ``1,500 of 3,000 keys saved``, ``copied 25 % of 40 MB``.
     """

@@ -205,7 +205,7 @@ class Summary:
     """The report at the end of a plan. All texts are safe to print on a terminal."""
 
     changed: str = ""
-    """A sentence about what the plan has changed, or where it has stopped."""
+    """A sentence about the plan's change, or the step at which it stopped."""
     cluster: str = ""
     """Sentences about the cluster's state afterwards; empty if the plan has removed the cluster."""
     details: tuple[str, ...] = ()
