@@ -72,8 +72,8 @@ class Review:
             if counts[label] <= MAX_NAMES:
                 when = f" (revision {deletion.revision})" if deletion.revision else ""
                 names.setdefault(label, []).append(self._catalog.describe(key) + when)
-        for label, count in counts.items():
-            yield f"left out: {plural(count, 'key')}{label}: {join_names(names[label], total=count)}"
+        for label, total in counts.items():
+            yield f"left out: {plural(total, 'key')}{label}: {join_names(names[label], total=total)}"
         if selection.short_lived:
             count = plural(selection.short_lived, "short-lived object")
             yield f"left out: {count}, such as events and pods with an owner (--short-lived includes them)"
