@@ -8,7 +8,8 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import contextmanager, nullcontext
 from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import NamedTuple
@@ -39,6 +40,21 @@ def _blocks(chunks: Iterable[bytes], progress: Callable[[int], None]) -> Iterato
             parts, joined = [], received
     if parts:
         yield b"".join(parts)
+
+
+@contextmanager
+def _in_background(consume: Write) -> Iterator[Write]:
+    """Pass one block at a time to a thread. Its error is raised by the next call, or on exit."""
+    with ThreadPoolExecutor(1, "etcdtui-snapshot") as thread:
+        last: Future[object] = thread.submit(object)
+
+        def submit(block: bytes) -> None:
+            nonlocal last
+            last.result()
+            last = thread.submit(consume, block)
+
+        yield submit
+        last.result()
 
 
 class Listing(NamedTuple):
@@ -146,27 +162,28 @@ class SnapshotStore:
         earlier = [saved.origin for saved in self.listing(skip_denied=True).saved if saved.path.name != name]
         checksum, database, stored = Checksum(), DatabaseHash(), 0
 
-        def received() -> Iterator[bytes]:
+        def received(add_to_checksum: Write) -> Iterator[bytes]:
             for block in _blocks(chunks, progress):
-                # hashlib releases the GIL, so this runs while the block is checked and written.
-                hashed = hasher.submit(checksum.add, block)
+                add_to_checksum(block)
                 yield block
                 database.add(block)
-                hashed.result()
 
         # An exception inside this block discards the upload.
-        with self.storage.upload(name, expected_size) as write, ThreadPoolExecutor(1) as hasher:
+        with self.storage.upload(name, expected_size) as write:
 
             def count_and_write(data: bytes) -> None:
                 nonlocal stored
                 stored += len(data)
                 write(data)
 
-            if key is not None:
-                encryption.encrypt(received(), count_and_write, key)
-            else:
-                for chunk in received():
-                    write(chunk)
+            with _in_background(checksum.add) as add_to_checksum:
+                if key is not None:
+                    encryption.encrypt(received(add_to_checksum), count_and_write, key)
+                else:
+                    # An upload to a bucket has its own thread.
+                    with _in_background(write) if self.is_local else nullcontext(write) as write_block:
+                        for block in received(add_to_checksum):
+                            write_block(block)
             status = self._status(name, checksum.size, checksum.require(name), database)
         if isinstance(self.storage, Directory) and key is None:
             # etcdutl needs a plain file. It also runs bbolt's consistency check.

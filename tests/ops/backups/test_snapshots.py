@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import bz2
+import errno
 import fcntl
 import gzip
 import json
@@ -109,6 +110,22 @@ def write(path: Path, chunks) -> None:
     with snapshots.atomic_writer(path, 0) as put:
         for chunk in chunks:
             put(chunk)
+
+
+@pytest.mark.parametrize("failing", [0, 1], ids=["first", "last"])
+def test_failed_write_of_a_block_keeps_the_old_file(saved, tmp_path, monkeypatch, failing) -> None:
+    blocks = saved.read_bytes()[:100], saved.read_bytes()[100:]
+
+    def put(block: bytes) -> None:
+        if block == blocks[failing]:
+            raise OSError(errno.EIO, "Input/output error")
+
+    monkeypatch.setattr("etcdtui.ops.backups.store._BLOCK_BYTES", 1)
+    monkeypatch.setattr(snapshots, "_writer", lambda *_: put)
+    (tmp_path / "a.db").write_text("old")
+    with pytest.raises(SnapshotError, match="Input/output error: no snapshot was saved"):
+        SnapshotStore.at(tmp_path).save("a.db", blocks, 0, print, print)
+    assert (tmp_path / "a.db").read_text() == "old"
 
 
 def test_record_of_a_different_file_is_ignored(saved: Path, tmp_path: Path) -> None:
