@@ -31,7 +31,7 @@ POLL_LAG_GRACE = 3.0
 _STOPS = frozenset({"node.stop", "nodes.stop", "member.remove", "node.retire", "node.set-aside"})
 """`node.kill` is missing on purpose: it simulates a crash, which should look like one."""
 _STARTS = frozenset({"node.start", "nodes.start", "node.force-new", "nodes.size"})
-_RESTARTS = frozenset({"node.restart", "node.renew", "node.empty"})
+_RESTARTS = frozenset({"node.restart", "node.renew", "node.empty", "node.reconfigure"})
 _JOINS = frozenset({"member.add", "node.prepare"})
 _ROUTINE_WARNING = re.compile(r"(\S+): (Unhealthy: Readiness probe|FailedScheduling: .*unbound immediate)")
 """Kubernetes events that a pod gets whenever it is started or stopped."""
@@ -228,6 +228,8 @@ def _run_state(row: EndpointRow) -> RunState:
 def _begun(entry: StoredPlan) -> Iterator[tuple[int, Step, bool]]:
     """Yield the steps that stop, start or add a member and have begun, each with whether it is done."""
     for index, (step, state) in enumerate(zip(entry.plan.steps, entry.states, strict=True)):
+        if step.verb == "node.reconfigure" and step.args.get("restart") not in ("rolling", "offline"):
+            continue
         if state.mark in ("begun", "done") and step.verb in _STOPS | _STARTS | _RESTARTS | _JOINS:
             yield index, step, state.mark == "done"
 

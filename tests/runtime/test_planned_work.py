@@ -34,10 +34,15 @@ RUN_STATES = {
 class Watched:
     """A stored plan, and polls of its cluster one second apart."""
 
-    def __init__(self, directory: Path, *steps: str, cluster: int = build.CLUSTER) -> None:
+    def __init__(self, directory: Path, *steps: str, cluster: int = build.CLUSTER, **args: str) -> None:
         parts = (step.partition(" ") for step in steps)
         plan = Plan(
-            "p1", "x", "x", "demo", cluster, tuple(Step(verb, {"node": n}, "", "") for verb, _, n in parts)
+            "p1",
+            "x",
+            "x",
+            "demo",
+            cluster,
+            tuple(Step(verb, {"node": n, **args}, "", "") for verb, _, n in parts),
         )
         self.file = PlanStore(directory).begin(plan, "demo", "local")
         self.work = PlannedWork(directory)
@@ -96,6 +101,16 @@ def test_node_that_fails_while_the_plan_waits_is_a_failure(tmp_path: Path, verb:
     assert any(e.severity is Severity.CRITICAL and "n3 down" in e.text for e in between(starting, failed))
     # A crash loop is not a planned start.
     assert watched.poll("uur").rows[2].activity is None
+
+
+@pytest.mark.parametrize(("restart", "is_planned"), [("rolling", True), ("none", False)])
+def test_settings_change_explains_only_its_own_restart(
+    tmp_path: Path, restart: str, is_planned: bool
+) -> None:
+    watched = Watched(tmp_path, "node.reconfigure n3", restart=restart)
+    watched.begin(0)
+    watched.poll("uuu")
+    assert [watched.poll(nodes).as_planned for nodes in ("uus", "uur")] == [is_planned] * 2
 
 
 def test_start_that_fails_between_two_polls_is_a_failure(tmp_path: Path) -> None:
