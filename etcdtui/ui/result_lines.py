@@ -18,7 +18,7 @@ TONES = {
 
 
 def result_lines(result: Result, profile: str) -> list[Line]:
-    """Return what changed, the cause of a failure, warnings, the operator's tasks, and paths and figures."""
+    """Return the outcome, the cause of a failure, warnings, the operator's tasks, and paths and figures."""
     summary, target = result.summary, f" {shlex.quote(sanitize(profile))}" if profile else ""
     lines: list[Line] = [(Span(summary.sentence(), "strong"),)] if summary.changed else []
     if result.outcome is not Outcome.DONE or not summary.changed:
