@@ -128,7 +128,7 @@ def test_console_is_drawn_on_the_terminal_when_stderr_is_redirected(cli: Cli, tm
     """Otherwise it would accept keys and change the cluster behind a blank screen."""
     errors = tmp_path / "errors.log"
     with errors.open("wb") as file, contextlib.closing(Console(cli, "--nodes", "1", stderr=file)) as console:
-        wait_until(lambda: b"timeline" in console.output + errors.read_bytes(), "the first frame")
+        wait_until(lambda: b"Timeline" in console.output + errors.read_bytes(), "the first frame")
         assert b"\x1b" not in errors.read_bytes()
 
 
