@@ -82,10 +82,6 @@ async def scenes(session: Session) -> None:
     async with app.run_test(size=SIZE, notifications=True) as pilot:
         await until(pilot, lambda: "3 of 3 voters healthy" in screen_text(app), 30)
         await until(pilot, lambda: len(session.events()) > 0, 10)
-        # The first round-trip times include connecting.
-        await until(
-            pilot, lambda: all((row.reading.shown_rtt or 1) <= 0.02 for row in app.main.state.rows), 60
-        )
         shoot("healthy")
 
         def on_leader() -> bool:
