@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import argparse
+import re
+import shlex
 import time
 from functools import partial
 from typing import NamedTuple
@@ -10,20 +12,32 @@ from typing import NamedTuple
 from etcdtui import exit_codes
 from etcdtui.cli.action_arguments import remedy_line
 from etcdtui.cli.fleet import Reply, run_on_each
-from etcdtui.cli.follow_up import with_target
+from etcdtui.cli.follow_up import program, with_target
 from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.cli.verdict import is_out_of_service
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
-from etcdtui.model.findings.rules import Rule, advice, cause_of, manual_of, ranked, rule_of, unchecked
+from etcdtui.model.findings.base import not_checked, ok
+from etcdtui.model.findings.rules import (
+    Rule,
+    advice,
+    cause_of,
+    condensed,
+    manual_of,
+    ranked,
+    rule_of,
+    unchecked,
+)
 from etcdtui.model.health import Finding
+from etcdtui.model.network import Link, matrix, unchecked_notes
 from etcdtui.model.text import plural, sanitize
 from etcdtui.runtime.diagnosis.sources import find_slow_clients
 from etcdtui.runtime.diagnosis.writers import find_most_written
 from etcdtui.runtime.session import Session
 
+_MATRIX = "network matrix"
 METRICS_INTERVAL = 0.5
 """Seconds between two scrapes of the metrics. Disk latency is computed from their difference."""
 
@@ -37,6 +51,8 @@ class _Diagnosis(NamedTuple):
     summary: str
     """The line to print if there is no problem; otherwise empty."""
     state: ClusterState
+    links: tuple[Link, ...]
+    """The matrix, with ``--network``."""
 
 
 def diagnose(args: argparse.Namespace) -> int:
@@ -48,12 +64,15 @@ def diagnose(args: argparse.Namespace) -> int:
         result = _diagnose(args, session)
     target = target_arguments(args)
     if args.output == "json":
-        print_json([_object(finding, result.state, target) for finding in result.findings])
+        print_json(_objects(result, target))
         return result.exit_code
     if result.summary:
         print(result.summary)
-    for finding in result.findings:
-        print(*map(with_target, _lines(finding, remedy_line(finding, result.state, target))), sep="\n")
+    for finding in condensed(result.findings):
+        print(*map(with_target, _lines(finding, result.state, target)), sep="\n")
+    if result.links:
+        rows = ("".join(text for text, _ in row).rstrip() for row in matrix(result.links))
+        print("", *rows, *unchecked_notes(result.links), sep="\n")
     return result.exit_code
 
 
@@ -67,6 +86,9 @@ def _diagnose(args: argparse.Namespace, session: Session) -> _Diagnosis:
         findings.append(find_most_written(session, args.writes))
     if args.clients:
         findings += find_slow_clients(session)
+    links = report.links if args.network else ()
+    if args.network and not links:
+        findings.append(not_checked(_MATRIX, "the members are unknown"))
     problems, skipped = ranked(findings), unchecked(findings)
     exit_code = exit_codes.WARNINGS if problems else 0
     if any(finding.severity is Severity.CRITICAL for finding in problems):
@@ -75,7 +97,7 @@ def _diagnose(args: argparse.Namespace, session: Session) -> _Diagnosis:
     checked = plural(sum(endpoint.health is not None for endpoint in report.endpoints), "endpoint")
     summary = f"nothing is wrong{' in the checks that ran' if skipped else ''}: {checked} checked"
     listed = (*problems, *passed, *advice(findings), *skipped)
-    return _Diagnosis(listed, exit_code, "" if problems or passed else summary, state)
+    return _Diagnosis(listed, exit_code, "" if problems or passed else summary, state, links)
 
 
 def _reply(args: argparse.Namespace, session: Session) -> Reply:
@@ -88,8 +110,7 @@ def _reply(args: argparse.Namespace, session: Session) -> Reply:
     if skipped:
         text += f"; not checked: {', '.join(dict.fromkeys(finding.check for finding in skipped))}"
     target = target_arguments(args, session.profile)
-    objects = [_object(finding, result.state, target) for finding in result.findings]
-    return Reply(result.exit_code, text, {"findings": objects})
+    return Reply(result.exit_code, text, {"findings": _objects(result, target)})
 
 
 def _rule(finding: Finding) -> Rule | None:
@@ -100,7 +121,16 @@ def _headline(finding: Finding) -> str:
     return f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
 
 
-def _lines(finding: Finding, fix: str) -> list[str]:
+def _manual(finding: Finding, target: list[str]) -> str:
+    """Return the manual fix. Without the cluster's arguments, its commands would act on the default one."""
+
+    def complete(match: re.Match[str]) -> str:
+        return " ".join((*program(), match[1], *map(shlex.quote, target)))
+
+    return sanitize(re.sub(r"(?<=`)etcdtui ([^`]*) PROFILE(?=`)", complete, manual_of(finding)))
+
+
+def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str]:
     if finding.follows:
         return [f"  therefore {sanitize(finding.check)}: {sanitize(finding.message)}"]
     lines = [_headline(finding)]
@@ -108,11 +138,24 @@ def _lines(finding: Finding, fix: str) -> list[str]:
         lines += [f"  {sanitize(line)}" for line in finding.details]
     if rule := _rule(finding):
         lines.append(f"  {sanitize(cause_of(finding))} {rule.link}")
-    if fix:
+    lines += [f"  changed: {sanitize(line)}" for line in finding.changes]
+    if fix := remedy_line(finding, state, target):
         lines.append(f"  fix: {fix}")
-    elif manual := manual_of(finding):
-        lines.append(f"  manual: {sanitize(manual)}")
+    elif manual := _manual(finding, target):
+        lines.append(f"  manual: {manual}")
     return lines
+
+
+def _objects(result: _Diagnosis, target: list[str]) -> list[dict[str, object]]:
+    objects = [_object(finding, result.state, target) for finding in result.findings]
+    if result.links:
+        keys = "from", "to", "url", "result", "detail"
+        cells = ((link.source, link.target, link.url, link.result, link.detail) for link in result.links)
+        checked = sum(link.is_checked for link in result.links)
+        summary = ok(_MATRIX, f"{checked} of {plural(len(result.links), 'path')} checked")
+        network = [dict(zip(keys, map(sanitize, cell), strict=True)) for cell in cells]
+        objects.append(_object(summary, result.state, target) | {"network": network})
+    return objects
 
 
 def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[str, object]:
@@ -126,6 +169,7 @@ def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[st
         "link": rule.link if rule else None,
         "remedy": finding.remedy or None,
         "fix": fix or None,
-        "manual": None if fix else sanitize(manual_of(finding)) or None,
+        "manual": None if fix else _manual(finding, target) or None,
         "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
+        "changes": [sanitize(line) for line in finding.changes],
     }

@@ -171,6 +171,9 @@ def _diagnose(commands: Subparsers) -> None:
         "--watch", type=span, default=2.0, metavar="TIME", help="how long to watch the members (default: 2s)"
     )
     command.add_argument(
+        "--network", action="store_true", help="show the first failing layer from each member to each other"
+    )
+    command.add_argument(
         "--clients", action="store_true", help="list slow requests in the logs by client and key range"
     )
     command.add_argument(

@@ -95,6 +95,9 @@ class EtcdReader(Protocol):
     def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
         """Like `v2_keys`, for one directory and with the values. Needs no quorum."""
 
+    def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
+        """Send a GET, or a POST with a body, without a token. Return the status and the start of the body."""
+
     def certificate(self, timeout: float) -> bytes:
         """Return the endpoint's certificate in DER format; empty without TLS. Raises Unreachable."""
 
@@ -213,6 +216,7 @@ VERBATIM_READS, VERBATIM_CHANGES = ("ask", "follow"), ("change", "keep_alive")
 READ_CALLS: tuple[str, ...] = (
     "target", "status", "member_list", "alarms", "get", "read_range", "watch", "lease_ttl",
     "hash_kv", "snapshot", "metrics", "v2_keys", "v2_values", "certificate", "on_disconnect", "close",
+    "http_request",
 )  # fmt: skip
 """The attributes that a read-only console can access."""
 WRITE_CALLS = tuple(name for name in dir(EtcdWriter) if name[0] != "_" and name not in READ_CALLS)

@@ -275,7 +275,7 @@ _CONNECTING: tuple[tuple[str, str, str], ...] = (
      "the host name of {host} cannot be resolved", "check the name and the DNS"),
     (r"No route to host|Network is unreachable|Host is down", "no route to {host}", "check the network"),
     (r"http1\.x|parsing HTTP/2", "{host} speaks HTTP/1, not etcd's gRPC", "check the port"),
-    (r"SETTINGS frame", "{host} accepts connections but does not answer: frozen, overloaded or not etcd", ""),
+    (r"SETTINGS frame", "{host} accepts connections but does not answer", ""),
     (r"[Kk]eepalive|ping timeout", "the connection to {host} timed out", ""),
     (r"[Cc]onnection timed out|timed out|[Tt]imeout|FD [Ss]hutdown|deadline",
      "timed out connecting to {host}", "check address, firewall and network"),

@@ -226,6 +226,10 @@ class CtlEndpoint:
         del directory, timeout
         raise Refused("v2 keys cannot be listed through etcdctl", self._instead)
 
+    def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
+        del path, body, timeout
+        raise Refused("HTTP requests cannot be sent through etcdctl", self._instead)
+
     def certificate(self, timeout: float) -> bytes:
         """Return empty bytes, because etcdctl does not expose the server certificate."""
         del timeout

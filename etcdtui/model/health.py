@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from etcdtui.model.events import Severity
+from etcdtui.model.network import Link
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.tables import Json
 
@@ -68,6 +69,10 @@ class Finding:
     """Additional lines. The console shows them on Enter, and JSON output includes them."""
     refusals: tuple[str, ...] = ()
     """The planner's reason for refusing each candidate, if it refused all of them."""
+    root: str = ""
+    """The `message` of the finding that it follows, if several findings can have that check."""
+    changes: tuple[str, ...] = ()
+    """For each affected node, the files that are newer than its last good start, and a reboot."""
 
     @property
     def remedies(self) -> tuple[Remedy, ...]:
@@ -96,6 +101,8 @@ class HealthReport:
     findings: tuple[Finding, ...]
     wall_time: float
     """Time of the run, in Unix seconds."""
+    links: tuple[Link, ...] = ()
+    """The matrix of the members. Only a diagnosis has it."""
 
     @property
     def healthy(self) -> bool:

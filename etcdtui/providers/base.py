@@ -400,7 +400,7 @@ _READ_ONLY_CALLS = (
     "nodes", "log_tail", "log_from", "log_follow", "log_previous", "on_change", "new_events", "note",
     "findings", "check_permissions", "profile_keys", "place", "credential_files", "renew_credentials",
     "connect_now", "discover", "use_timeout", "reach_hint",
-    "node_config", "tls_layout", "running_settings", "dependents", "offer_login",
+    "node_config", "tls_layout", "running_settings", "dependents", "offer_login", "node_access",
 )  # fmt: skip
 
 

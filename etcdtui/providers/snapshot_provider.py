@@ -81,6 +81,9 @@ class SnapshotEndpoint:
     def v2_values(self, _directory: str, _timeout: float) -> dict[str, str]:
         return {}
 
+    def http_request(self, _path: str, _body: bytes | None, _timeout: float) -> tuple[int, str]:
+        raise Refused("a snapshot file has no HTTP API")
+
     def certificate(self, _timeout: float) -> bytes:
         return b""
 

@@ -8,6 +8,7 @@ import time
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 from etcdtui import paths
@@ -540,15 +541,17 @@ class Session:
             on_result: see `check_health`.
             compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
         """
-        from etcdtui.runtime.diagnosis.sources import DIAGNOSIS_TIMEOUT, complete
+        from etcdtui.model.findings.causes.folding import without_conflicts
+        from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT, investigate
 
         self.settled()
         self._keep_latest(self._poller.fresh(self._poller.patience, compare_all=True))
         state = self.check_data(self.settled(), "thorough")
-        state = replace(state, facts=self._facts.read(state, state.scaled(DIAGNOSIS_TIMEOUT)))
-        report = self.check_health(state, on_result=on_result)
-        findings = complete(self, state, report, with_hashes=compare_data)
-        return replace(report, findings=self.plan_remedies(findings, state))
+        facts = self._facts.read(state, state.scaled(FACTS_TIMEOUT))
+        state = replace(state, facts=facts.condensed(time.time()))
+        check = partial(self.check_health, state, on_result=on_result)
+        report = investigate(self, state, facts, check, with_hashes=compare_data)
+        return replace(report, findings=without_conflicts(self.plan_remedies(report.findings, state)))
 
     def compare_data(self) -> Finding:
         """Compare the data of all voters. This reads their whole databases."""

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import PLANNED_WORK
-from etcdtui.model.findings.rules import advice, cause_of, manual_of, ranked, unchecked
+from etcdtui.model.findings.rules import advice, cause_of, condensed, manual_of, ranked, unchecked
 from etcdtui.model.health import Finding
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ui.render import SIGN
@@ -30,7 +30,8 @@ def finding_lines(
     findings, previous = tuple(findings), ""
     passed = [finding for finding in findings if finding.severity is Severity.OK]
     listed = [finding for finding in passed if not fold or finding.check in _ALWAYS_LISTED]
-    for finding in (*ranked(findings), *advice(findings), *unchecked(findings), *listed):
+    problems = ranked(findings) if details else condensed(ranked(findings))
+    for finding in (*problems, *advice(findings), *unchecked(findings), *listed):
         if finding.follows:
             yield (Span(f"{_INDENT}└ {sanitize(finding.check)}: {sanitize(finding.message)}", "dim"),)
             continue
@@ -44,6 +45,7 @@ def finding_lines(
         if (cause := cause_of(finding)) and cause != previous:
             yield (Span(f"{_INDENT}{sanitize(cause)}", "dim"),)
         previous = cause
+        yield from ((Span(f"{_INDENT}Changed: ", "dim"), Span(sanitize(line))) for line in finding.changes)
         if manual := manual_of(finding):
             yield (Span(f"{_INDENT}Manual: ", "dim"), Span(sanitize(manual)))
         if details:

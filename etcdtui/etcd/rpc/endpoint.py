@@ -216,6 +216,11 @@ class Endpoint:
 
         return read_values(self.target, directory, timeout)
 
+    def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
+        from etcdtui.etcd.rpc.metrics import request
+
+        return request(self.target, path, body, timeout)
+
     def certificate(self, timeout: float) -> bytes:
         if self.target.tls is None:
             return b""

@@ -16,6 +16,7 @@ from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
 from typing import Any, cast
 
+from etcdtui.errors import Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.values import MetricsResponse
@@ -116,6 +117,19 @@ class MetricsConnection:
             # The unread rest of this response would be parsed as the start of the next one.
             self.close()
             raise
+
+
+def request(target: Target, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
+    """See `EtcdReader.http_request`."""
+    with contextlib.closing(HTTPConnection("localhost")) as http:
+        try:
+            http.sock = connection = _DeadlineSocket(connect(target, timeout, "http/1.1", verify=True))
+            connection.deadline = time.monotonic() + timeout
+            http.request("GET" if body is None else "POST", path, body)
+            response = http.getresponse()
+            return response.status, response.read(400).decode(errors="replace").strip()
+        except (OSError, HTTPException, ValueError) as error:
+            raise Refused(f"{target.url}: no HTTP response: {error}") from None
 
 
 class _DeadlineSocket:

@@ -199,6 +199,8 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
         RunState.FAILED: "The etcd process exited. See its log.",
     }
     cause = causes.get(node.run_state if node else RunState.UNKNOWN) or as_sentence(row.reading.hint)
+    if row.state is State.NOT_PERMITTED:
+        cause = cause or "The member runs, but rejects the user or the certificate of this profile."
     candidates = _start(row)
     own_rows = (other for other in state.rows if other.member is not None or not state.members_known)
     several = sum(bool(_start(other)) for other in own_rows) > 1

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
@@ -155,13 +156,15 @@ def replace_diverged(row: EndpointRow) -> Remedy:
 def replace_manually(row: EndpointRow) -> str:
     """Return the instruction to replace a member with etcdctl."""
     known = row.member or row.node
-    peer_urls = sanitize(",".join(known.peer_urls if known else ()), 200) or "URL"
-    removal = f"run `etcdctl member remove {row.key}`" if row.member else "remove its member if it has one"
-    return (
-        f"stop {names([row])}, {removal}, move its data directory away, run "
-        f"`etcdctl member add {names([row])} --peer-urls={peer_urls}`, and start it with "
-        "--initial-cluster-state=existing"
-    )
+    name = (row.member.name if row.member else "") or (row.node.member_name if row.node else "")
+    urls, steps = ",".join(known.peer_urls if known else ()), [f"stop {names([row])}"]
+    if row.member is not None:
+        steps.append(f"run `etcdctl member remove {row.member.hex_id}`")
+    else:
+        steps.append("remove its member if `etcdctl member list` has one")
+    add = sanitize(shlex.join(["etcdctl", "member", "add", name, f"--peer-urls={urls}"]))
+    steps += "move its data directory away", f"run `{add}`" if name and urls else "add it as a new member"
+    return f"{', '.join(steps)}, and start it with the printed settings (--initial-cluster-state=existing)"
 
 
 def lag(state: ClusterState) -> Iterator[Finding]:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
 
 from etcdtui.model.events import Severity
 from etcdtui.model.health import Finding
+from etcdtui.model.text import sanitize
 
 _DOCS = "https://etcd.io/docs/v3.6/"
 
@@ -83,11 +84,20 @@ RULES = (
          "That is etcd's default. Clients that follow the member list connect to their own machine.",
          "op-guide/configuration/"),
     Rule("settings",
-         "a setting prevents a start, or members have different quotas or timeouts",
-         "A file was edited. etcd reads its settings only at startup.", "op-guide/configuration/"),
+         "a setting keeps a member from starting or serving, or quotas or timeouts differ",
+         "etcd reads its settings only at startup.", "op-guide/configuration/"),
+    Rule("files",
+         "the binary, the configuration file or a file's permissions keep a member from starting",
+         "The member fails at every start until the file is repaired.", "op-guide/configuration/"),
+    Rule("limits",
+         "a member fails at its limit of open files, file size, processes or address space",
+         "The limit is too low for etcd.", "op-guide/hardware/"),
     Rule("startup",
          "a member cannot start because of its host, or has crashed with a panic",
          "The member fails at every start until the cause is removed.", "op-guide/failures/"),
+    Rule("unknown cause",
+         "a member runs but does not serve, and no other rule explains that",
+         "No rule explains this failure.", "op-guide/failures/"),
     Rule("members",
          "a member is down, unreachable or never started, or access is denied",
          "Its process, machine or network is down.", "op-guide/failures/"),
@@ -97,6 +107,9 @@ RULES = (
     Rule("leader agreement",
          "voters report different leaders, or none",
          "A link between members is broken, or an election is in progress.", "op-guide/failures/"),
+    Rule("HTTP API",
+         "a member answers gRPC requests, but not the same requests over HTTP",
+         "etcdctl works, but clients such as Patroni and APISIX fail.", "dev-guide/api_grpc_gateway/"),
     Rule("API server",
          "a Kubernetes API server on a member's host is not ready",
          "It is starting, or its settings or its kubelet are broken. kubectl fails on this node.",
@@ -109,7 +122,7 @@ RULES = (
          "The disk is too slow or shared with other workloads. etcd needs fsync below 10 ms.",
          "op-guide/hardware/"),
     Rule("network",
-         "the round trip time between members is above 0.15 s, or messages are lost",
+         "a node cannot reach a member, messages are lost, or a round trip takes over 0.15 s",
          "The network between the members is slow or broken.", "tuning/"),
     Rule("elections",
          "the leader changed 4 times in 15 minutes",
@@ -206,8 +219,19 @@ def ranked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
     for finding in wrong:
         if finding.follows:
             same = [n for n, cause in enumerate(causes) if finding.follows in (cause.check, cause.follows)]
-            causes.insert(max(same, default=len(causes) - 1) + 1, finding)
+            own = [n for n in same if finding.root and finding.root in (causes[n].message, causes[n].root)]
+            causes.insert(max(own or same, default=len(causes) - 1) + 1, finding)
     return tuple(causes)
+
+
+def condensed(findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Keep one line for each check among the consequences of a root cause, and count the others."""
+    groups: dict[object, list[Finding]] = {}
+    for finding in findings:
+        groups.setdefault((finding.root, finding.check) if finding.root else finding, []).append(finding)
+    for first, *others in groups.values():
+        count = f" (and {len(others)} more)" if others else ""
+        yield replace(first, message=sanitize(first.message, 160) + count) if first.root else first
 
 
 def link_causes(findings: Iterable[Finding]) -> tuple[Finding, ...]:

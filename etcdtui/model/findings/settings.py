@@ -94,7 +94,7 @@ def _addresses(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
         f"the host's address has changed: {sanitize(text, 400)}",
         Remedy("change-address", options=(("addresses", addresses),)),
         cause="etcd still uses the old address, so its peers cannot reach it and it cannot restart.",
-        manual=f"restore the old address, or run `etcdtui change-address {sanitize(addresses, 400)}`",
+        manual=f"restore the old address, or run `etcdtui change-address {sanitize(addresses, 400)} PROFILE`",
     )
 
 

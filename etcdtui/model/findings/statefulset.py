@@ -6,7 +6,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState, RunState, State
-from etcdtui.model.findings.base import critical, ok, warning
+from etcdtui.model.events import Severity
+from etcdtui.model.findings.base import critical, ok, problem, warning
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, StatefulSet
 from etcdtui.model.quorum import is_healthy_voter, quorum_of
@@ -232,7 +233,10 @@ def _budgets(workload: StatefulSet) -> Iterator[Finding]:
     if workload.budgets is None or size < 3:
         return
     if not workload.budgets:
-        yield _warning("no PodDisruptionBudget covers the pods: a drain may break quorum")
+        # Many charts create none by default, and the cluster is healthy without one.
+        yield problem(
+            Severity.ADVICE, CHECK, "no PodDisruptionBudget covers the pods: a drain may break quorum"
+        )
     elif len(workload.budgets) > 1:
         names = ", ".join(sanitize(budget.name) for budget in workload.budgets)
         yield _warning(f"PodDisruptionBudgets {names} cover the same pods: Kubernetes then evicts none")

@@ -27,11 +27,12 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.base import LoginPrompter
 from etcdtui.providers.capabilities import managed
 from etcdtui.providers.endpoints import is_tls, target
+from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import Api, ApiError, ApiForbidden
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
-from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
+from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint, execute
 from etcdtui.providers.kube.siblings import (
     Merge,
     Method,
@@ -92,6 +93,18 @@ class PodLogs(KubeProviderBase):
             if "previous terminated container" in error.message:
                 return ()
             raise
+
+    def node_access(self, node: str) -> NodeAccess:
+        def run(argv: Sequence[str], timeout: float) -> str:
+            result = execute(self.container(node), argv, timeout)
+            return result.out + result.err
+
+        def read_log(lines: int) -> tuple[str, ...]:
+            # The API server cannot filter a log, so only its end is searched.
+            count = min(lines, EXIT_LOG_LINES)
+            return (*self.log_previous(node, count), *self.log_tail(node, count))
+
+        return NodeAccess(run, read_log, is_pod=True)
 
     def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
         """Return the first log lines at or after `moment`, which is in UTC like container clocks.
@@ -492,6 +505,9 @@ class KubeProvider(KubePods):
     def siblings(self) -> Siblings[KubeProvider]:
         """The cluster's other StatefulSets."""
         return Siblings(self, self._make_sibling)
+
+    def node_access(self, node: str) -> NodeAccess:
+        return PodLogs.node_access(self.siblings.of(node), node)
 
     def node_config(self, node: str) -> NodeConfig:
         from etcdtui.providers.kube.statefulset.node_config import read_config

@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from etcdtui.errors import NodeError, NodesLocked, ProviderError, os_errors
@@ -22,6 +23,7 @@ from etcdtui.providers import v2store
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.endpoints import target
+from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.local import logs
 from etcdtui.providers.local.binaries import Binary, find_releases, how_to_get_newer, version_of
 from etcdtui.providers.local.cluster import (
@@ -255,6 +257,17 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
             text = f"{url}: the process listening there does not use the data in {own.data_dir}"
             raise ProviderError(text, "open the directory from which this one was copied")
         return dial(target(url))
+
+    def node_access(self, node: str) -> NodeAccess:
+        def run(argv: Sequence[str], timeout: float) -> str:
+            try:
+                result = subprocess.run(argv, input=b"", capture_output=True, check=False, timeout=timeout)
+            except subprocess.TimeoutExpired:
+                raise NodeError(f"{node}: its probes timed out") from None
+            return (result.stdout + result.stderr).decode(errors="replace")
+
+        pid = next((own.pid for own in self.nodes() if own.name == node), None)
+        return NodeAccess(run, partial(self.log_tail, node), pid, str(self.directory))
 
     def nodes(self) -> tuple[Node, ...]:
         """Return the current state of the nodes. Only changed files are reread.

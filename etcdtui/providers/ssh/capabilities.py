@@ -19,6 +19,7 @@ from etcdtui.providers.ssh.connection.hop import Status
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
     from etcdtui.model.dependents import Dependent
+    from etcdtui.providers.inspection import NodeAccess
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.sole_member import SoleMember
     from etcdtui.providers.ssh.host.control_plane import ControlPlane
@@ -286,6 +287,11 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host.node_config import read_config
 
         return read_config(self._host(node))
+
+    def node_access(self, node: str) -> NodeAccess:
+        from etcdtui.providers.ssh.host.access import host_access
+
+        return host_access(self._host(node))
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         from etcdtui.providers.ssh.host.node_config import read_launch

@@ -69,7 +69,7 @@ class FactsWatcher:
         self._worker.close()
 
     def read(self, state: ClusterState, timeout: float) -> ClusterFacts:
-        """Read all facts now, and return them condensed."""
+        """Read all facts now, and return them in full."""
         self._read_at = self._checked_at = time.monotonic()
         self._read_state = _state_of(state)
         self._reload_credentials()
@@ -80,9 +80,8 @@ class FactsWatcher:
             facts, now = read_facts(self._provider, state, timeout), time.time()
         valid_since = None if _has_invalid_certificate(facts, now) else self._facts.valid_since or now
         self._facts = replace(facts, valid_since=valid_since, kubernetes_compacts=self._is_kubernetes(state))
-        condensed = self._facts.condensed(now)
-        self._publish(condensed)
-        return condensed
+        self._publish(self._facts.condensed(now))
+        return self._facts
 
     def _refresh(self) -> None:
         state, facts = self._state, self._facts

@@ -16,6 +16,10 @@ from etcdtui.runtime.diagnosis import slow_clients
 HOUR = 3600.0
 _TIMESTAMP = re.compile(r'(?:"ts":"|^)(\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-]\d\d:?\d\d)?)')
 _READY = "ready to serve client requests"
+_SHUTDOWN = re.compile(r"received (\w+ )?signal[;,] shutting down")
+_EXEC_ERROR = re.compile(
+    r"Permission denied|Exec format error|No such file|limit exceeded|pthread_create|loading shared libraries"
+)
 
 
 def read_log(state: ClusterState, row: EndpointRow, lines: Sequence[str]) -> Log:
@@ -44,6 +48,16 @@ def _startup_error(row: EndpointRow, lines: Sequence[str]) -> str:
     # A damaged database causes many different panics. The stack of the first goroutine shows their origin.
     stack = "\n".join(run).partition("\ngoroutine ")[2].partition("\n\n")[0]
     return f"{fatal}, in bbolt at startup" if fatal and "/bbolt" in stack else fatal
+
+
+def exit_error(run: Sequence[str]) -> str:
+    """Return the error with which a run failed. Empty if it served until it was stopped or killed."""
+    ends = [at + 1 for at, line in enumerate(run) if _READY in line or _SHUTDOWN.search(line)]
+    rest = run[max(ends, default=0) :]
+    # A shell, systemd or etcd's flag parser can fail before etcd logs its start.
+    early = [line for line in rest[-10:] if _EXEC_ERROR.search(line) and not read_line(line).level]
+    flags = [line for line in rest[-400:] if "to verify flags" in line or "error verifying flags" in line]
+    return exit_reason(rest, fatal_only=True) or exit_reason(flags) or "".join(early[-1:])
 
 
 def last_hour(lines: Iterable[str], now: float) -> Iterator[tuple[float, str]]:

@@ -6,12 +6,15 @@ import contextlib
 import json
 import time
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
 from etcdtui import paths
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
+from etcdtui.model.evidence import NodeEvidence
+from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import (
     api_servers,
     availability,
@@ -23,6 +26,9 @@ from etcdtui.model.findings import (
     stuck,
 )
 from etcdtui.model.findings.base import failed_check, not_checked
+from etcdtui.model.findings.causes import explain
+from etcdtui.model.findings.causes.incident import Incident
+from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.logs import LINES, log_findings, slow_requests
 from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.quorum import cut_off
@@ -32,6 +38,7 @@ from etcdtui.providers.capabilities import HasDependents
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.alerts import failed_deliveries
 from etcdtui.runtime.diagnosis import slow_clients
+from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.diagnosis.floods import find_flood
 from etcdtui.runtime.diagnosis.logs import last_hour, read_log
 from etcdtui.runtime.open_cluster import OpenCluster
@@ -40,6 +47,8 @@ from etcdtui.shared_threads import spawn
 
 DIAGNOSIS_TIMEOUT = 5.0
 """Default seconds for a source. A source that takes longer is reported as not checked."""
+FACTS_TIMEOUT = 15.0
+"""Seconds for the settings and certificates. Most causes need them, also on an overloaded host."""
 _API_SERVER_TIMEOUT = 15.0
 """Longer than the readiness check's own timeout, so that an API server that hangs counts as not ready."""
 _CONNECT_TIMEOUT = 2.0
@@ -59,6 +68,25 @@ class Source(NamedTuple):
     """Takes the session, the state and, with `per_row`, a row. May block and raise EtcdtuiError."""
     per_row: bool = True
     timeout: float = DIAGNOSIS_TIMEOUT
+
+
+def investigate(
+    session: OpenCluster,
+    state: ClusterState,
+    facts: ClusterFacts,
+    check_health: Callable[[], HealthReport],
+    *,
+    with_hashes: bool = False,
+) -> HealthReport:
+    """Check the health and probe the nodes at the same time, then find the root causes."""
+    evidence: dict[str, NodeEvidence] = {}
+    probing = spawn(lambda: evidence.update(collect(session, state, facts)), "evidence")
+    report = check_health()
+    findings = complete(session, state, report, with_hashes=with_hashes)
+    probing.join()
+    incident = Incident(state, facts, evidence, findings)
+    links = peer_links(incident)
+    return replace(report, findings=explain(incident, links), links=links)
 
 
 def complete(

@@ -16,6 +16,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import advice, ranked
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+from etcdtui.model.network import Link, matrix, unchecked_notes
 from etcdtui.model.quorum import loss_sentence
 from etcdtui.model.space import space_of
 from etcdtui.model.text import sanitize
@@ -134,7 +135,7 @@ def _took(seconds: float | None) -> str:
 
 
 def report_lines(report: HealthReport, remedies: Mapping[str, str], *, details: bool = False) -> list[Line]:
-    """Render a health report: first the endpoints, then the findings by severity.
+    """Render a health report: the endpoints, the matrix of the members, then the findings by severity.
 
     Args:
         remedies: title and key of each available action, by action ID.
@@ -160,7 +161,14 @@ def report_lines(report: HealthReport, remedies: Mapping[str, str], *, details: 
             )
         )
     lines.append(())
+    if len(report.links) > 1:
+        lines += (tuple(Span(text, _tone(link)) for text, link in row) for row in matrix(report.links))
+        lines += (*((Span(note, "dim"),) for note in unchecked_notes(report.links)), ())
     return [*lines, *finding_lines(report.findings, remedies, details=details, fold=not details)]
+
+
+def _tone(link: Link | None) -> str:
+    return "dim" if link is None or not link.is_checked else "bad" if link.failed else "ok"
 
 
 class HealthScreen(Panel[Finding]):

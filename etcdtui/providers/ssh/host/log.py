@@ -21,6 +21,7 @@ f=$(ls -t /var/log/pods/*_etcd-*/etcd/*.log 2>/dev/null | head -n 1)
 if [ -z "$f" ]; then echo 'no log of an etcd container in /var/log/pods' >&2; exit 1; fi
 """
 _POD_TAIL = _FIND + 'exec tail "$@" "$f"'
+_POD_RUNS = _FIND + 'cd "${f%/*}" && tail -q -n "$1" $(ls -tr -- *.log)'
 # Prints the first lines at or after a timestamp. A line without a timestamp belongs to the previous line.
 _FROM = r"""
 [ -r "$f" ] || { echo "$f cannot be read" >&2; exit 1; }
@@ -55,6 +56,16 @@ class Log:
         if not host.probed:
             host.probe()
         return self._read(self._command(lines, follow=False))
+
+    def matching(self, pattern: str, lines: int) -> list[str]:
+        """Search the last lines with ``grep -E``. The journal's timestamps stay: etcd 3.4 logs none there."""
+        argv = self._command(lines, follow=False)
+        if self.host.etcd.manager is ServiceManager.SYSTEMD:
+            argv += ["-o", "short-iso"]
+        elif self.host.etcd.manager is ServiceManager.STATIC_POD:
+            argv = ["sh", "-c", _POD_RUNS, "sh", str(lines)]
+        script = 'pattern=$1; shift; "$@" | grep -aE -- "$pattern" | tail -n 5000'
+        return self.host.shell.run_privileged(["sh", "-c", script, "sh", pattern, *argv]).text.splitlines()
 
     def since(self, moment: str, lines: int) -> tuple[str, ...]:
         """Return the first lines at or after a time on the host's clock. The text is untrusted."""

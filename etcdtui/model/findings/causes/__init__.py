@@ -1,0 +1,74 @@
+"""Finds the root cause for each failing member from the evidence on the nodes. The first cause counts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.findings.causes import files, network, odd_one, settings
+from etcdtui.model.findings.causes.folding import explanation, fold, lacks_quorum
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.causes.unknown import unknown
+from etcdtui.model.health import Finding
+from etcdtui.model.network import Layer, Link
+
+_Check = Callable[[Incident, EndpointRow], Cause | None]
+_PROVEN: tuple[_Check, ...] = (
+    files.broken_binary,
+    files.broken_configuration,
+    settings.moved_data,
+    odd_one.not_added,
+    settings.forced_new_cluster,
+    settings.rejected_setting,
+    files.denied_file,
+    odd_one.other_version,
+    odd_one.other_ca,
+    settings.wrong_advertised_url,
+    settings.wrong_listener,
+    odd_one.other_cluster,
+    settings.low_limit,
+)
+"""Checks that take precedence over the findings from a log message or a single certificate."""
+_AFTER_EXIT: tuple[_Check, ...] = (files.reached_limit, settings.unusual_setting, settings.named_setting)
+
+
+def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
+    """Return the incident's findings together with their root causes."""
+    causes: list[Cause] = []
+    known: dict[str, Finding] = {}
+
+    def explained() -> set[str]:
+        return {row.name for cause in causes for row in cause.rows} | known.keys()
+
+    def run(checks: Iterable[_Check], rows: Iterable[EndpointRow] = incident.rows) -> None:
+        for row in [row for row in rows if row.name not in explained()]:
+            if cause := next(filter(None, (check(incident, row) for check in checks)), None):
+                causes.append(cause)
+
+    def accept(*, is_vague: bool) -> None:
+        for row in incident.rows:
+            finding = None if row.name in explained() else explanation(incident, row)
+            if finding and (is_vague or finding.check not in ("startup", "settings")):
+                known[row.name] = finding
+
+    if incident.state.data_loss is not None:
+        # All other advice would take the side of the members that have lost the data.
+        run([settings.moved_data])
+        return fold(incident, causes, {})
+    running = list(filter(is_running, incident.rows))
+    run(_PROVEN)
+    causes += odd_one.other_clocks(incident)
+    accept(is_vague=False)
+    run(_AFTER_EXIT, (row for row in incident.rows if row not in running))
+    accept(is_vague=True)
+    run([files.reached_limit])
+    for layer in (Layer.DNS, Layer.TCP):
+        causes += list(network.peer_causes(incident, links, layer, explained()))
+    causes += list(network.client_causes(incident, explained()))
+    if not lacks_quorum(incident, explained()):
+        run([settings.unusual_setting], running)
+        causes += list(network.peer_causes(incident, links, Layer.TLS, explained()))
+    if not lacks_quorum(incident, explained()):
+        run([lambda _, row: unknown(incident, row, links)])
+    run([network.http_api])
+    return fold(incident, causes, known)

@@ -1,0 +1,109 @@
+"""Compares the settings of a node with those of its last good start and of the members that serve."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from etcdtui.errors import UsageError
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.evidence import parse_address
+from etcdtui.model.findings.base import names
+from etcdtui.model.findings.causes.incident import Incident, peer_urls
+from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.values import TYPES, is_per_member, is_same, parse_value
+
+
+class Difference(NamedTuple):
+    name: str
+    value: str | None
+    """None if the setting is absent. That also applies to `expected`."""
+    expected: str | None
+    source: str
+    """Says where `expected` comes from, such as ``n1, n2 have 1000``."""
+
+
+def differences(incident: Incident, row: EndpointRow) -> dict[str, Difference]:
+    """Return the unusual settings by name. A value with which the node has served before is not unusual."""
+    changed = {difference.name: difference for difference in since_good_start(incident, row)}
+    good, starts = incident.good_start(row), incident.node(row).starts
+    proven = good.settings.keys() - changed.keys() if good and good is not starts[-1] else ()
+    odd = {own.name: own for own in from_references(incident, row) if own.name not in proven}
+    # The node's own earlier path or URL is more certain than one derived from other members.
+    return changed | odd | {name: own for name, own in changed.items() if is_per_member(name)}
+
+
+def since_good_start(incident: Incident, row: EndpointRow) -> Iterator[Difference]:
+    settings, good = incident.settings(row), incident.good_start(row)
+    if good is None or not settings.values:
+        return
+    last = incident.node(row).starts[-1].settings
+    for name, old in good.settings.items():
+        value = settings.get(name) or None
+        if value is not None:
+            has_changed = not _are_equal(name, value, old)
+        else:
+            # etcd logs its defaults, so an absent setting has changed only if the logged value has.
+            has_changed = settings.is_complete and old != ("" if "-file" in name else last.get(name, old))
+        if has_changed and name != "etcd-version":
+            with contextlib.suppress(UsageError):
+                expected = parse_value(name, old) if old and name in TYPES else old
+                source = f"its last good start had {expected or 'none'}"
+                yield Difference(name, value, expected or None, source)
+
+
+def from_references(incident: Incident, row: EndpointRow) -> Iterator[Difference]:
+    """Yield the settings on which all references agree, apart from their own names and addresses."""
+    own = incident.settings(row)
+    others = [other for other in incident.references(row) if incident.settings(other).is_complete]
+    if not others or not own.values or (len(others) < 2 and incident.serves(row)):
+        return
+    for name in sorted({*own.values, *incident.settings(others[0]).values}):
+        values = [_value(incident, other, name) for other in others]
+        if len(set(values)) > 1:
+            values = [_translated(incident, _value(incident, other, name), other, row) for other in others]
+        value, expected = _value(incident, row, name), values[0]
+        is_agreed = len(set(values)) == 1 and (len(others) > 1 or not is_per_member(name))
+        is_known = (value is not None or own.is_complete) and "password" not in name
+        if is_agreed and is_known and not _are_equal(name, value, expected):
+            source = f"it is not set on {names(others)}"
+            if expected is not None:
+                source = f"{expected} would match {names(others)}"
+            yield Difference(name, value, expected, source)
+
+
+def _value(incident: Incident, row: EndpointRow, name: str) -> str | None:
+    setting = incident.settings(row).values.get(name)
+    return setting.value if setting else None
+
+
+def _translated(incident: Incident, value: str | None, source: EndpointRow, row: EndpointRow) -> str | None:
+    """Replace the name and the addresses of one member with those of another."""
+    pairs = zip(_identity(incident, source), _identity(incident, row), strict=True)
+    words = {old: new for old, new in pairs if old and new}
+    pattern = "|".join(map(re.escape, sorted(words, key=len, reverse=True)))
+    return value and re.sub(rf"(?<![^\W_])({pattern})(?![^\W_])", lambda match: words[match[0]], value)
+
+
+def _identity(incident: Incident, row: EndpointRow) -> tuple[str, str, str]:
+    address = next(map(parse_address, peer_urls(row, incident.members)), None)
+    return row.name, address.host if address else "", peer_ip(incident, row)
+
+
+def peer_ip(incident: Incident, row: EndpointRow) -> str:
+    """Return the node's own address to which its peer URL leads; empty if that is unknown."""
+    own = incident.node(row).addresses
+    for url in peer_urls(row, incident.members):
+        probes = filter(None, (node.probes.get(url) for node in incident.evidence.values()))
+        known = {address for probe in probes for address in probe.addresses}
+        if (address := parse_address(url)) and (common := set(own) & {address.host, *known}):
+            return min(common)
+    return own[0] if len(own) == 1 else ""
+
+
+def _are_equal(name: str, first: str | None, second: str | None) -> bool:
+    if first is None or second is None or not is_per_member(name):
+        return is_same(name, first, second)
+    return {url.rstrip("/") for url in split_urls(first)} == {url.rstrip("/") for url in split_urls(second)}

@@ -1,0 +1,155 @@
+"""Finds the file or the resource limit that breaks a member."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+import shlex
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.evidence import FileStatus
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
+from etcdtui.model.findings.causes.unknown import frequent_error
+from etcdtui.model.tls_settings import FILE_KINDS
+
+CHECK = "files"
+_LIMITS = (
+    ("open files", "LimitNOFILE", r"too many open files|(epollcreate|eventfd|pipe) failed with 24"),
+    ("file size", "LimitFSIZE", r"file too large|File size limit exceeded|XFSZ"),
+    ("processes", "TasksMax and LimitNPROC", r"new OS thread|newosproc|pthread_create failed"),
+    ("address space", "LimitAS", r"cannot allocate memory|failed to (reserve|map segment)|out of memory"),
+)
+"""The name in /proc/PID/limits, systemd's setting, and the errors of the kernel and the Go runtime."""
+
+
+def broken_binary(incident: Incident, row: EndpointRow) -> Cause | None:
+    node = incident.node(row)
+    if is_running(row) or node.binary not in node.files:
+        return None
+    file = node.files[node.binary]
+    if file and file.size and "exec format error" not in node.exit_error.lower():
+        return None
+    others = incident.references(row)
+    source = next((other for other in others if incident.node(other).binary), None)
+    step = f"on {row.name}, install the etcd version that it last ran as {node.binary}"
+    if source and len({status.version for status in incident.state.answers}) == 1:
+        step = f"copy {incident.node(source).binary} from {source.name} to {node.binary} on {row.name}"
+    defect = "does not exist" if file is None else "is not an executable" if file.size else "is empty"
+    text = f"{row.name} does not start: the binary {node.binary} {defect}"
+    return Cause(CHECK, "binary", (row,), text, steps=(step,), needs_restart=True)
+
+
+def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a configuration file that is gone, or that belongs to another member."""
+    node, settings = incident.node(row), incident.settings(row)
+    identity, defect = ("name", "initial-advertise-peer-urls"), ""
+    path = settings.values["name"].where if "name" in settings.values else "".join(node.sources[:1])
+    if any(problem.endswith("is missing or empty") for problem in settings.problems):
+        defect = "is missing or empty"
+    for other in incident.rows:
+        own = incident.settings(other)
+        is_copy = all(settings.get(name) == own.get(name) != "" for name in identity)
+        if is_copy and other is not row and is_running(other) and not is_running(row):
+            defect = f"has the name and the URLs of {other.name}"
+    if not defect:
+        return None
+    return Cause(
+        CHECK,
+        "configuration",
+        (row,),
+        f"{row.name}: the configuration file {path} {defect}",
+        "Without its own settings, etcd does not find its data or its peers.",
+        (f"on {row.name}, restore {path} from a backup or with your configuration management",),
+        needs_restart=not incident.serves(row),
+        explains=tuple(incident.problems("peer URLs")) if not incident.serves(row) else (),
+        is_warning=incident.serves(row),
+    )
+
+
+def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report the file whose owner and mode keep etcd out. ACLs are not read, so an error must confirm it."""
+    node, settings, account = incident.node(row), incident.settings(row), _account(incident, row)
+    denials = [own for own in incident.problems("certificates") if "is not readable for" in own.message]
+    errors = [own.message for own in denials if mentions(own.message, row.name)]
+    errors += (line for line in (node.exit_error, *node.log[-20:]) if "permission denied" in line.lower())
+    data = [settings.get(name).rstrip("/") for name in ("data-dir", "wal-dir") if settings.get(name)]
+    for path, file in sorted(node.files.items()) if errors and account else ():
+        is_data = any(f"{path}/".startswith(f"{directory}/") for directory in data)
+        if file is None or not (is_data or any(path in error for error in errors)):
+            continue
+        needed = 0o6 | file.is_directory if is_data else 1 if file.is_directory or path == node.binary else 4
+        if _allowed(file, account) & needed == needed or (is_data and not _has_data(incident, row)):
+            continue
+        text = f"etcd's account {account} may not access {path} (owner {file.owner}, mode {file.mode:04o})"
+        return Cause(
+            CHECK,
+            "permissions",
+            (row,),
+            f"{row.name}: {text}: permission denied",
+            "The owner or the mode is wrong.",
+            (f"on {row.name}, run `{_grant(incident, row, path, account, needed)}`",),
+            needs_restart=not is_running(row),
+            explains=tuple(own for own in denials if path in own.message),
+        )
+    return None
+
+
+def _has_data(incident: Incident, row: EndpointRow) -> bool:
+    """A directory without etcd's data may be a mistyped path, whose owner must stay."""
+    return bool(
+        incident.node(row).files.get(posixpath.join(incident.settings(row).get("data-dir"), "member"))
+    )
+
+
+def _account(incident: Incident, row: EndpointRow) -> str:
+    """Return etcd's account. A stopped process had the account of its peers, or of its data."""
+    accounts = [incident.node(own).account for own in (row, *incident.references(row))]
+    owners = (file.owner for path, file in incident.node(row).files.items() if file and "/member" in path)
+    return next(filter(None, (*accounts, *(owner for owner in owners if owner != "root"))), "")
+
+
+def _allowed(file: FileStatus, account: str) -> int:
+    if account == "root":
+        return 0o6 | bool(file.is_directory or file.mode & 0o111)
+    return file.mode >> (6 if file.owner == account else 3 if file.group == account else 0) & 0o7
+
+
+def _grant(incident: Incident, row: EndpointRow, path: str, account: str, needed: int) -> str:
+    settings, quoted, owner = incident.settings(row), shlex.quote(path), shlex.quote(account)
+    if needed & 2:
+        # Files beside the first one usually have the same owner.
+        data = shlex.quote(
+            settings.get("data-dir" if path.startswith(settings.get("data-dir")) else "wal-dir")
+        )
+        return f"chown -R {owner} {data} && chmod -R u+rwX {data}"
+    for other in incident.references(row):
+        if (model := incident.node(other).files.get(path)) and _allowed(model, account) & needed:
+            accounts = shlex.quote(f"{model.owner}:{model.group}")
+            return f"chown {accounts} {quoted} && chmod {model.mode:o} {quoted}"
+    if path == incident.node(row).binary:
+        return f"chmod a+rx {quoted}"
+    if path in (settings.get(name) for name in FILE_KINDS if name.endswith("ca-file")):
+        return f"chmod a+r {quoted}"
+    return f"chown {owner} {quoted} && chmod u+rX {quoted}"
+
+
+def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a resource limit of the process."""
+    node = incident.node(row)
+    error = frequent_error(incident, row) if is_running(row) else node.exit_error
+    for name, setting, pattern in _LIMITS:
+        limit = node.limits.get(name)
+        is_full = name == "open files" and limit is not None and node.open_files >= limit - 1
+        if not incident.serves(row) and (is_full or re.search(pattern, error)):
+            text = f"{row.name} has reached its limit of {name}{f' ({limit})' if limit else ''}"
+            step = f"on {row.name}, raise etcd's limit of {name} (systemd: {setting})"
+            return Cause(
+                "limits",
+                name,
+                (row,),
+                f"{text}: {error[:240]}" if error else text,
+                "The limit is too low, or the host has no memory left." if "memory" in error else "",
+                (step,),
+                needs_restart=True,
+            )
+    return None

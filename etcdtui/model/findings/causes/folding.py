@@ -1,0 +1,180 @@
+"""Turns causes into findings, and folds their consequences under them, so that each cause has one fix."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.events import Severity
+from etcdtui.model.facts import Role
+from etcdtui.model.findings.base import names, problem
+from etcdtui.model.findings.causes.changes import changes
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
+from etcdtui.model.findings.rules import ranked
+from etcdtui.model.health import Finding
+from etcdtui.model.quorum import quorum_of, quorum_status
+from etcdtui.model.text import sanitize
+
+_OF_CLUSTER = frozenset({"quorum", "leader agreement", "members", "errors"})
+_SYMPTOMS = _OF_CLUSTER | {"network", "index lag", "restarts", "failed calls", "stuck member"}
+"""Checks that report the effects of a member that does not serve."""
+_GUESSES = frozenset({"startup", "settings", "nodes", "lost data", "damaged data", "cluster ID", "drift"})
+"""Checks that judge a node by one sign, and give way to a cause that has more evidence."""
+_DATA_IS_GONE = frozenset({"lost data", "damaged data", "removed member", "cluster ID"})
+_REBUILDS = frozenset({"recover-quorum", "restore", "salvage"})
+_KEEPS_CLUSTER = frozenset({"start-node", "start-all", "replace-member", "remove-member", "scale"})
+
+
+def explanation(incident: Incident, row: EndpointRow) -> Finding | None:
+    """Return the finding of another check that says why a member does not serve."""
+    if incident.serves(row):
+        return None
+    facts = [fact for fact in incident.facts.certificates if fact.member in (row.name, "")]
+    defects = [
+        (fact, own.text)
+        for fact in facts
+        for own in fact.problems_at(incident.state.wall_time)
+        if own.is_fatal and (fact.role is Role.KUBELET or not fact.role.is_kubernetes)
+        if is_running(row) or (fact.member and incident.exit_error(row))
+    ]
+    for finding in ranked(incident.findings):
+        is_final = finding.severity is Severity.CRITICAL or finding.check in ("lost data", "startup")
+        if finding.follows or not is_final or finding.check in (*_OF_CLUSTER, "drift", "alarms"):
+            continue
+        if finding.row == row.key or (
+            finding.check == "certificates"
+            and any(
+                text in (said := " ".join((finding.message, *finding.details)))
+                and (not fact.member or mentions(said, row.name))
+                for fact, text in defects
+            )
+        ):
+            return finding
+    return None
+
+
+def lacks_quorum(incident: Incident, explained: Collection[str]) -> bool:
+    """Return whether the stopped and the explained members cost the quorum, so that the others just wait."""
+    state = incident.state
+    voters = state.voters if state.members_known else incident.rows
+    able = sum(incident.serves(row) or (is_running(row) and row.name not in explained) for row in voters)
+    return able < quorum_of(len(voters)) and not quorum_status(state).has_quorum
+
+
+def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Finding]) -> tuple[Finding, ...]:
+    """Return all findings. `known` has the findings of other checks that explain a member, by its name."""
+    groups: dict[tuple[str, str], list[Cause]] = {}
+    for cause in causes:
+        groups.setdefault((cause.check, cause.topic), []).append(cause)
+    roots = {_finding(incident, group): group for group in groups.values()}
+    by_name = {row.name: root for root, group in roots.items() for own in group for row in own.rows}
+    by_name |= known
+    listed = {finding: root for root, group in roots.items() for own in group for finding in own.explains}
+    failing = [row for row in incident.rows if incident.is_member(row) and not incident.serves(row)]
+    waits = lacks_quorum(incident, by_name)
+    unexplained = [row for row in failing if row.name not in by_name and not (waits and is_running(row))]
+    main = next(iter(ranked(by_name[row.name] for row in failing if row.name in by_name)), None)
+
+    def root_of(finding: Finding) -> Finding | None:
+        if finding in listed or not finding.is_problem or finding in known.values():
+            return listed.get(finding)
+        is_symptom = finding.check in _SYMPTOMS or "running but not responding" in finding.message
+        rows = _rows(incident, finding) if finding.check not in ("quorum", "leader agreement") else []
+        for row in rows:
+            is_guess = finding.check in _GUESSES or (finding.check == "certificates" and finding.row)
+            is_replaced = row.name not in known or finding.check in ("startup", "nodes", "drift")
+            is_down = not incident.serves(row) and (finding.row or not is_running(row) or is_symptom)
+            if row.name in by_name and (is_symptom or (is_guess and is_replaced and is_down)):
+                return by_name[row.name]
+        if main is None or unexplained or not is_symptom or any(map(incident.serves, rows)):
+            return None
+        # Only the finding about the quorum can offer to recover it.
+        needs_recovery = finding.severity is Severity.CRITICAL and main.check in _DATA_IS_GONE
+        return None if needs_recovery else main
+
+    results = []
+    for finding in incident.findings:
+        if root := root_of(finding):
+            results.append(replace(finding.caused_by(root.check), root=root.message))
+            continue
+        rows = [row for row in failing if known.get(row.name) == finding]
+        if finding.is_problem and finding.check == "members" and not finding.follows:
+            rows = [row for row in failing if row.key == finding.row]
+        results.append(replace(finding, changes=_changes(incident, rows)))
+    critical = {finding.root for finding in results if finding.severity is Severity.CRITICAL}
+    return tuple(
+        replace(finding, severity=Severity.CRITICAL) if finding.message in critical else finding
+        for finding in (*roots, *results)
+    )
+
+
+def _rows(incident: Incident, finding: Finding) -> list[EndpointRow]:
+    rows = [row for row in incident.rows if finding.row in (row.key, row.name)]
+    return rows or [row for row in incident.rows if mentions(finding.message, row.name)]
+
+
+def _changes(incident: Incident, rows: Iterable[EndpointRow]) -> tuple[str, ...]:
+    return tuple(sanitize(line, 500) for row in rows for line in changes(incident, row))
+
+
+def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
+    first, rows = group[0], [row for cause in group for row in cause.rows]
+    steps = [*dict.fromkeys(step for cause in group for step in cause.steps)]
+    steps += _restart(incident, [row for cause in group if cause.needs_restart for row in cause.rows])
+    others = names(rows[len(first.rows) :])
+    finding = problem(
+        Severity.WARNING if all(cause.is_warning for cause in group) else Severity.CRITICAL,
+        first.check,
+        sanitize(first.message, 700) + (others and f"; likewise {others}"),
+        *first.remedies,
+        row=rows[0].key if len(rows) == 1 else "",
+        cause=sanitize(first.reason),
+        manual=sanitize("; ".join(_merged(steps))),
+        details=(sanitize(line, 700) for line in (*first.details, *(own.message for own in group[1:]))),
+    )
+    return replace(finding, changes=_changes(incident, rows))
+
+
+def _merged(steps: Iterable[str]) -> Iterator[str]:
+    """Join the steps that differ only in their node."""
+    nodes: dict[str, list[str]] = {}
+    for step in steps:
+        match = re.fullmatch(r"on (\S+), (.*)", step)
+        nodes.setdefault(match[2] if match else step, []).extend([match[1]] if match else [])
+    return (f"on {', '.join(own)}, {step}" if own else step for step, own in nodes.items())
+
+
+def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[str]:
+    """Return the step that brings the members back. A restart needs a quorum, and a start does not."""
+    nodes = [row.node for row in rows if row.node]
+    if not nodes:
+        return []
+    commands = [f"{'start' if node.run_state.has_ended else 'restart'} {node.name}" for node in nodes]
+    are_names_safe = all(re.fullmatch(r"\w[\w.:@-]*", node.name, re.ASCII) for node in nodes)
+    is_new_cluster = len(rows) > 1 and all(map(incident.started_empty, rows))
+    if not are_names_safe:
+        return [f"then restart {names(rows)}"]
+    if is_new_cluster or not quorum_status(incident.state).has_quorum:
+        commands = ["start-all"] if all(n.run_state.has_ended for n in nodes) else ["stop-all", "start-all"]
+    return ["then run " + " and ".join(f"`etcdtui {command} PROFILE`" for command in commands)]
+
+
+def without_conflicts(findings: Sequence[Finding]) -> tuple[Finding, ...]:
+    """Withdraw the planned fixes that contradict a more urgent one, such as a start beside a recovery."""
+    first = next((own for own in ranked(findings) if own.remedy in _REBUILDS | _KEEPS_CLUSTER), None)
+    if first is None:
+        return tuple(findings)
+    conflicting = _REBUILDS | _KEEPS_CLUSTER if first.remedy in _REBUILDS else _REBUILDS
+
+    def settle(finding: Finding) -> Finding:
+        is_refused = first.remedy in _REBUILDS and any(
+            refusal.partition(" ")[0] in _KEEPS_CLUSTER for refusal in finding.refusals
+        )
+        if not is_refused and (finding.remedy not in conflicting or finding.remedies == first.remedies):
+            return finding
+        action = first.remedy.removesuffix("-node")
+        return replace(finding.offering(), manual=f"use the fix `{action}` first, then diagnose again")
+
+    return tuple(map(settle, findings))

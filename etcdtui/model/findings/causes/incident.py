@@ -1,0 +1,134 @@
+"""Everything that is known about an incident, and the form in which a check reports its cause."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState
+from etcdtui.model.evidence import Evidence, NodeEvidence, parse_address
+from etcdtui.model.facts import ClusterFacts, MemberSettings
+from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.starts import Start
+
+RECENT_START = 3600.0
+"""Seconds during which a start is not yet taken as good: a member can start and still be unusable."""
+
+
+@dataclass(frozen=True, slots=True)
+class Cause:
+    """A root cause. Causes with the same check and topic on several nodes become one finding."""
+
+    check: str
+    topic: str
+    rows: tuple[EndpointRow, ...]
+    """The members whose failure it explains."""
+    message: str
+    reason: str = ""
+    """See `Finding.cause`."""
+    steps: tuple[str, ...] = ()
+    """The manual fix."""
+    needs_restart: bool = False
+    remedies: tuple[Remedy, ...] = ()
+    explains: tuple[Finding, ...] = ()
+    """Its consequences, beyond the usual symptoms of a member that does not serve."""
+    is_warning: bool = False
+    details: tuple[str, ...] = ()
+
+
+def is_serving(state: ClusterState, row: EndpointRow) -> bool:
+    status = row.reading.answer
+    return status is not None and bool(status.leader) and state.is_ours(status)
+
+
+def is_running(row: EndpointRow) -> bool:
+    return row.reading.answered or (row.node is not None and row.node.run_state is RunState.RUNNING)
+
+
+def peer_urls(row: EndpointRow, members: Iterable[Member]) -> list[str]:
+    """Return the URLs at which the other members expect a row's member."""
+    names = (row.name, row.node.member_name) if row.node else ()
+    source = row.member or next((m for m in members if m.name and m.name in names), None) or row.node
+    return list(filter(parse_address, source.peer_urls if source else ()))
+
+
+def client_urls(row: EndpointRow) -> list[str]:
+    source = row.member or row.node
+    return list(filter(parse_address, source.client_urls if source else ()))
+
+
+def mentions(text: str, word: str) -> bool:
+    """Return whether a text has a name, a path or a value that is not just part of a longer one."""
+    pattern = rf"(?<![\w/])(?<!\w[.-]){re.escape(word)}(?![.-]?\w)"
+    return bool(word) and re.search(pattern, text) is not None
+
+
+@dataclass(frozen=True)
+class Incident:
+    """The input of the checks in this folder."""
+
+    state: ClusterState
+    facts: ClusterFacts
+    """With all settings and certificates, unlike `ClusterState.facts`."""
+    evidence: Evidence
+    findings: Sequence[Finding]
+    """The results of the other checks."""
+
+    @cached_property
+    def rows(self) -> list[EndpointRow]:
+        """The members and nodes, each once. A running plan's members are left out."""
+        rows = (row for row in self.state.rows if row.reading.route is not Route.PROXY and not row.activity)
+        return list({row.name: row for row in rows if row.member or row.node}.values())
+
+    @cached_property
+    def members(self) -> Sequence[Member]:
+        """The member list. It comes from a peer port if no client port answers."""
+        probes = (probe for node in self.evidence.values() for probe in node.probes.values())
+        return self.state.members or max((probe.members for probe in probes), key=len, default=())
+
+    def node(self, row: EndpointRow) -> NodeEvidence:
+        return self.evidence.get(row.name) or NodeEvidence()
+
+    def settings(self, row: EndpointRow) -> MemberSettings:
+        return self.facts.settings.get(row.name) or MemberSettings({}, is_complete=False)
+
+    def serves(self, row: EndpointRow) -> bool:
+        return is_serving(self.state, row)
+
+    def is_member(self, row: EndpointRow) -> bool:
+        """Without a member list, every node is taken as a member."""
+        return row.member is not None or not self.state.members_known
+
+    def references(self, row: EndpointRow) -> list[EndpointRow]:
+        """Return the members to compare a row with: the others that serve."""
+        return [other for other in self.rows if other is not row and other.member and self.serves(other)]
+
+    def problems(self, *checks: str) -> list[Finding]:
+        return [finding for finding in self.findings if finding.is_problem and finding.check in checks]
+
+    def exit_error(self, row: EndpointRow) -> str:
+        return "" if is_running(row) else self.node(row).exit_error
+
+    def good_start(self, row: EndpointRow) -> Start | None:
+        """Return the last start that served clients. A recent start counts only if it is the only one."""
+        starts = self.node(row).starts
+        good = [start for start in starts if start.ready_at is not None]
+        is_current = len(good) > 1 and good[-1] is starts[-1] and (is_running(row) or self.exit_error(row))
+        if is_current and self.state.wall_time - (good[-1].ready_at or 0) < RECENT_START:
+            good.pop()
+        return good[-1] if good else None
+
+    def has_changed(self, row: EndpointRow, *paths: str) -> bool | None:
+        """Return whether a file is newer than the last good start; None if that is unknown."""
+        start, files = self.good_start(row), list(filter(None, map(self.node(row).files.get, paths)))
+        if start is None or not start.ready_at or not files:
+            return None
+        return any(file.changed > start.ready_at for file in files)
+
+    def started_empty(self, row: EndpointRow) -> bool:
+        """Return whether etcd has started without data since an earlier good start."""
+        starts, good = self.node(row).starts, self.good_start(row)
+        position = next((at for at, start in enumerate(starts) if start is good), len(starts))
+        return not all(start.had_data for start in starts[position + 1 :])

@@ -1,0 +1,149 @@
+"""Finds the first failing layer on the path from each node to each member."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import partial
+from http import HTTPStatus
+
+from etcdtui.model.advertised import is_loopback, parse_ip
+from etcdtui.model.cluster import EndpointRow, State
+from etcdtui.model.evidence import Address, Probe, parse_address
+from etcdtui.model.findings import metrics
+from etcdtui.model.findings.causes.incident import Incident, client_urls, is_running, peer_urls
+from etcdtui.model.network import Layer, Link
+
+
+def peer_links(incident: Incident) -> tuple[Link, ...]:
+    """Return the matrix of all members, row by row."""
+    rows = list(filter(incident.is_member, incident.rows))
+    return tuple(
+        own_link(incident, source) if source is target else _peer_link(incident, source, target)
+        for source in rows
+        for target in rows
+    )
+
+
+def client_links(incident: Incident) -> tuple[Link, ...]:
+    """Return the probed paths to the members' client URLs, including each member's own."""
+    rows = list(filter(incident.is_member, incident.rows))
+    return tuple(
+        _probed(incident, source, target, url)
+        for target in filter(is_running, rows)
+        for url in client_urls(target)[:1]
+        for source in rows
+        if url in incident.node(source).probes
+    )
+
+
+def own_link(incident: Incident, row: EndpointRow) -> Link:
+    """Return the first layer at which a member itself fails."""
+    link, node = partial(Link, row.name, row.name, row.endpoint), incident.node(row)
+    if absent := _absence(row):
+        return link(*absent)
+    if row.reading.answered:
+        if not incident.serves(row):
+            return link(Layer.RAFT, "no leader")
+        if node.http_api and node.http_api[0] in (HTTPStatus.BAD_GATEWAY, HTTPStatus.SERVICE_UNAVAILABLE):
+            return link(Layer.HTTP_API, node.http_api[1])
+        return link()
+    for urls in (peer_urls(row, incident.members), client_urls(row)):
+        if urls and all(listens(incident, row, url) is False for url in urls):
+            return link(Layer.SOCKET, f"nothing listens at {urls[0]}")
+    if node.starts and node.starts[-1].ready_at is None and is_running(row):
+        return link(Layer.RAFT, "it has not joined a quorum since its start")
+    if row.state is State.UNKNOWN:
+        return link(None, row.reading.reason, False)
+    return link(Layer.GRPC, row.reading.reason)
+
+
+def listens(incident: Incident, row: EndpointRow, url: str) -> bool | None:
+    """Return whether a node has a listening socket for a URL; None if that is unknown."""
+    node, address = incident.node(row), parse_address(url)
+    if address is None or not node.sockets:
+        return None
+    return any(covers(socket, address, node.addresses) for socket in node.sockets)
+
+
+def covers(listener: Address, address: Address, own: Iterable[str]) -> bool:
+    """Return whether a listener may get the connections to an address. It may be a name, or behind NAT."""
+    bound = parse_ip(listener.host)
+    if listener.port != address.port:
+        return False
+    if listener.host == address.host or (bound is not None and bound.is_unspecified):
+        return True
+    is_local = bound is None or bound.is_loopback
+    return is_local == is_loopback(address.url) and address.host not in own
+
+
+def are_connected(incident: Incident, source: EndpointRow, target: EndpointRow) -> bool | None:
+    """Return what etcd's metrics say about a link; None if they do not tell."""
+    state, ends = incident.state, (source, target)
+    own, other = (state.measures.get(row.endpoint) if row.reading.answered else None for row in ends)
+    if own is None or own.active_peers is None:
+        return None
+    started = max(measures.started or state.wall_time for measures in (own, other) if measures)
+    is_settled = state.wall_time - started > metrics.PEER_CONNECT_GRACE
+    return target.key in own.active_peers or (False if is_settled else None)
+
+
+def identity_of(incident: Incident, row: EndpointRow) -> Probe:
+    """Return an answer of a member's peer port, or an empty probe."""
+    for node in (incident.node(row), *incident.evidence.values()):
+        for probe in filter(None, map(node.probes.get, peer_urls(row, incident.members))):
+            if probe.cluster_id:
+                return probe
+    return Probe()
+
+
+def _absence(row: EndpointRow) -> tuple[Layer, str] | None:
+    if row.node is None or row.reading.answered:
+        return None
+    if row.node.unreachable:
+        return Layer.HOST, row.node.detail
+    has_no_process = not is_running(row) and (row.node.run_state.has_process or row.node.run_state.has_ended)
+    return (Layer.PROCESS, f"etcd is {row.node.run_state}") if has_no_process else None
+
+
+def _peer_link(incident: Incident, source: EndpointRow, target: EndpointRow) -> Link:
+    links = [_probed(incident, source, target, url) for url in peer_urls(target, incident.members) or [""]]
+    # etcd needs only one of a member's peer URLs.
+    link = min(links, key=lambda link: link.failed is not None)
+    probe = incident.node(source).probes.get(link.url, Probe())
+    if (absent := _absence(target)) and not probe.cluster_id:
+        return Link(*link[:3], *absent)
+    is_connected, own_id = are_connected(incident, source, target), identity_of(incident, source).cluster_id
+    if is_connected and incident.serves(target) and link.failed in (None, Layer.TLS, Layer.IDENTITY):
+        # OpenSSL rejects some certificates that etcd accepts. The check "certificates" has etcd's rules.
+        return Link(*link[:3])
+    if link.failed:
+        return link
+    if own_id and probe.cluster_id not in ("", own_id):
+        return Link(*link[:3], Layer.IDENTITY, f"cluster ID {probe.cluster_id} instead of {own_id}")
+    if is_connected is False:
+        return Link(*link[:3], Layer.RAFT, "etcd is not connected to this peer")
+    return link._replace(is_checked=bool(probe.cluster_id or is_connected))
+
+
+def _probed(incident: Incident, source: EndpointRow, target: EndpointRow, url: str) -> Link:
+    link, node = partial(Link, source.name, target.name, url), incident.node(source)
+    probe, address = node.probes.get(url), parse_address(url)
+    if probe is None or address is None:
+        return link(None, node.unchecked or "the URL was not probed", False)
+    if not parse_ip(address.host) and not is_loopback(url) and _is_misdirected(incident, target, url, probe):
+        return link(Layer.DNS, f"it resolves to {', '.join(probe.addresses)}")
+    if probe.failed is Layer.TCP and listens(incident, target, url) is False:
+        return link(Layer.SOCKET, f"nothing listens at {address}")
+    return link(probe.failed, probe.error, bool(probe.passed or probe.failed))
+
+
+def _is_misdirected(incident: Incident, target: EndpointRow, url: str, probe: Probe) -> bool:
+    """Return whether a name leads away from its member. An address that works may be NAT or a Service."""
+    own, resolved = set(incident.node(target).addresses), set(probe.addresses)
+    if not own or not resolved or resolved & own:
+        return False
+    nodes = incident.evidence.values()
+    others = [other for node in nodes if (other := node.probes.get(url)) and not other.failed]
+    works_elsewhere = any(resolved & set(other.addresses) for other in others)
+    is_of_another_node = any(resolved & set(node.addresses) for node in nodes)
+    return is_of_another_node or (probe.failed is not None and not works_elsewhere)

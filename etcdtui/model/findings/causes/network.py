@@ -1,0 +1,149 @@
+"""Derives causes from the shape of the failing links: all, a row, a column, or single links."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.evidence import parse_address
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
+from etcdtui.model.findings.causes.links import are_connected, client_links, own_link
+from etcdtui.model.network import Layer, Link
+
+CHECK = "network"
+_OPEN_CONNECTIONS = "Open connections still work, so this becomes an outage at the next restart."
+
+
+def peer_causes(
+    incident: Incident, links: Sequence[Link], layer: Layer, explained: Collection[str]
+) -> Iterator[Cause]:
+    """Yield the causes for the links that fail at a layer, between members that are not yet explained."""
+    running = {row.name for row in incident.rows if is_running(row)}
+    usable = [
+        link
+        for link in links
+        if link.source != link.target and link.target in running
+        if link.source not in explained and link.target not in explained
+        if link.is_checked or link.url in incident.evidence[link.source].probes
+    ]
+    for where, group, blamed in shapes(usable, layer):
+        yield _cause(incident, "peer", layer, where, group, blamed)
+
+
+def client_causes(incident: Incident, explained: Collection[str]) -> Iterator[Cause]:
+    """Yield the causes for client URLs. Members need not reach them, so only the odd one out counts."""
+    links = [link for link in client_links(incident) if link.target not in explained and link.is_checked]
+    silent = {row.name for row in incident.rows if not row.reading.answered}
+    between = [link for link in links if link.source != link.target and link.source not in explained]
+    for layer in (Layer.DNS, Layer.TCP):
+        failing = {link.target for link in links if link.failed is layer and link.source == link.target}
+        failing &= silent
+        if any(link.failed is None for link in between):
+            reached = {link.target for link in between if link.failed is not layer}
+            failing |= {link.target for link in between} - reached
+        if group := [link for link in links if link.target in failing and link.failed is layer]:
+            where = f"{_join(link.source for link in group)} cannot reach {_join(sorted(failing))}"
+            yield _cause(incident, "client", layer, where, group, failing)
+
+
+def shapes(links: Sequence[Link], layer: Layer) -> Iterator[tuple[str, list[Link], Collection[str]]]:
+    """Group the links that fail at a layer. Yields a description, the links and the affected members."""
+    left = [link for link in links if link.failed is layer]
+    members = list(dict.fromkeys(name for link in links for name in link[:2]))
+    if left == list(links) and len({link.source for link in left}) > 1 < len({link.target for link in left}):
+        yield f"{_join(members)} cannot reach each other", left, members
+        return
+    for name in members:
+        row, column = ([link for link in links if link[end] == name] for end in (0, 1))
+        row, column = (own if len(own) > 1 and set(own) <= set(left) else [] for own in (row, column))
+        if row and column:
+            yield f"{name} is cut off in both directions", row + column, [name]
+        elif row or column:
+            yield f"{name} reaches no peer" if row else f"no peer reaches {name}", row + column, [name]
+        left = [link for link in left if link not in row + column]
+    if left:
+        targets = {link.source: _join(x.target for x in left if x.source == link.source) for link in left}
+        text = " and ".join(f"{source} cannot reach {names}" for source, names in targets.items())
+        yield text, left, {name for link in left for name in link[:2]}
+
+
+def _cause(
+    incident: Incident, side: str, layer: Layer, where: str, links: list[Link], blamed: Collection[str]
+) -> Cause:
+    rows = {row.name: row for row in incident.rows}
+    addresses = {link: address for link in links if (address := parse_address(link.url))}
+    ports, error = _join(str(address.port) for address in addresses.values()), links[0].detail
+    sources = {
+        (link.target, address): _join(other.source for other in links if other.url == link.url)
+        for link, address in sorted(addresses.items(), key=lambda item: item[0].target)
+    }
+    if layer is Layer.DNS:
+        text = f"name resolution fails for {_join(address.host for _, address in sources)} ({error})"
+        reason = "DNS or /etc/hosts has a wrong record, or none."
+        steps = [
+            f"on {names}, make {address.host} resolve to {_address_of(incident, rows[target])}"
+            for (target, address), names in sources.items()
+        ]
+    elif layer is Layer.TCP:
+        text = f"TCP to the {side} port {ports} fails ({error})"
+        words = {word for _, address in sources for word in (str(address.port), address.host)}
+        reason = _firewall(incident, blamed, words)
+        steps = [f"allow TCP from {names} to {address}" for (_, address), names in sources.items()]
+    else:
+        text = f"TCP to the {side} port {ports} works, but the {layer} check fails ({error})"
+        reason = "The TLS settings differ, or a proxy or a wrong MTU on the path breaks the connection."
+        steps = [f"compare the peer TLS settings and the network interfaces of {_join(sorted(blamed))}"]
+    affected = tuple(row for name, row in rows.items() if name in blamed and is_running(row))
+    is_latent = all(map(incident.serves, affected)) and not any(
+        are_connected(incident, rows[link.source], rows[link.target]) is False
+        for link in links
+        if side == "peer"
+    )
+    return Cause(
+        CHECK,
+        f"{side} {layer} {where}",
+        affected,
+        f"{where}: {text}",
+        f"{reason} {_OPEN_CONNECTIONS}" if is_latent and side == "peer" else reason,
+        tuple(steps),
+        is_warning=is_latent,
+        details=tuple(f"{link.source} to {link.url}: {link.detail}" for link in links),
+    )
+
+
+def _firewall(incident: Incident, blamed: Collection[str], words: Collection[str]) -> str:
+    rules: dict[str, list[str]] = {}
+    for name in sorted(incident.evidence, key=lambda name: (name not in blamed, name)):
+        for rule in incident.evidence[name].firewall:
+            if any(mentions(rule, word) for word in words):
+                rules.setdefault(rule, []).append(name)
+    if not rules:
+        return "etcd runs, so a firewall, a NetworkPolicy or a route blocks it. A restart does not help."
+    rule, names = next(iter(rules.items()))
+    return f"The firewall of {_join(names)} has the rule `{rule[:160]}`. A restart does not help."
+
+
+def _address_of(incident: Incident, row: EndpointRow) -> str:
+    own = incident.node(row).addresses
+    listened = [address for address in own if address in incident.settings(row).get("listen-peer-urls")]
+    return (listened or own)[0] if len(listened or own) == 1 else f"the address of {row.name}"
+
+
+def _join(words: Iterable[str]) -> str:
+    return ", ".join(dict.fromkeys(words))
+
+
+def http_api(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a member that serves gRPC but not HTTP, unless the check of its certificates explains that."""
+    link = own_link(incident, row)
+    if link.failed is not Layer.HTTP_API or any(
+        "HTTP API" in finding.message and mentions(finding.message, row.name)
+        for finding in incident.problems("certificates")
+    ):
+        return None
+    step = (
+        f"check that {row.name} accepts its own server certificate as a client certificate (clientAuth), "
+        "and can connect to its own listen-client-urls"
+    )
+    text = f"{row.name} serves gRPC, but its HTTP API fails: {link.detail}"
+    return Cause("HTTP API", "", (), text, steps=(step,), is_warning=True)

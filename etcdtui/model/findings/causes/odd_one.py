@@ -1,0 +1,195 @@
+"""Finds the member whose CA, cluster ID, member list, version or clock differs from the others."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable, Iterator, Sequence
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.facts import CertificateFact, Role
+from etcdtui.model.findings.base import names
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, peer_urls
+from etcdtui.model.findings.causes.links import identity_of
+from etcdtui.model.findings.consistency import replace_manually
+from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
+from etcdtui.model.health import Remedy
+from etcdtui.model.quorum import quorum_of, quorum_status
+from etcdtui.model.text import duration
+
+_UNTRUSTED = "is issued by"
+_CAS = (Role.PEER_CA, Role.SERVER_CA)
+_JOIN_ERRORS = ("member count is unequal", "unmatched member while checking", "cluster ID mismatch")
+Rows = Sequence[EndpointRow]
+
+
+def sides(incident: Incident, value_of: Callable[[EndpointRow], Hashable]) -> tuple[Rows, Rows]:
+    """Return the reference and the rows with another value. Both are empty if no side is clearly right.
+
+    The reference is the side that has the data, then the side that is a quorum, then the side that serves.
+    """
+    groups: dict[Hashable, list[EndpointRow]] = {}
+    for row in incident.rows:
+        if value := value_of(row):
+            groups.setdefault(value, []).append(row)
+    loss, quorum = incident.state.data_loss, quorum_of(len(incident.members or incident.rows))
+
+    def rank(rows: Rows) -> tuple[bool, ...]:
+        return (
+            any(loss and row.node and row.node.name == loss.keeper for row in rows),
+            not all(map(incident.started_empty, rows)),
+            len(rows) >= quorum,
+            any(map(incident.serves, rows)),
+        )
+
+    best, *others = sorted(groups.values(), key=rank, reverse=True) or [[]]
+    if not others or rank(best) == rank(others[0]):
+        return (), ()
+    return best, [row for rows in others for row in rows]
+
+
+def other_ca(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a node that does not trust the cluster's CA. Both sides then reject each other."""
+    findings = [own for own in incident.problems("certificates") if _UNTRUSTED in own.message]
+    related = tuple(own for own in findings if mentions(own.message, row.name))
+    texts, steps = {}, {}
+    for role in _CAS:
+        if (own := _ca(incident, row, role)) is None:
+            continue
+        reference, odd = sides(incident, lambda other, role=role: _fingerprint(incident, other, role))  # type: ignore[misc]
+        if own.certificate is None and not is_running(row):
+            reference = incident.references(row)
+        elif not any(own.file in finding.message for finding in related):
+            continue
+        elif row not in odd:
+            if not odd and _only_ca_has_changed(incident, row, own):
+                texts[own.file] = f"the CA in {own.file} has changed, and did not issue the certificates"
+                steps[own.file] = f"on {row.name}, restore the cluster's CA certificate in {own.file}"
+            continue
+        if reference and (right := _ca(incident, reference[0], role)) and right.certificate:
+            texts[own.file] = (
+                f"it trusts another CA than {names(reference)}: {own.file} has the fingerprint "
+                f"{own.certificate.fingerprint[:12]} instead of {right.certificate.fingerprint[:12]}"
+                if own.certificate
+                else f"its CA file {own.file} {own.problems[0].text}"
+            )
+            steps[own.file] = f"copy {right.file} from {reference[0].name} to {own.file} on {row.name}"
+    if not texts:
+        return None
+    foreign = [fact.file for fact in _own(incident, row) if fact.file and _is_foreign(incident, row, fact)]
+    reissue = f"on {row.name}, replace {' and '.join(dict.fromkeys(foreign))} with certificates from that CA"
+    return Cause(
+        "certificates",
+        "CA",
+        (row,),
+        f"{row.name}: {'; '.join(texts.values())}",
+        "Members must trust the CA that issued the other members' certificates. Those certificates are fine.",
+        (*steps.values(), *[reissue] * bool(foreign)),
+        needs_restart=True,
+        explains=related,
+    )
+
+
+def _own(incident: Incident, row: EndpointRow) -> list[CertificateFact]:
+    return [fact for fact in incident.facts.certificates if fact.member == row.name]
+
+
+def _ca(incident: Incident, row: EndpointRow, role: Role) -> CertificateFact | None:
+    return next((fact for fact in _own(incident, row) if fact.role is role), None)
+
+
+def _fingerprint(incident: Incident, row: EndpointRow, role: Role) -> str:
+    fact = _ca(incident, row, role)
+    return fact.certificate.fingerprint if fact and fact.certificate else ""
+
+
+def _only_ca_has_changed(incident: Incident, row: EndpointRow, ca: CertificateFact) -> bool:
+    leaves = [fact.file for fact in _own(incident, row) if fact.role in (Role.SERVER, Role.PEER)]
+    return bool(incident.has_changed(row, ca.file)) and incident.has_changed(row, *leaves) is False
+
+
+def _is_foreign(incident: Incident, row: EndpointRow, fact: CertificateFact) -> bool:
+    """Return whether others reject a certificate too, so that the right CA file alone does not help."""
+    is_rejected = any(own.is_fatal and own.text.startswith(_UNTRUSTED) for own in fact.problems)
+    return is_rejected and incident.has_changed(row, fact.file) is not False
+
+
+def cluster_id(incident: Incident, row: EndpointRow) -> str:
+    status = row.reading.answer
+    return f"{status.cluster_id:x}" if status and status.cluster_id else identity_of(incident, row).cluster_id
+
+
+def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a member whose peer port has another cluster ID. Both sides log the mismatch."""
+    reference, odd = sides(incident, lambda other: cluster_id(incident, other))
+    if row not in odd or row.reading.answered or not incident.is_member(row):
+        return None
+    ids = f"{cluster_id(incident, row)}, and {cluster_id(incident, reference[0])} on {names(reference)}"
+    has_quorum = quorum_status(incident.state).has_quorum and all(map(incident.serves, reference))
+    keep = f"stop {row.name}, and keep the data of {names(reference)}; then diagnose again"
+    return Cause(
+        "cluster ID",
+        row.name,
+        (row,),
+        f"{row.name}: it belongs to another cluster (cluster ID mismatch: {ids})",
+        "It was started with another data directory, or with an empty one and initial-cluster-state new.",
+        (replace_manually(row) if has_quorum else keep,),
+        remedies=(Remedy("replace-member", row.key),) * has_quorum,
+        explains=tuple(incident.problems("cluster ID")),
+    )
+
+
+def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a node that tries to join a cluster whose member list does not have it."""
+    error, urls = incident.exit_error(row), peer_urls(row, ())
+    symptom = next((text for text in _JOIN_ERRORS if text in error), "")
+    if incident.is_member(row) or not symptom or not urls or row.node is None:
+        return None
+    if waiting := [other.member for other in incident.rows if other.member and not other.member.started]:
+        text = f"{row.name} has the peer URL {urls[0]}, but was added with {', '.join(waiting[0].peer_urls)}"
+        step = f"run `etcdctl member update {waiting[0].hex_id} --peer-urls={','.join(urls)}`"
+        return Cause("peer URLs", row.name, (row,), text, steps=(step,), needs_restart=True)
+    return Cause(
+        "startup",
+        row.name,
+        (row,),
+        f"{row.name} was never added: it is not in the member list, so it cannot join ({symptom})",
+        "A node can join only after `member add`.",
+        (replace_manually(row),),
+        remedies=(Remedy("replace-member", row.key),),
+        explains=tuple(incident.problems("number of voters")),
+    )
+
+
+def other_version(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a member that fails with a binary of another minor version."""
+    node, good, error = incident.node(row), incident.good_start(row), incident.exit_error(row)
+    own = node.starts[-1].settings.get("etcd-version") if node.starts else ""
+    own = (row.node.etcd_version if row.node else "") or own
+    versions = {status.version for status in incident.state.answers}
+    right = min(versions, default=good.settings.get("etcd-version", "") if good else "")
+    if not error or not own or not right or len(versions) > 1 or own.split(".")[:2] == right.split(".")[:2]:
+        return None
+    text = f"{row.name} does not start: its binary has version {own}, and the cluster {right}: {error[:240]}"
+    step = f"on {row.name}, install etcd {right}{node.binary and f' as {node.binary}'}"
+    reason = "etcd changes its minor version only one step at a time, and some settings change with it."
+    return Cause("version skew", "", (row,), text, reason, (step,), needs_restart=True)
+
+
+def other_clocks(incident: Incident) -> Iterator[Cause]:
+    """Report nodes whose clock is far from the clocks of the majority. This machine has a vote too."""
+    clocks = [(row, clock) for row in incident.rows if (clock := incident.node(row).clock)]
+    for row, (low, high) in clocks:
+        others = [(0.0, 0.0), *(clock for other, clock in clocks if other is not row)]
+        gaps = sorted(max(low - latest, earliest - high) for earliest, latest in others)
+        if len(others) > 1 and (gap := gaps[(len(gaps) - 1) // 2]) > MAX_CLOCK_SKEW:
+            breaks_tls = any("not yet valid" in line for line in incident.node(row).log)
+            logged = [own for own in incident.problems("certificates") if " logged " in own.message]
+            yield Cause(
+                "clocks",
+                row.name,
+                (row,) * breaks_tls,
+                f"the clock of {row.name} differs from the others by {duration(gap)}",
+                "At that time, the certificates of its peers are not valid." * breaks_tls,
+                (f"on {row.name}, set the clock and check its NTP service (timedatectl)",),
+                explains=(*incident.problems("clocks"), *logged),
+                is_warning=not breaks_tls,
+            )

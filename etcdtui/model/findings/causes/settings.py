@@ -1,0 +1,246 @@
+"""Finds the setting that breaks a member. A setting is blamed only if it is unusual and fits the failure."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from etcdtui.model.advertised import is_loopback
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.evidence import parse_address
+from etcdtui.model.findings.causes.differences import Difference, differences, peer_ip
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, peer_urls
+from etcdtui.model.findings.causes.links import covers, own_link
+from etcdtui.model.findings.causes.unknown import frequent_error
+from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
+from etcdtui.model.settings.values import QUOTA, TYPES, change_warnings, is_per_member
+
+CHECK = "settings"
+_REASON = "etcd reads its settings only at startup."
+_REQUEST_LIMITS = ("max-request-bytes", "max-txn-ops", "max-concurrent-streams")
+_REQUIRED = re.compile(r"name|.*-dir|initial-.*|.*(peer|client)-urls|(peer-)?(cert|key|trusted-ca)-file")
+"""Settings whose default is no way out of a wrong value."""
+_HARMLESS_WHILE_RUNNING = re.compile(r"initial-.*|name|log.*|.*compact.*|.*metrics.*|.*snapshot.*|quota-.*")
+_SECURITY = re.compile(r".*(allowed-.*|crl-file|cert-auth|auto-tls)|tls-.*|cipher-suites")
+
+
+def moved_data(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a member that looks for its data in the wrong place. Replacing it would discard the data."""
+    good, files = incident.good_start(row), incident.node(row).files
+    is_empty = incident.started_empty(row)
+    others_have_data = not all(map(incident.started_empty, incident.references(row)))
+    if good is None or not incident.is_member(row):
+        return None
+    if incident.serves(row) and (others_have_data or not is_empty):
+        return None
+    old = good.settings.get("wal-dir") or f"{good.settings.get('data-dir', '').rstrip('/')}/member/wal"
+    has_old_wal = any(file for path, file in files.items() if path.startswith(f"{old}/"))
+    moved = [own for own in differences(incident, row).values() if own.name in ("data-dir", "wal-dir")]
+    settings = incident.settings(row)
+    new = settings.get("wal-dir") or f"{settings.get('data-dir').rstrip('/')}/member/wal"
+    has_new_wal = any(file for path, file in files.items() if path.startswith(f"{new}/"))
+    if not moved or not has_old_wal or (has_new_wal and not is_empty):
+        return None
+    cause = _cause(incident, row, moved, "does not use its data")
+    return replace(
+        cause,
+        reason=f"Its WAL is still in {old}. Do not replace the member or restore a snapshot.",
+        explains=(*cause.explains, *incident.problems("data loss", "restored data", "cluster ID", "data")),
+    )
+
+
+def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report an unusual setting that an error names."""
+    if incident.serves(row):
+        return None
+    settings, unusual = incident.settings(row), differences(incident, row)
+    errors = [] if is_running(row) else [*settings.problems, incident.exit_error(row)]
+    errors += (finding.message for finding in incident.problems("certificates") if _is_fatal(finding))
+    for error in errors:
+        if named := [own for own in unusual.values() if _is_named(error, own.name, own.value)]:
+            return _cause(incident, row, named, _failure(row), error)
+    return None
+
+
+def wrong_listener(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report listen URLs that do not cover the advertised URLs, if those do not work."""
+    settings, node = incident.settings(row), incident.node(row)
+    listed, unusual = peer_urls(row, incident.members), differences(incident, row)
+    if not settings.is_complete or moved_peer_urls(settings, listed):
+        return None
+    for side, urls in (("peer", listed), ("client", split_urls(settings.get("advertise-client-urls")))):
+        name, wanted = f"listen-{side}-urls", list(filter(None, map(parse_address, urls)))
+        default = f"http://localhost:{2380 if side == 'peer' else 2379}"
+        listeners = list(filter(None, map(parse_address, split_urls(settings.get(name, default)))))
+        if not wanted or any(
+            own.scheme == address.scheme and covers(own, address, node.addresses)
+            for own in listeners
+            for address in wanted
+        ):
+            continue
+        if not _is_broken(incident, row, wanted[0].url) and not _is_named(incident.exit_error(row), name, ""):
+            continue
+        address, host = wanted[0], peer_ip(incident, row) or "0.0.0.0"  # noqa: S104
+        expected = address.url if is_loopback(address.url) else address._replace(host=host).url
+        derived = Difference(name, settings.get(name) or None, expected, f"its {side} URL is {address.url}")
+        own = unusual.get(name) or unusual.get(f"advertise-{side}-urls") or derived
+        return _cause(incident, row, [own], f"does not listen at its {side} URL {address.url}")
+    return None
+
+
+def wrong_advertised_url(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report an unusual client URL that does not lead to the member."""
+    own = differences(incident, row).get("advertise-client-urls")
+    urls = list(filter(parse_address, split_urls(own.value or ""))) if own else []
+    if own is None or not urls or not is_running(row):
+        return None
+    others = [incident.settings(other).get(own.name) for other in incident.rows if other is not row]
+    schemes = {url.partition(":")[0] for url in split_urls(incident.settings(row).get("listen-client-urls"))}
+    probes = list(filter(None, (node.probes.get(urls[0]) for node in incident.evidence.values())))
+    if (
+        (probes and all(probe.failed for probe in probes))
+        or own.value in others
+        or (schemes and urls[0].partition(":")[0] not in schemes)
+        or (all(map(is_loopback, urls)) and not all(map(is_loopback, peer_urls(row, incident.members))))
+    ):
+        return _cause(incident, row, [own], "advertises a client URL that does not lead to it")
+    return None
+
+
+def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report nodes that have split from each other. Removing the flag does not undo that."""
+    settings, split = incident.settings(row), incident.problems("membership")
+    if not is_enabled(settings, "force-new-cluster") or not split or not is_running(row):
+        return None
+    where = settings.values["force-new-cluster"].where
+    return Cause(
+        "membership",
+        "force-new-cluster",
+        (row,),
+        f"split brain: {row.name} runs with force-new-cluster ({where}), so it has removed all other members",
+        steps=(f"on {row.name}, remove `force-new-cluster` from {where}", split[0].manual),
+        explains=tuple(incident.problems("membership", "nodes", "data", "number of voters")),
+    )
+
+
+def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a quota or a request limit that makes a running member reject ordinary requests."""
+    unusual = differences(incident, row)
+    alarms = [alarm for alarm in incident.problems("alarms") if "NOSPACE" in alarm.message]
+    for name in (*_REQUEST_LIMITS, *[QUOTA] * bool(alarms)) if is_running(row) else ():
+        value, own = incident.settings(row).get(name), unusual.get(name)
+        if not value.isdecimal() or (name == QUOTA and own is None):
+            continue
+        warning = next((text for text in change_warnings({name: value}, 0) if "below" in text), "")
+        status = row.reading.answer
+        if warning or (name == QUOTA and status and 0 < int(value) < status.db_size * 1.1):
+            own = own or Difference(name, value, None, warning.rpartition(": ")[2])
+            cause = _cause(incident, row, [own], "has a limit that is too low")
+            return replace(
+                cause,
+                remedies=(_remedy(own),),
+                explains=(*cause.explains, *alarms, *incident.problems("database size") * bool(alarms)),
+                is_warning=incident.serves(row) and not alarms,
+            )
+    return None
+
+
+def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report the unusual settings of a member whose failure nothing else explains."""
+    error = frequent_error(incident, row) if is_running(row) else incident.exit_error(row)
+    has_changed = incident.has_changed(row, *incident.node(row).sources)
+    if incident.serves(row) or has_changed is False or not (error or is_running(row)):
+        return None
+    suspects = [
+        own
+        for own in differences(incident, row).values()
+        if not (is_running(row) and _HARMLESS_WHILE_RUNNING.fullmatch(own.name))
+        if has_changed or not is_per_member(own.name)
+    ]
+    if not suspects:
+        return None
+    cause = _cause(incident, row, suspects, _failure(row), error or own_link(incident, row).detail)
+    return replace(cause, reason="No rule explains the failure, so this difference is only its likely cause.")
+
+
+def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a setting that etcd names as it exits, if there is no other value to compare it with."""
+    settings, error = incident.settings(row), incident.exit_error(row)
+    if not incident.has_changed(row, *incident.node(row).sources) or is_running(row):
+        return None
+    for text in (*settings.problems, error):
+        named = [own for own in settings.values.values() if _is_named(text, own.name, own.value)]
+        optional = [own for own in named if not _REQUIRED.fullmatch(own.name)]
+        if chosen := optional or named:
+            suspects = [Difference(own.name, own.value, None, "") for own in chosen]
+            cause = _cause(incident, row, suspects, _failure(row), text)
+            if optional and not any(_SECURITY.fullmatch(own.name) for own in optional):
+                return cause
+            step = f"on {row.name}, correct {' or '.join(own.name for own in chosen)} in {chosen[0].where}"
+            return replace(cause, steps=(step,))
+    return None
+
+
+def _is_broken(incident: Incident, row: EndpointRow, url: str) -> bool:
+    """Return whether a URL fails. It may work although etcd listens elsewhere, through a proxy or NAT."""
+    probes = list(filter(None, (node.probes.get(url) for node in incident.evidence.values())))
+    if not is_running(row):
+        is_own = any(mentions(url.partition("//")[2], own) for own in incident.node(row).addresses)
+        return is_own and "listen tcp" in incident.exit_error(row)
+    is_silent = url.rstrip("/") == row.endpoint.rstrip("/") and not row.reading.answered
+    return is_silent or (bool(probes) and all(probe.failed for probe in probes))
+
+
+def _is_fatal(finding: Finding) -> bool:
+    return "expires in" not in finding.message
+
+
+def _is_named(error: str, name: str, value: str | None) -> bool:
+    """Return whether an error has the name of a setting, also as a Go field, or a distinctive value."""
+    words = [re.sub(r"^\w+://", "", part) for part in split_urls(value or "") if "password" not in name]
+    if any(len(word) > 3 and word not in ("true", "false") and mentions(error, word) for word in words):
+        return True
+    pattern = rf"(?i)(?<![\w/])(?<!\w-){re.escape(name).replace(re.escape('-'), '[-_ ]?')}(?![\w-])"
+    return re.search(pattern, error) is not None
+
+
+def _failure(row: EndpointRow) -> str:
+    return "does not serve" if is_running(row) else "does not start"
+
+
+def _remedy(own: Difference) -> Remedy:
+    if own.expected is None or own.name not in TYPES:
+        return Remedy("settings-unset", options=(("names", own.name),))
+    return Remedy("settings-set", options=(("settings", f"{own.name}={own.expected}"),))
+
+
+def _cause(
+    incident: Incident, row: EndpointRow, suspects: Sequence[Difference], failure: str, error: str = ""
+) -> Cause:
+    values, texts, steps = incident.settings(row).values, [], []
+    for name, value, expected, source in suspects:
+        where = (values.get(name) or [*values.values()][-1]).where if values else "its configuration"
+        text = f"{name} is not set" if value is None else f"it has {name}={value}"
+        if source or f"{name}={value}" not in error:
+            texts.append(f"{text}, but {source}" if source else text)
+        edit = f"remove `{name}` from" if expected is None else f"set `{name}={expected}` in"
+        steps.append(f"on {row.name}, {edit} {where}")
+    related = incident.problems("settings", "certificates", "peer URLs", "advertised addresses")
+    return Cause(
+        CHECK,
+        suspects[0].name,
+        (row,),
+        f"{row.name} {failure}: {'; '.join(filter(None, (error[:300], *texts)))}",
+        _REASON,
+        tuple(steps),
+        needs_restart=True,
+        explains=tuple(
+            finding
+            for finding in related
+            for own in suspects
+            if _is_named(f"{finding.message} {finding.manual}", own.name, own.value)
+            or (finding.check == "peer URLs" and own.name.endswith("-urls"))
+        ),
+    )

@@ -1,0 +1,70 @@
+"""Describes a failure that no rule explains: the layers that work, and the most frequent error."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from etcdtui.model.cluster import EndpointRow, State
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.causes.links import own_link
+from etcdtui.model.log_line import read_line
+from etcdtui.model.network import Layer, Link
+from etcdtui.model.text import plural
+
+CHECK = "unknown cause"
+RECENT_LINES = 300
+_NOISE = re.compile(r"rejected connection.*(EOF|reset by peer|look like a TLS)|[Dd]eprecated|recommended")
+"""Lines that etcdtui's own probes cause, and the warnings of every start."""
+_ERROR_WORDS = re.compile(r"(?i)error|fail|cannot|could not|denied|rejected|timed? ?out|too many")
+
+
+def frequent_error(incident: Incident, row: EndpointRow) -> str:
+    """Quote the most frequent error near the end of the log, with its count. Empty if there is none."""
+    groups: dict[str, list[str]] = {}
+    for line in map(read_line, incident.node(row).log[-RECENT_LINES:]):
+        is_error = line.level not in ("info", "debug") or line.text.startswith(("embed: ", "http: "))
+        if is_error and _ERROR_WORDS.search(line.text) and not _NOISE.search(line.text):
+            message, _, fields = line.text.partition("  ")
+            text = f"{message}: {fields.rpartition('error=')[2]}" if "error=" in fields else message
+            groups.setdefault(re.sub(r"[\da-f]*\d[\da-f]*", "", text), []).append(text)
+    texts = max(groups.values(), key=len, default=None)
+    return f'"{texts[-1][:240]}" ({plural(len(texts), "time")})' if texts else ""
+
+
+def unknown(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Cause | None:
+    """Report a member that runs without serving, or that has exited with an error."""
+    node, own = incident.node(row), own_link(incident, row)
+    if incident.serves(row) or row.state is State.NOT_PERMITTED or not incident.is_member(row):
+        return None
+    if node.peer_port_answers:
+        text = f"{row.name} runs: its peer port answers, but its client URL does not ({row.reading.reason})"
+        step = (
+            f"connect with --ssh or --context, or check the log of {row.name} and the path to {row.endpoint}"
+        )
+        return Cause(CHECK, row.name, (row,), text, steps=(step,), is_warning=True)
+    if row.node is None or not is_running(row) or own.failed is None:
+        return None
+    paths = [link for link in links if link.source != link.target and row.name in link[:2]]
+    paths = [link for link in paths if link.failed not in (Layer.HOST, Layer.PROCESS)]
+    order = list(Layer)
+    first = min(
+        (own, *(link for link in paths if link.failed)),
+        key=lambda link: order.index(link.failed or Layer.HOST),
+    )
+    before = order[: order.index(first.failed or Layer.HOST)]
+    unchecked = {Layer.SOCKET} if not node.sockets else set()
+    for link in paths:
+        probe = incident.evidence[link.source].probes.get(link.url)
+        reached = order.index(probe.passed if probe and probe.passed else Layer.SOCKET)
+        unchecked |= set(order[reached + 1 : order.index(Layer.RAFT)])
+    if not node.starts:
+        unchecked.add(Layer.RAFT)
+    reason = f"These layers work: {', '.join(layer for layer in before if layer not in unchecked)}."
+    if skipped := [layer for layer in before if layer in unchecked]:
+        reason += f" Not checked: {', '.join(skipped)}."
+    error = frequent_error(incident, row)
+    logged = f"; the most frequent error in its log is {error}" if error else ""
+    text = f"{row.name} runs, but fails at the layer {first.failed}: {first.detail}{logged}"
+    step = f"read the log of {row.name} before you restart or replace it"
+    return Cause(CHECK, str(first.failed), (row,), text, reason, (step,), is_warning=True)

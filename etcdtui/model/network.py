@@ -1,0 +1,63 @@
+"""The layers of the path between two members, and the matrix of all paths."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from enum import StrEnum
+from typing import NamedTuple
+
+from etcdtui.model.text import sanitize
+
+
+class Layer(StrEnum):
+    """In the order in which they are checked. The values appear in the matrix and in JSON."""
+
+    HOST = "host"
+    PROCESS = "process"
+    SOCKET = "socket"
+    DNS = "DNS"
+    TCP = "TCP"
+    TLS = "TLS"
+    IDENTITY = "identity"
+    RAFT = "raft"
+    GRPC = "gRPC"
+    HTTP_API = "HTTP API"
+
+
+class Link(NamedTuple):
+    """The path from a node to a member's URL. From a member to itself, it stands for its own service."""
+
+    source: str
+    target: str
+    url: str = ""
+    failed: Layer | None = None
+    """The first layer that fails."""
+    detail: str = ""
+    """The error, or the reason why the link was not checked. Untrusted text."""
+    is_checked: bool = True
+
+    @property
+    def result(self) -> str:
+        return self.failed or ("ok" if self.is_checked else "not checked")
+
+
+def matrix(links: Sequence[Link]) -> list[list[tuple[str, Link | None]]]:
+    """Return rows of padded cells, each with its link. The columns are numbered if the names are long."""
+    by_pair = {(link.source, link.target): link for link in links}
+    members = list(dict.fromkeys(link.source for link in links))
+    labels = titles = [sanitize(member, 28) for member in members]
+    if max(map(len, labels), default=0) * (len(labels) + 1) > 56:
+        titles = [str(number + 1) for number in range(len(labels))]
+        labels = [f"{title} {label}" for title, label in zip(titles, labels, strict=True)]
+    rows: list[list[tuple[str, Link | None]]] = [[(title, None) for title in ("from \\ to", *titles)]]
+    for source, label in zip(members, labels, strict=True):
+        own = [by_pair[source, target] for target in members]
+        rows.append([(label, None), *((link.result if link.is_checked else "?", link) for link in own)])
+    widths = [max(len(text) for text, _ in column) + 2 for column in zip(*rows, strict=True)]
+    return [[(text.ljust(widths[at]), link) for at, (text, link) in enumerate(row)] for row in rows]
+
+
+def unchecked_notes(links: Sequence[Link]) -> list[str]:
+    """Return the legend of the cells that were not checked."""
+    reasons = dict.fromkeys(link.detail for link in links if not link.is_checked)
+    return [f"? not checked: {sanitize(reason, 200)}" for reason in reasons]

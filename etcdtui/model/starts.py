@@ -1,0 +1,87 @@
+"""Reads the starts of etcd from its log: when it became ready, and with which settings."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from etcdtui.model.untrusted import read_json
+
+_BEGIN = r'"msg":"Running: "|etcd Version: '
+_READY = "ready to serve client requests"
+_WITHOUT_WAL = r"(^|[^e])starting (local )?member"
+_LABELS_OF_3_4 = {
+    "name": "name", "data dir": "data-dir", "dedicated WAL dir": "wal-dir",
+    "heartbeat": "heartbeat-interval", "election": "election-timeout",
+    "advertise client URLs": "advertise-client-urls",
+}  # fmt: skip
+_SETTING_OF_3_4 = f"(^|: )({'|'.join(_LABELS_OF_3_4)}) = (.*)"
+_SETTINGS = "starting an etcd server"
+RELEVANT_LINES = "|".join((_BEGIN, _READY, _WITHOUT_WAL, _SETTING_OF_3_4, _SETTINGS, "trusted-ca = "))
+"""A pattern for ``grep -E``. Other lines do not change the result."""
+_COMPARABLE = re.compile(
+    r"name|(data|wal)-dir|.*-urls|force-new-cluster|heartbeat-interval|election-timeout|etcd-version"
+    r"|quota-backend-bytes|max-request-bytes|max-concurrent-streams"
+)
+_TLS_FIELDS = {"cert": "cert-file", "key": "key-file", "trusted-ca": "trusted-ca-file"}
+_TIME = re.compile(r"(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d)(\.\d+)?(Z| ?[+-]\d\d:?\d\d)?")
+
+
+@dataclass(slots=True)
+class Start:
+    settings: dict[str, str] = field(default_factory=dict)
+    """The logged settings by flag name, including defaults. Untrusted text."""
+    ready_at: float | None = None
+    """None if it never served clients, and 0 if the log has no timestamps."""
+    had_data: bool = True
+
+
+def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
+    """Return the starts, oldest first. `zone` is the UTC offset of timestamps that have none."""
+    starts = [start := Start()]
+    for line in filter(re.compile(RELEVANT_LINES).search, lines):
+        if re.search(_BEGIN, line):
+            starts.append(start := Start())
+        elif _READY in line:
+            start.ready_at = parse_time(line, zone)
+        elif re.search(_WITHOUT_WAL, line):
+            start.had_data = False
+        else:
+            start.settings |= _settings(line)
+    return starts[1:] if starts[0] == Start() else starts
+
+
+def parse_time(text: str, zone: str = "Z") -> float:
+    """Return the first timestamp in a text, or 0. A time in whole seconds is rounded up."""
+    with contextlib.suppress(ValueError, OverflowError):
+        if match := _TIME.search(text[:200]):
+            moment = datetime.fromisoformat(match[1] + (match[3] or zone).strip())
+            return moment.timestamp() + float(match[2] or 1)
+    return 0.0
+
+
+def _settings(line: str) -> dict[str, str]:
+    if "trusted-ca = " in line:
+        prefix = "peer-" if re.search("peer ?TLS", line) else ""
+        fields = dict(re.findall(r'([\w-]+) = ([^,"]*)', line))
+        paths = {prefix + name: fields[key] for key, name in _TLS_FIELDS.items() if key in fields}
+        # etcd generates the files in `fixtures` for --auto-tls.
+        return {name: path for name, path in paths.items() if "/fixtures/" not in path}
+    if _SETTINGS not in line:
+        match = re.search(_SETTING_OF_3_4, line)
+        if match and match[2] == "data dir":
+            return {"data-dir": match[3], "wal-dir": ""}
+        return {_LABELS_OF_3_4[match[2]]: match[3]} if match else {}
+    with contextlib.suppress(ValueError):
+        entry = read_json(line[line.index("{") :])
+        return {name: _text(value) for name, value in entry.items() if _COMPARABLE.fullmatch(name)}
+    return {}
+
+
+def _text(value: object) -> str:
+    if isinstance(value, list):
+        return ",".join(map(str, value))
+    return str(value).lower() if isinstance(value, bool) else str(value)

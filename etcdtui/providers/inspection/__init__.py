@@ -1,0 +1,35 @@
+"""Inspects a host, a pod or this machine from the inside, with the commands that it already has."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Protocol, runtime_checkable
+
+TIMEOUT = 12.0
+"""Seconds for one command, including all probes that it runs in parallel."""
+
+
+@dataclass(frozen=True, slots=True)
+class NodeAccess:
+    """The way to run commands beside a node's etcd. The functions raise ProviderError, and never prompt."""
+
+    run: Callable[[Sequence[str], float], str]
+    """Takes a command and a timeout. Returns the output, followed by the error output."""
+    read_log: Callable[[int], Sequence[str]]
+    """Returns at least the `RELEVANT_LINES` among this many last lines."""
+    pid: int | None = None
+    cwd: str = ""
+    account: str = ""
+    binary: str = ""
+    sources: tuple[str, ...] = ()
+    is_pod: bool = False
+    """The files of a pod are as old as the pod, so they do not show what has changed."""
+    is_contained: bool = False
+    """Whether etcd runs in a container, and the commands run outside of it."""
+
+
+@runtime_checkable
+class CanInspect(Protocol):
+    def node_access(self, node: str) -> NodeAccess:
+        """Raises ProviderError if the node is unreachable."""

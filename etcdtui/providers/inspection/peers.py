@@ -1,0 +1,188 @@
+"""Probes URLs from a node: name resolution, TCP, TLS with the node's own peer certificate, and /members."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import re
+from collections.abc import Mapping, Sequence
+from functools import partial
+
+from etcdtui.errors import EtcdtuiError, NodeError
+from etcdtui.model.advertised import parse_ip
+from etcdtui.model.cluster import Member
+from etcdtui.model.evidence import Address, Probe, parse_address
+from etcdtui.model.facts import MemberSettings
+from etcdtui.model.network import Layer
+from etcdtui.model.untrusted import read_json
+from etcdtui.providers.inspection import TIMEOUT, NodeAccess
+from etcdtui.shared_threads import run_all
+
+PROBE_TIMEOUT = 2.0
+_TIMED_OUT = ("124", "137", "143")
+"""The exit codes of ``timeout`` from coreutils and BusyBox."""
+_UNRESOLVED = re.compile(r"bad address|resolve host|not known|name resolution|lookup \S+(:| on )")
+_TCP_ERROR = re.compile(r"(?i)connection refused|no route to host|network is unreachable|not permitted")
+_TLS_ERROR = re.compile(r"curl: \(\d+\) (.*)|verify error:num=\d+:(.*)|:error:\w+:[^:]*:[^:]*:([^:]*)")
+# Every output line starts with the number of its URL. "@ STEP CODE" follows the output of each step.
+# The request comes before the plain connection, because etcd logs a connection without a TLS handshake.
+_SCRIPT = r"""
+t=$1 container=$2 cwd=$3 ca=$4 cert=$5 key=$6; shift 6
+cd -- "${cwd:-.}" 2>/dev/null
+if [ -n "$container" ]; then
+    [ "/proc/$container/ns/net" -ef /proc/self/ns/net ] || { echo 'other network'; exit; }
+    root=/proc/$container/root/; ca=${ca:+$root$ca} cert=${cert:+$root$cert} key=${key:+$root$key}
+fi
+has() { command -v "$1" >/dev/null; }
+if timeout 5 true 2>/dev/null; then limit() { timeout "$@"; }; else limit() { shift; "$@"; }; fi
+get() { printf 'GET /members HTTP/1.0\r\nHost: %s\r\n\r\n' "${url#*//}"; }
+fetch() { curl -q -gsSi --http1.0 --noproxy '*' --max-time "$t" "$@" "$url/members"; }
+request() {
+    if [ "${url%%:*}" = http ]; then
+        if has curl; then fetch
+        elif has bash; then get | limit "$t" bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3' "$@"
+        else get | limit "$t" nc "$@"; fi
+    elif [ ! -r "$cert" ] || [ ! -r "$key" ] || [ ! -r "${ca:-/}" ]; then return 127
+    elif has curl; then
+        if [ -n "$ca" ]; then set -- --cacert "$ca"; else set -- --insecure; fi
+        fetch "$@" --cert "$cert" --key "$key" --pass none
+    else
+        get | limit "$t" openssl s_client -quiet -connect "${url#*//}" -cert "$cert" -key "$key" -pass pass: \
+            ${ca:+-CAfile "$ca" -partial_chain -verify_return_error}
+    fi
+}
+connect() {
+    if has bash; then limit "$t" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$@"
+    elif has nc; then # nc has connected if it outlasts its own timeout
+        limit "$((t + 1))" nc -w "$t" "$@"; code=$?; [ $code = 124 ] || [ $code = 143 ] || return $code
+    elif has curl; then fetch -v 2>&1 | grep -Eq 'Connected to|Established connection'
+    else return 127; fi
+}
+probe() {
+    url=$2
+    case $3 in *:*) ;; *[!0-9.]*)
+        limit "$((t * 3))" getent ahosts "$3"; code=$?; printf '\n@ resolve %s\n' $code
+        case $code in 2 | 124) return;; esac;;
+    esac
+    if [ "$1" = peer ]; then
+        reply=$(request "$3" "$4" 2>&1); printf '%s\n@ request %s\n' "$reply" $?
+        case $reply in *HTTP/1.?\ 200*) return;; esac
+    fi
+    connect "$3" "$4"; printf '\n@ connect %s\n' $?
+}
+n=0
+while [ $# -gt 3 ]; do
+    probe "$1" "$2" "$3" "$4" </dev/null 2>&1 |
+        while IFS= read -r line; do printf '%s %.4000s\n' $n "$line"; done &
+    n=$((n + 1)); shift 4
+done
+wait
+"""
+
+
+def probe_urls(
+    access: NodeAccess, settings: MemberSettings, urls: Mapping[str, bool], time_factor: float = 1.0
+) -> dict[str, Probe]:
+    """Probe all URLs in parallel. Raises ProviderError if the node has no way to do that.
+
+    Args:
+        urls: whether each URL is a peer URL. A client URL is only probed up to TCP.
+    """
+    addresses = {url: address for url in urls if (address := parse_address(url))}
+    seconds, timeout = math.ceil(PROBE_TIMEOUT * time_factor), TIMEOUT * time_factor
+    pair = "peer-client-" if settings.get("peer-client-cert-file") else "peer-"
+    argv = ["sh", "-c", _SCRIPT, "sh", str(seconds), str(access.pid) * access.is_contained, access.cwd]
+    argv += map(settings.get, ("peer-trusted-ca-file", f"{pair}cert-file", f"{pair}key-file"))
+    for url, address in addresses.items():
+        argv += ("peer" if urls[url] else "client", address.url, address.host, str(address.port))
+    try:
+        output = access.run(argv, timeout)
+    except NodeError:
+        if access.is_pod and (probes := _with_etcdctl(access, addresses, urls, seconds, timeout)):
+            return probes
+        raise
+    if output.startswith("other network"):
+        raise NodeError("the network of etcd's container cannot be probed from its host")
+    lines = [line.partition(" ") for line in output.splitlines()]
+    return {
+        url: parse_probe(address, [text for prefix, _, text in lines if prefix == str(number)])
+        for number, (url, address) in enumerate(addresses.items())
+    }
+
+
+def parse_probe(address: Address, lines: Sequence[str]) -> Probe:
+    """Interpret the script's output for one URL."""
+    sections = re.findall(r"(?ms)(.*?)^@ (\w+) (\d+)$", "\n".join(lines))
+    steps = {step: (code, text.strip()) for text, step, code in sections if code not in ("126", "127")}
+    code, text = steps.get("resolve", ("", ""))
+    if code in ("2", *_TIMED_OUT):
+        return Probe(None, Layer.DNS, "no such host" if code == "2" else "the lookup timed out")
+    resolved = tuple(dict.fromkeys(filter(parse_ip, (*text.split(), address.host))))
+    probe = partial(Probe, addresses=resolved)
+    request_code, reply = steps.get("request", ("", ""))
+    if cluster := re.search(r"(?im)^X-Etcd-Cluster-ID: ([\da-f]+)", reply):
+        return probe(Layer.IDENTITY, cluster_id=cluster[1], members=_members(reply))
+    if status := re.search(r"(?m)^HTTP/1.\d (.*)", reply):
+        return probe(Layer.TLS, Layer.IDENTITY, f"/members returns {status[1]}, without etcd's cluster ID")
+    if "connect" not in steps:
+        return probe(error="the node has neither bash, nc nor curl")
+    code, text = steps["connect"]
+    if code != "0":
+        if _UNRESOLVED.search(text + reply):
+            return Probe(None, Layer.DNS, "no such host")
+        is_dropped = code in _TIMED_OUT or "timed out" in text + reply
+        error = match[0].lower() if (match := _TCP_ERROR.search(text + reply)) else "connection failed"
+        return probe(Layer.DNS, Layer.TCP, "timeout" if is_dropped and not match else error)
+    if not request_code:
+        return probe(Layer.TCP, error="TCP works; TLS needs curl or openssl, and access to the peer key")
+    if request_code in ("28", *_TIMED_OUT):
+        return probe(Layer.TCP, Layer.IDENTITY, "the port accepts connections, but does not answer")
+    error = "".join(match.groups("")) if (match := _TLS_ERROR.search(reply)) else "the connection is closed"
+    return probe(Layer.TCP, Layer.TLS if address.scheme == "https" else Layer.IDENTITY, error)
+
+
+def _members(reply: str) -> tuple[Member, ...]:
+    with contextlib.suppress(ValueError, TypeError, KeyError, AttributeError, OverflowError):
+        return tuple(
+            Member(
+                int(entry["id"]),
+                str(entry.get("name", "")),
+                tuple(map(str, entry["peerURLs"])),
+                tuple(map(str, entry.get("clientURLs", ()))),
+                bool(entry.get("isLearner")),
+            )
+            for entry in read_json(reply[reply.index("[{") :].partition("\n")[0])
+        )
+    return ()
+
+
+def _with_etcdctl(
+    access: NodeAccess,
+    addresses: Mapping[str, Address],
+    is_peer: Mapping[str, bool],
+    seconds: int,
+    timeout: float,
+) -> dict[str, Probe]:
+    """Probe the peer URLs up to TCP in an image without a shell. etcdctl logs why it cannot connect."""
+    probes: dict[str, Probe] = {}
+
+    def probe(url: str) -> None:
+        flags = f"--endpoints=http://{addresses[url]}", f"--dial-timeout={seconds}s"
+        with contextlib.suppress(EtcdtuiError):
+            argv = ["etcdctl", *flags, f"--command-timeout={seconds}s", "endpoint", "status"]
+            probes[url] = _parse_etcdctl(access.run(argv, timeout))
+
+    run_all((partial(probe, url) for url in addresses if is_peer[url]), "probe", timeout)
+    return dict(probes)
+
+
+def _parse_etcdctl(output: str) -> Probe:
+    if _UNRESOLVED.search(output):
+        return Probe(None, Layer.DNS, "no such host")
+    if match := _TCP_ERROR.search(output):
+        return Probe(Layer.DNS, Layer.TCP, match[0])
+    if re.search(r"^http://|preface|connection closed|reset by peer|broken pipe|etcdserver:", output):
+        return Probe(Layer.TCP, error="TCP works; the image has no shell to check the other layers")
+    if "deadline exceeded" in output:
+        return Probe(Layer.DNS, Layer.TCP, "timeout")
+    return Probe(error="the image has no shell, and its etcdctl gave no result")

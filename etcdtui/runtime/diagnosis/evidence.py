@@ -1,0 +1,146 @@
+"""Collects the evidence on all nodes in parallel. Only a diagnosis does that, never a poll."""
+
+from __future__ import annotations
+
+import contextlib
+import posixpath
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import replace
+from functools import partial
+from http import HTTPStatus
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.errors import EXIT_LOG_LINES, last_run
+from etcdtui.model.advertised import is_loopback
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, State
+from etcdtui.model.evidence import Evidence, NodeEvidence, parse_address
+from etcdtui.model.facts import ClusterFacts, MemberSettings
+from etcdtui.model.findings.causes.incident import client_urls, is_serving, peer_urls
+from etcdtui.model.findings.logs import LINES
+from etcdtui.model.network import Layer
+from etcdtui.model.starts import Start, read_starts
+from etcdtui.providers.inspection import TIMEOUT, CanInspect, NodeAccess
+from etcdtui.providers.inspection.node import read_firewall, read_node
+from etcdtui.providers.inspection.peers import PROBE_TIMEOUT, probe_urls
+from etcdtui.providers.node_config import tls_paths
+from etcdtui.runtime.diagnosis.logs import exit_error
+from etcdtui.runtime.open_cluster import OpenCluster
+from etcdtui.shared_threads import run_all
+
+SEARCHED_LINES = 50_000
+"""The number of log lines in which the last good start of a failing member is searched."""
+_NO_ACCESS = "probes need access to the nodes: connect with --this-host, --ssh or --context"
+_HTTP_READ = b'{"key": "aGVhbHRo", "serializable": true, "count_only": true}'
+"""Counts the key ``health``, which needs no quorum."""
+_UNKNOWN_SETTINGS = MemberSettings({}, is_complete=False)
+
+
+def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> Evidence:
+    """Never raises: a node that cannot be inspected has `NodeEvidence.unchecked`."""
+    nodes = [_Node(session, state, row, facts) for row in state.rows]
+
+    def run(tasks: Iterable[Callable[[], None]]) -> None:
+        run_all((partial(_attempt, task) for task in tasks), "evidence", state.scaled(TIMEOUT))
+
+    urls = _urls(state, state.members)
+    run(task for node in nodes for task in (partial(node.inspect, urls), node.read_log, node.ask_directly))
+    probes = [probe for node in nodes for probe in node.evidence.probes.values()]
+    # If no client port answers, only the peer ports know the member list.
+    members = state.members or max((probe.members for probe in probes), key=len, default=())
+    if more := {url: is_peer for url, is_peer in _urls(state, members).items() if url not in urls}:
+        run(partial(node.probe, more) for node in nodes)
+    if any(probe.failed is Layer.TCP for probe in probes):
+        run(node.read_firewall for node in nodes)
+    # Threads that are overdue must not change the results any more.
+    return {node.row.name: replace(node.evidence) for node in reversed(nodes)}
+
+
+def _attempt(task: Callable[[], None]) -> None:
+    with contextlib.suppress(EtcdtuiError, OSError):
+        task()
+
+
+def _urls(state: ClusterState, members: Iterable[Member]) -> dict[str, bool]:
+    """Return the URLs of the members that may run, and whether each is a peer URL."""
+    rows = [row for row in state.rows if not (row.node and row.node.run_state.cannot_answer)]
+    clients = [url for row in rows for url in client_urls(row)[:1] if not is_loopback(url)]
+    return dict.fromkeys(clients, False) | {url: True for row in rows for url in peer_urls(row, members)}
+
+
+class _Node:
+    """Collects the evidence of one row."""
+
+    def __init__(
+        self, session: OpenCluster, state: ClusterState, row: EndpointRow, facts: ClusterFacts
+    ) -> None:
+        self._session, self._state, self.row = session, state, row
+        self._settings = facts.settings.get(row.name, _UNKNOWN_SETTINGS)
+        self._access: NodeAccess | None = None
+        self.evidence = NodeEvidence(unchecked=_NO_ACCESS)
+
+    def inspect(self, urls: Mapping[str, bool]) -> None:
+        node, provider = self.row.node, self._session.provider
+        if node is None or not isinstance(provider, CanInspect):
+            return
+        self.evidence.unchecked = f"{self.row.name} cannot be inspected"
+        if not node.unreachable:
+            self._access = provider.node_access(node.name)
+            tasks = partial(self.probe, urls), partial(_attempt, partial(self._read_node, self._access))
+            run_all(tasks, "evidence", self._state.scaled(TIMEOUT))
+
+    def probe(self, urls: Mapping[str, bool]) -> None:
+        if self._access is None:
+            return
+        try:
+            probes = probe_urls(self._access, self._settings, urls, self._state.scaled(1))
+        except (EtcdtuiError, OSError) as error:
+            self.evidence.unchecked = str(error)
+        else:
+            self.evidence.probes, self.evidence.unchecked = self.evidence.probes | probes, ""
+
+    def _read_node(self, access: NodeAccess) -> None:
+        evidence, lines = self.evidence, list[str]()
+        evidence.account, evidence.binary, evidence.sources = access.account, access.binary, access.sources
+        with contextlib.suppress(EtcdtuiError):
+            lines += access.read_log(LINES if is_serving(self._state, self.row) else SEARCHED_LINES)
+        evidence.starts = read_starts(lines)
+        zone = read_node(access, () if access.is_pod else self._paths(access, evidence.starts), evidence)
+        evidence.starts = read_starts(lines, zone)
+        if access.is_contained:
+            evidence.files = {path: status for path, status in evidence.files.items() if status}
+
+    def _paths(self, access: NodeAccess, starts: Iterable[Start]) -> Iterator[str]:
+        for path in (access.binary, *access.sources, *tls_paths(self._settings).values()):
+            yield from (path, posixpath.dirname(path))
+        current = {name: setting.value for name, setting in self._settings.values.items()}
+        earlier = [start.settings for start in starts if start.ready_at is not None][-3:]
+        for settings in () if access.is_contained else (current, *earlier):
+            if data := re.sub("/+$", "", settings.get("data-dir", "")):
+                wal = settings.get("wal-dir") or f"{data}/member/wal"
+                yield from (data + part for part in ("", "/member", "/member/snap", "/member/snap/db"))
+                yield from (wal, f"{wal}/*")
+
+    def read_log(self) -> None:
+        node, logs = self.row.node, self._session.logs
+        if node and logs and not node.unreachable and not is_serving(self._state, self.row):
+            self.evidence.log = run = last_run(logs.log_tail(node.name, EXIT_LOG_LINES))
+            self.evidence.exit_error = exit_error(run)
+
+    def read_firewall(self) -> None:
+        if self._access is not None and not self._access.is_pod:
+            self.evidence.firewall = read_firewall(self._access)
+
+    def ask_directly(self) -> None:
+        """Ask the HTTP API of a member that responds, or the peer port of a silent member without a node."""
+        row, timeout = self.row, self._state.scaled(PROBE_TIMEOUT)
+        if row.reading.answered:
+            reader = self._session.reader(row.endpoint)
+            self.evidence.http_api = reader.http_request("/v3/kv/range", _HTTP_READ, timeout)
+        elif row.node is None and row.member is not None and row.state is State.DOWN:
+            for url in filter(parse_address, row.member.peer_urls[:1]):
+                # The loopback address of a remote member would lead to this machine.
+                if not is_loopback(url) or is_loopback(row.endpoint):
+                    with contextlib.closing(self._session.provider.dial(url)) as peer:
+                        status, body = peer.http_request("/version", None, timeout)
+                    self.evidence.peer_port_answers = status == HTTPStatus.OK and "etcdserver" in body
