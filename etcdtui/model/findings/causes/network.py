@@ -88,7 +88,7 @@ def _cause(
         text = f"TCP to the {side} port {ports} fails ({error})"
         words = {word for _, address in sources for word in (str(address.port), address.host)}
         reason = _firewall(incident, blamed, words)
-        steps = [f"allow TCP from {names} to {address}" for (_, address), names in sources.items()]
+        steps = [f"allow TCP from {names if side == 'peer' else 'its clients'} to {address}" for (_, address), names in sources.items()]
     else:
         text = f"TCP to the {side} port {ports} works, but the {layer} check fails ({error})"
         reason = "The TLS settings differ, or a proxy or a wrong MTU on the path breaks the connection."

@@ -11,6 +11,7 @@ from etcdtui.model.starts import RELEVANT_LINES
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.shell_command import is_server
 from etcdtui.providers.ssh.host.unit import environment_files, working_directory
 
 
@@ -36,7 +37,12 @@ def host_access(host: EtcdHost) -> NodeAccess:
         host.latest.pid,
         cwd,
         account=(unit.get("User") or "root") if is_unit else "",
-        binary="" if is_contained else next((word for word in service.argv[:1] if "/" in word), ""),
+        binary="" if is_contained else next(filter(_is_binary, service.argv), ""),
         sources=tuple(filter(None, sources)),
         is_contained=is_contained,
     )
+
+
+def _is_binary(word: str) -> bool:
+    """The command line may begin with a wrapper, such as ``nice`` or ``setpriv``."""
+    return word.startswith("/") and is_server(word)
