@@ -1,8 +1,88 @@
-"""Follows the manual advice of a finding word for word."""
+"""Follows the manual advice of a finding word for word. It does not know which fault was injected."""
 
+import re
+import shlex
+import shutil
+from pathlib import PurePath
+
+import yaml
+
+from tests.faults.layout import ADDRESS, BINARY, CONFIG
 from tests.faults.world import World
+
+_LIMITS = {"open files": "nofile", "file size": "fsize", "processes": "nproc", "address space": "as"}
 
 
 def follow(world: World, manual_text: str) -> bool:
-    """Return whether the advice was understood and applied."""
-    return False
+    """Apply the advice and return True, or do nothing if a step needs human judgment."""
+    calls = []
+    for step in manual_text.split("; "):
+        nodes, instruction = re.fullmatch(r"(?:on ((?:n\d, )+))?(.*)", step).groups()
+        matches = [(do, match) for pattern, do in STEPS if (match := re.fullmatch(pattern, instruction))]
+        if not matches:
+            return False
+        do, match = matches[0]
+        calls += [(do, node, match.groups()) for node in re.findall(r"n\d", nodes or "") or [None]]
+    for do, node, arguments in calls:
+        do(world, node, *arguments)
+    return True
+
+
+def _run_etcdtui(world, _, commands):
+    for command in re.findall(r"`etcdtui ([^`]*)`", commands):
+        result = world.etcdtui(*shlex.split(command), "--yes")
+        if result.returncode:
+            print(f"{world.seed:5} etcdtui {command}: {result.stderr.strip()[-400:]}", flush=True)
+
+
+def _copy(world, _, path, source, destination, node):
+    shutil.copy(world.path(source, path), world.path(node, destination))
+
+
+def _allow(world, _, sources, host, port):
+    """Put an accept rule for exactly these connections at the top of each chain."""
+    for node in world.nodes:
+        chains = re.findall(
+            r"table (\w+ \w+) {(.*?)^}", world.sh(node, "nft list chains").stdout, re.S | re.M
+        )
+        addresses = ", ".join(ADDRESS[name] for name in sources.split(", ") if name in ADDRESS)
+        rule = f"ip daddr {host} tcp dport {port} {addresses and f'ip saddr {{ {addresses} }}'} accept"
+        for table, body in chains:
+            for chain in re.findall(r"chain (\w+)", body):
+                world.sh(node, f"nft 'insert rule {table} {chain} {rule}'", check=True)
+
+
+def _resolve(world, node, name, address):
+    others = [line for line in world.read(node, "/etc/hosts").splitlines() if name not in line.split()]
+    world.write(node, "/etc/hosts", "\n".join([*others, f"{address} {name}\n"]))
+
+
+def _restore_configuration(world, node):
+    world.write(node, CONFIG, "")
+    for flag, value in world.layout.settings(node).items():
+        world.set_setting(node, flag, value)
+
+
+def _reissue(world, node, paths):
+    for stem in {PurePath(path).stem for path in re.findall(r"/\S+", paths)}:
+        world.issue(node, stem)
+
+
+def _install(world, node):
+    shutil.copy(world.release / "etcd", world.path(node, BINARY))
+
+
+STEPS = (
+    (rf"set `([\w-]+)=(.*)` in {CONFIG}", lambda w, n, flag, text: w.set_setting(n, flag, yaml.safe_load(text))),
+    (rf"remove `([\w-]+)` from {CONFIG}", World.remove_setting),
+    (r"(?:then )?run (`etcdtui .*`)", _run_etcdtui),
+    (r"run `([^`]*)`", World.sh),
+    (r"copy (\S+) from (n\d) to (\S+) on (n\d)", _copy),
+    (r"allow TCP from (.*) to (\S+):(\d+)", _allow),
+    (r"make (\S+) resolve to (\S+)", _resolve),
+    (r"raise etcd's limit of ([\w ]+) \(.*\)", lambda w, n, name: w.set_limit(n, _LIMITS[name], None)),
+    (rf"restore {CONFIG} from a backup.*", _restore_configuration),
+    (r"restore the cluster's CA certificate in (\S+)", lambda w, n, path: w.write(n, path, w.authority.pem)),
+    (r"replace (.*) with .* from (?:that|the cluster's) CA", _reissue),
+    (rf"install (?:the )?etcd .* as {BINARY}", _install),
+)  # fmt: skip

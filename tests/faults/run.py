@@ -17,6 +17,7 @@ from tests.faults.limits import low_limit
 from tests.faults.network import blocked_port, wrong_name
 from tests.faults.settings import wrong_setting
 from tests.faults.world import World
+from tests.support.sparse import reserve_nothing
 
 KINDS = {
     "setting": wrong_setting,
@@ -60,6 +61,9 @@ def run(seed: int, report: dict, applies_fixes: bool) -> None:
     kind, layout, fault = choose(seed)
     report["world"] = asdict(layout)
     report["fault"] = {"kind": kind, "nodes": fault.nodes, "change": fault.description, "words": fault.words}
+    if kind != "limit":
+        # Limits and a full disk must meet etcd's real preallocation.
+        reserve_nothing()
     world = World(seed, layout)
     try:
         world.start(*NODES)

@@ -106,6 +106,7 @@ def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
         is_imminent = certificate.not_after - state.wall_time < DAY
         if shared.is_renewable and first.role is not Role.KUBERNETES_CA:
             remedies.append(Remedy("certs-rotate-ca" if certificate.is_ca else "certs-renew"))
+    nodes = sanitize(", ".join(sorted(members)), 200)
     stops_etcd = shared.is_fatal and not first.role.is_kubernetes
     rows = [row.key for row in state.rows if stops_etcd and members == {row.name}]
     return problem(
@@ -114,12 +115,12 @@ def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
         shared.message,
         *remedies,
         row=rows[0] if rows else "",
-        manual=_GATEWAY_FIX if "JSON gateway" in shared.message else _instruction(first),
+        manual=_GATEWAY_FIX if "JSON gateway" in shared.message else _instruction(first, nodes),
         details=dict.fromkeys(_details(fact) for fact in shared.facts if fact.certificate is not None),
     )
 
 
-def _instruction(fact: CertificateFact) -> str:
+def _instruction(fact: CertificateFact, members: str) -> str:
     if fact.certificate is not None and fact.certificate.is_auto_tls:
         return "delete the directory fixtures in the member's data directory, then restart the member"
     if fact.role is Role.KUBERNETES_CA:
@@ -136,7 +137,8 @@ def _instruction(fact: CertificateFact) -> str:
         return f"replace {sanitize(fact.file, 200) or 'the file'} with a valid {fact.role}"
     if fact.role in (Role.SERVER_CA, Role.PEER_CA):
         return "replace the CA file, then restart the members one at a time: etcd reads it only at startup"
-    return "replace the certificate and its key; a running etcd uses them without a restart"
+    file = sanitize(fact.file, 200) or f"the {fact.role}"
+    return f"on {members}, replace {file} and its key with a valid pair from the cluster's CA"
 
 
 def _details(fact: CertificateFact) -> str:

@@ -36,7 +36,7 @@ fi
 has() { command -v "$1" >/dev/null; }
 if timeout 5 true 2>/dev/null; then limit() { timeout "$@"; }; else limit() { shift; "$@"; }; fi
 get() { printf 'GET /members HTTP/1.0\r\nHost: %s\r\n\r\n' "${url#*//}"; }
-fetch() { curl -q -gsSi --http1.0 --noproxy '*' --max-time "$t" "$@" "$url/members"; }
+fetch() { curl -q -gsSi --noproxy '*' --max-time "$t" "$@" "$url/members"; }
 request() {
     if [ "${url%%:*}" = http ]; then
         if has curl; then fetch
@@ -66,7 +66,7 @@ probe() {
     esac
     if [ "$1" = peer ]; then
         reply=$(request "$3" "$4" 2>&1); printf '%s\n@ request %s\n' "$reply" $?
-        case $reply in *HTTP/1.?\ 200*) return;; esac
+        case $reply in *[Cc]luster-[Ii]d:*) return;; esac
     fi
     connect "$3" "$4"; printf '\n@ connect %s\n' $?
 }
@@ -122,7 +122,7 @@ def parse_probe(address: Address, lines: Sequence[str]) -> Probe:
     request_code, reply = steps.get("request", ("", ""))
     if cluster := re.search(r"(?im)^X-Etcd-Cluster-ID: ([\da-f]+)", reply):
         return probe(Layer.IDENTITY, cluster_id=cluster[1], members=_members(reply))
-    if status := re.search(r"(?m)^HTTP/1.\d (.*)", reply):
+    if status := re.search(r"(?m)^HTTP/[\d.]+ (.*)", reply):
         return probe(Layer.TLS, Layer.IDENTITY, f"/members returns {status[1]}, without etcd's cluster ID")
     if "connect" not in steps:
         return probe(error="the node has neither bash, nc nor curl")

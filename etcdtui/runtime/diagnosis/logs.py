@@ -19,6 +19,7 @@ _READY = "ready to serve client requests"
 _SHUTDOWN = re.compile(r"received (\w+ )?signal[;,] shutting down")
 _EXEC_ERROR = re.compile(
     r"Permission denied|Exec format error|No such file|limit exceeded|pthread_create|loading shared libraries"
+    r"|^unexpected error|^error |^Error|open sink"
 )
 
 

@@ -17,6 +17,7 @@ _PROVEN: tuple[_Check, ...] = (
     files.broken_binary,
     files.broken_configuration,
     settings.moved_data,
+    files.lost_wal,
     odd_one.not_added,
     settings.forced_new_cluster,
     settings.rejected_setting,

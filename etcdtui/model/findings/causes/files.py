@@ -14,7 +14,11 @@ from etcdtui.model.tls_settings import FILE_KINDS
 
 CHECK = "files"
 _LIMITS = (
-    ("open files", "LimitNOFILE", r"too many open files|(epollcreate|eventfd|pipe) failed with 24"),
+    (
+        "open files",
+        "LimitNOFILE",
+        r"too many open files|file descriptor limit|(epollcreate|eventfd|pipe) failed with 24",
+    ),
     ("file size", "LimitFSIZE", r"file too large|File size limit exceeded|XFSZ"),
     ("processes", "TasksMax and LimitNPROC", r"new OS thread|newosproc|pthread_create failed"),
     ("address space", "LimitAS", r"cannot allocate memory|failed to (reserve|map segment)|out of memory"),
@@ -131,6 +135,25 @@ def _grant(incident: Incident, row: EndpointRow, path: str, account: str, needed
     if path in (settings.get(name) for name in FILE_KINDS if name.endswith("ca-file")):
         return f"chmod a+r {quoted}"
     return f"chown {owner} {quoted} && chmod u+rX {quoted}"
+
+
+def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report members that have all started as new ones, although nobody has reinstalled them."""
+    node, members = incident.node(row), list(filter(incident.is_member, incident.rows))
+    if not all(map(incident.started_empty, members)) or incident.has_changed(row, *node.sources) is not False:
+        return None
+    data = incident.settings(row).get("data-dir")
+    return Cause(
+        "lost data",
+        "",
+        (row,),
+        f"{row.name} found no WAL in its data directory {data}, and started as a new member",
+        "It has served before, so its data was deleted or is not mounted. This is reported for one hour.",
+        (
+            "stop all members and copy their data directories; then mount the old disks, or restore a snapshot",
+        ),
+        is_warning=incident.serves(row),
+    )
 
 
 def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:

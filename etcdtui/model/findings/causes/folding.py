@@ -100,6 +100,11 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
             results.append(replace(finding.caused_by(root.check), root=root.message))
             continue
         rows = [row for row in failing if known.get(row.name) == finding]
+        advice = finding.manual.removesuffix(", then start the member")
+        if (stopped := [row for row in rows if not is_running(row)]) and (
+            advice != finding.manual or advice.endswith("cluster's CA")
+        ):
+            finding = replace(finding, manual="; ".join((advice, *_restart(incident, stopped))))
         if finding.is_problem and finding.check == "members" and not finding.follows:
             rows = [row for row in failing if row.key == finding.row]
         results.append(replace(finding, changes=_changes(incident, rows)))

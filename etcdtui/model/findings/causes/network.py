@@ -27,7 +27,10 @@ def peer_causes(
         if link.is_checked or link.url in incident.evidence[link.source].probes
     ]
     for where, group, blamed in shapes(usable, layer):
-        yield _cause(incident, "peer", layer, where, group, blamed)
+        cause = _cause(incident, "peer", layer, where, group, blamed)
+        # The node's curl or OpenSSL may reject a handshake that etcd accepts.
+        if not (layer is Layer.TLS and cause.is_warning):
+            yield cause
 
 
 def client_causes(incident: Incident, explained: Collection[str]) -> Iterator[Cause]:
@@ -88,7 +91,10 @@ def _cause(
         text = f"TCP to the {side} port {ports} fails ({error})"
         words = {word for _, address in sources for word in (str(address.port), address.host)}
         reason = _firewall(incident, blamed, words)
-        steps = [f"allow TCP from {names if side == 'peer' else 'its clients'} to {address}" for (_, address), names in sources.items()]
+        steps = [
+            f"allow TCP from {names if side == 'peer' else 'its clients'} to {address}"
+            for (_, address), names in sources.items()
+        ]
     else:
         text = f"TCP to the {side} port {ports} works, but the {layer} check fails ({error})"
         reason = "The TLS settings differ, or a proxy or a wrong MTU on the path breaks the connection."

@@ -223,11 +223,10 @@ def _cause(
     for name, value, expected, source in suspects:
         where = (values.get(name) or [*values.values()][-1]).where if values else "its configuration"
         text = f"{name} is not set" if value is None else f"it has {name}={value}"
-        if source or f"{name}={value}" not in error:
-            texts.append(f"{text}, but {source}" if source else text)
+        texts.append(source if f"{name}={value}" in error else f"{text}, but {source}" if source else text)
         edit = f"remove `{name}` from" if expected is None else f"set `{name}={expected}` in"
         steps.append(f"on {row.name}, {edit} {where}")
-    related = incident.problems("settings", "certificates", "peer URLs", "advertised addresses")
+    related = incident.problems("settings", "certificates", "peer URLs", "advertised addresses", "compaction")
     return Cause(
         CHECK,
         suspects[0].name,

@@ -17,6 +17,7 @@ from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager, i
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.log import Log
 from etcdtui.providers.ssh.host.probe import Process
+from etcdtui.providers.ssh.host.shell_command import is_server
 from etcdtui.providers.ssh.host.static_pod import StaticPod
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action, supervisor_of
@@ -111,8 +112,9 @@ def _runs_as_other_user(host: Host) -> bool:
 
 
 def _full_argv(detected: DetectedService) -> list[str]:
-    """Return etcd's command line with the full path of the binary."""
-    binary = detected.binary if detected.binary and "/" not in detected.argv[0] else detected.argv[0]
+    """Return etcd's command line with the full path of the binary. A wrapper, such as nice, stays."""
+    first = detected.argv[0]
+    binary = detected.binary if detected.binary and "/" not in first and is_server(first) else first
     return [binary.removesuffix(" (deleted)"), *detected.argv[1:]]
 
 
