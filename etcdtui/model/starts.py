@@ -12,7 +12,7 @@ from etcdtui.model.untrusted import read_json
 
 _BEGIN = r'"msg":"Running: "|etcd Version: '
 _READY = "ready to serve client requests"
-_WITHOUT_WAL = r"(^|[^e])starting (local )?member"
+_MEMBER = r"(re)?starting (local )?member"
 _LABELS_OF_3_4 = {
     "name": "name", "data dir": "data-dir", "dedicated WAL dir": "wal-dir",
     "heartbeat": "heartbeat-interval", "election": "election-timeout",
@@ -20,7 +20,7 @@ _LABELS_OF_3_4 = {
 }  # fmt: skip
 _SETTING_OF_3_4 = f"(^|: )({'|'.join(_LABELS_OF_3_4)}) = (.*)"
 _SETTINGS = "starting an etcd server"
-RELEVANT_LINES = "|".join((_BEGIN, _READY, _WITHOUT_WAL, _SETTING_OF_3_4, _SETTINGS, "trusted-ca = "))
+RELEVANT_LINES = "|".join((_BEGIN, _READY, _MEMBER, _SETTING_OF_3_4, _SETTINGS, "trusted-ca = "))
 """A pattern for ``grep -E``. Other lines do not change the result."""
 _COMPARABLE = re.compile(
     r"name|(data|wal)-dir|.*-urls|force-new-cluster|heartbeat-interval|election-timeout|etcd-version"
@@ -37,6 +37,7 @@ class Start:
     ready_at: float | None = None
     """None if it never served clients, and 0 if the log has no timestamps."""
     had_data: bool = True
+    member_id: str = ""
 
 
 def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
@@ -47,8 +48,9 @@ def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
             starts.append(start := Start())
         elif _READY in line:
             start.ready_at = parse_time(line, zone)
-        elif re.search(_WITHOUT_WAL, line):
-            start.had_data = False
+        elif match := re.search(_MEMBER, line):
+            start.had_data = bool(match[1])
+            start.member_id = "".join(re.findall(r'(?:member-id":"|member )([\da-f]+)', line)[:1])
         else:
             start.settings |= _settings(line)
     return starts[1:] if starts[0] == Start() else starts

@@ -55,7 +55,8 @@ def _nodes_of(
         for member in members:
             if member.id in out:
                 continue
-            for node in nodes:
+            # Two nodes match if one has a copy of the other's settings. The copy cannot bind the address.
+            for node in sorted(nodes, key=lambda node: (node.run_state.has_ended, node.name != member.name)):
                 if node.name in taken or not _evidence(member, node)[rank]:
                     continue
                 if not (rank == _BY_NAME and _is_of_another_cluster(node, member, readings, listed)):

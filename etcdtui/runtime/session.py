@@ -542,12 +542,13 @@ class Session:
             compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
         """
         from etcdtui.model.findings.causes.folding import without_conflicts
+        from etcdtui.model.findings.causes.incident import distinct_rows
         from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT, investigate
 
         self.settled()
         self._keep_latest(self._poller.fresh(self._poller.patience, compare_all=True))
         state = self.check_data(self.settled(), "thorough")
-        facts = self._facts.read(state, state.scaled(FACTS_TIMEOUT))
+        facts = self._facts.read(replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT))
         state = replace(state, facts=facts.condensed(time.time()))
         check = partial(self.check_health, state, on_result=on_result)
         report = investigate(self, state, facts, check, with_hashes=compare_data)

@@ -73,7 +73,7 @@ def _install(world, node):
 
 
 STEPS = (
-    (rf"set `([\w-]+)=(.*)` in {CONFIG}", lambda w, n, flag, text: w.set_setting(n, flag, yaml.safe_load(text))),
+    (rf"set `([\w-]+)=(.*)` in {CONFIG}", lambda w, n, key, v: w.set_setting(n, key, yaml.safe_load(v))),
     (rf"remove `([\w-]+)` from {CONFIG}", World.remove_setting),
     (r"(?:then )?run (`etcdtui .*`)", _run_etcdtui),
     (r"run `([^`]*)`", World.sh),

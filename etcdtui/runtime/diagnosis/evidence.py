@@ -16,7 +16,7 @@ from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, State
 from etcdtui.model.evidence import Evidence, NodeEvidence, parse_address
 from etcdtui.model.facts import ClusterFacts, MemberSettings
-from etcdtui.model.findings.causes.incident import client_urls, is_serving, peer_urls
+from etcdtui.model.findings.causes.incident import client_urls, distinct_rows, is_serving, peer_urls
 from etcdtui.model.findings.logs import LINES
 from etcdtui.model.network import Layer
 from etcdtui.model.starts import Start, read_starts
@@ -38,7 +38,7 @@ _UNKNOWN_SETTINGS = MemberSettings({}, is_complete=False)
 
 def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> Evidence:
     """Never raises: a node that cannot be inspected has `NodeEvidence.unchecked`."""
-    nodes = [_Node(session, state, row, facts) for row in state.rows]
+    nodes = [_Node(session, state, row, facts) for row in distinct_rows(state)]
 
     def run(tasks: Iterable[Callable[[], None]]) -> None:
         run_all((partial(_attempt, task) for task in tasks), "evidence", state.scaled(TIMEOUT))
@@ -53,7 +53,7 @@ def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> E
     if any(probe.failed is Layer.TCP for probe in probes):
         run(node.read_firewall for node in nodes)
     # Threads that are overdue must not change the results any more.
-    return {node.row.name: replace(node.evidence) for node in reversed(nodes)}
+    return {node.row.name: replace(node.evidence) for node in nodes}
 
 
 def _attempt(task: Callable[[], None]) -> None:

@@ -18,6 +18,7 @@ _PROVEN: tuple[_Check, ...] = (
     files.broken_configuration,
     settings.moved_data,
     files.lost_wal,
+    odd_one.other_member,
     odd_one.not_added,
     settings.forced_new_cluster,
     settings.rejected_setting,
@@ -67,7 +68,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
         causes += list(network.peer_causes(incident, links, layer, explained()))
     causes += list(network.client_causes(incident, explained()))
     if not lacks_quorum(incident, explained()):
-        run([settings.unusual_setting], running)
+        run([settings.unusual_setting, settings.tls_restriction], running)
         causes += list(network.peer_causes(incident, links, Layer.TLS, explained()))
     if not lacks_quorum(incident, explained()):
         run([lambda _, row: unknown(incident, row, links)])

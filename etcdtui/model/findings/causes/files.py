@@ -149,9 +149,7 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
         (row,),
         f"{row.name} found no WAL in its data directory {data}, and started as a new member",
         "It has served before, so its data was deleted or is not mounted. This is reported for one hour.",
-        (
-            "stop all members and copy their data directories; then mount the old disks, or restore a snapshot",
-        ),
+        ("stop all members and copy their data; then mount the old disks, or restore a snapshot",),
         is_warning=incident.serves(row),
     )
 

@@ -129,8 +129,9 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
     steps = [*dict.fromkeys(step for cause in group for step in cause.steps)]
     steps += _restart(incident, [row for cause in group if cause.needs_restart for row in cause.rows])
     others = names(rows[len(first.rows) :])
+    severity = Severity.WARNING if all(cause.is_warning for cause in group) else Severity.CRITICAL
     finding = problem(
-        Severity.WARNING if all(cause.is_warning for cause in group) else Severity.CRITICAL,
+        Severity.ADVICE if first.is_advice else severity,
         first.check,
         sanitize(first.message, 700) + (others and f"; likewise {others}"),
         *first.remedies,

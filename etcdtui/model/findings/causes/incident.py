@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState
@@ -35,7 +36,21 @@ class Cause:
     explains: tuple[Finding, ...] = ()
     """Its consequences, beyond the usual symptoms of a member that does not serve."""
     is_warning: bool = False
+    is_advice: bool = False
     details: tuple[str, ...] = ()
+
+
+def distinct_rows(state: ClusterState) -> tuple[EndpointRow, ...]:
+    """Return one row for each name. Wrong settings can split a node from its member, or repeat a name."""
+    rows: dict[str, EndpointRow] = {}
+    counts = Counter(member.name for member in state.members)
+    for row in state.rows:
+        if row.member and row.node and counts[row.member.name] > 1:
+            row = replace(row, member=replace(row.member, name=row.node.name))
+        first = rows.setdefault(row.name, row)
+        if first.node is None and row.member is None and not first.reading.answered:
+            rows[row.name] = replace(first, node=row.node)
+    return tuple(rows.values())
 
 
 def is_serving(state: ClusterState, row: EndpointRow) -> bool:
@@ -79,8 +94,8 @@ class Incident:
     @cached_property
     def rows(self) -> list[EndpointRow]:
         """The members and nodes, each once. A running plan's members are left out."""
-        rows = (row for row in self.state.rows if row.reading.route is not Route.PROXY and not row.activity)
-        return list({row.name: row for row in rows if row.member or row.node}.values())
+        rows = (row for row in distinct_rows(self.state) if row.member or row.node)
+        return [row for row in rows if row.reading.route is not Route.PROXY and not row.activity]
 
     @cached_property
     def members(self) -> Sequence[Member]:

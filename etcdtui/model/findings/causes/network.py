@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.evidence import parse_address
@@ -34,7 +35,7 @@ def peer_causes(
 
 
 def client_causes(incident: Incident, explained: Collection[str]) -> Iterator[Cause]:
-    """Yield the causes for client URLs. Members need not reach them, so only the odd one out counts."""
+    """Yield the causes for client URLs. Members need not reach them, so only the odd one is a problem."""
     links = [link for link in client_links(incident) if link.target not in explained and link.is_checked]
     silent = {row.name for row in incident.rows if not row.reading.answered}
     between = [link for link in links if link.source != link.target and link.source not in explained]
@@ -47,6 +48,11 @@ def client_causes(incident: Incident, explained: Collection[str]) -> Iterator[Ca
         if group := [link for link in links if link.target in failing and link.failed is layer]:
             where = f"{_join(link.source for link in group)} cannot reach {_join(sorted(failing))}"
             yield _cause(incident, "client", layer, where, group, failing)
+        elif layer is Layer.TCP and between and all(link.failed is layer for link in between):
+            members = sorted({link.target for link in between})
+            cause = _cause(incident, "client", layer, f"between {_join(members)}", between, members)
+            reason = f"{cause.reason} This is fine if the port is open to the clients."
+            yield replace(cause, rows=(), reason=reason, is_advice=True)
 
 
 def shapes(links: Sequence[Link], layer: Layer) -> Iterator[tuple[str, list[Link], Collection[str]]]:

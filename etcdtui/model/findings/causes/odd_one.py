@@ -137,6 +137,31 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     )
 
 
+def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a node that has started with a copy of another member's WAL, and so with its ID."""
+    starts = incident.node(row).starts
+    own_id = starts[-1].member_id if starts else ""
+    for other in incident.rows:
+        theirs = incident.node(other).starts
+        is_same = bool(theirs) and theirs[-1].member_id == own_id
+        if row.member and other.member and other is not row and other.member.hex_id == own_id and is_same:
+            data = incident.settings(row).get("data-dir")
+            return Cause(
+                "membership",
+                row.name,
+                (row,),
+                f"{row.name} has the WAL of {other.name} in its data directory {data}: both use the member "
+                f"ID {own_id}",
+                "A data directory or a disk was copied between members.",
+                (
+                    replace_manually(row),
+                    f"then restart {other.name}, so that it publishes its own name again",
+                ),
+                explains=tuple(incident.problems("membership", "network", "peer URLs")),
+            )
+    return None
+
+
 def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a node that tries to join a cluster whose member list does not have it."""
     error, urls = incident.exit_error(row), peer_urls(row, ())

@@ -19,6 +19,7 @@ from etcdtui.model.settings.values import QUOTA, TYPES, change_warnings, is_per_
 
 CHECK = "settings"
 _REASON = "etcd reads its settings only at startup."
+_LIKELY = "No rule explains the failure, so this setting is only its likely cause."
 _REQUEST_LIMITS = ("max-request-bytes", "max-txn-ops", "max-concurrent-streams")
 _REQUIRED = re.compile(r"name|.*-dir|initial-.*|.*(peer|client)-urls|(peer-)?(cert|key|trusted-ca)-file")
 """Settings whose default is no way out of a wrong value."""
@@ -162,7 +163,7 @@ def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     if not suspects:
         return None
     cause = _cause(incident, row, suspects, _failure(row), error or own_link(incident, row).detail)
-    return replace(cause, reason="No rule explains the failure, so this difference is only its likely cause.")
+    return replace(cause, reason=_LIKELY)
 
 
 def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -180,7 +181,27 @@ def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
                 return cause
             step = f"on {row.name}, correct {' or '.join(own.name for own in chosen)} in {chosen[0].where}"
             return replace(cause, steps=(step,))
-    return None
+    topics = set(re.findall(r"[a-z]+", error.lower())) - {"listen", "peer", "client", "enable", "max"}
+    related = [name for name in settings.values if name in TYPES and name.partition("-")[0] in topics]
+    return _to_check(incident, row, related, error)
+
+
+def tls_restriction(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report the settings that restrict TLS, if handshakes fail since the configuration has changed."""
+    error = frequent_error(incident, row)
+    if "tls:" not in error or not incident.has_changed(row, *incident.node(row).sources):
+        return None
+    names = filter(_SECURITY.fullmatch, incident.settings(row).values)
+    return _to_check(incident, row, [name for name in names if not name.endswith("cert-auth")], error)
+
+
+def _to_check(incident: Incident, row: EndpointRow, names: Sequence[str], error: str) -> Cause | None:
+    if not names:
+        return None
+    values = incident.settings(row).values
+    suspects = [Difference(name, values[name].value, None, "") for name in names]
+    step = f"on {row.name}, check {' and '.join(names)} in {values[names[0]].where}"
+    return replace(_cause(incident, row, suspects, _failure(row), error), steps=(step,), reason=_LIKELY)
 
 
 def _is_broken(incident: Incident, row: EndpointRow, url: str) -> bool:
