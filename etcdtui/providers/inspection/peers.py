@@ -45,7 +45,10 @@ request() {
     elif [ ! -r "$cert" ] || [ ! -r "$key" ] || [ ! -r "${ca:-/}" ]; then return 127
     elif has curl; then
         if [ -n "$ca" ]; then set -- --cacert "$ca"; else set -- --insecure; fi
-        fetch "$@" --cert "$cert" --key "$key" --pass none
+        set -- "$@" --cert "$cert" --key "$key" --pass none
+        # The peer port offers HTTP/2 but does not serve it. curl before 7.33 has neither that nor the flag.
+        fetch --http1.1 "$@"; code=$?; [ $code = 2 ] || return $code
+        fetch "$@"
     else
         get | limit "$t" openssl s_client -quiet -connect "${url#*//}" -cert "$cert" -key "$key" -pass pass: \
             ${ca:+-CAfile "$ca" -partial_chain -verify_return_error}

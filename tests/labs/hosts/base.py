@@ -20,6 +20,7 @@ TOOLS = {
     "systemd-nspawn": "systemd-container",
     "ssh-keygen": "openssh-client",
     "ip": "iproute2",
+    "nft": "nftables",
     "nsenter": "util-linux",
 }
 """Maps each required command to its Debian package."""

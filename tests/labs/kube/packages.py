@@ -5,7 +5,7 @@ import subprocess
 from pathlib import Path
 
 NEEDED = (
-    "containerd", "runc", "containernetworking-plugins", "iproute2", "openssl", "util-linux",
+    "containerd", "runc", "containernetworking-plugins", "iproute2", "openssl", "util-linux", "nftables",
     "busybox-static",
 )  # fmt: skip
 POLICY = Path("/usr/sbin/policy-rc.d")

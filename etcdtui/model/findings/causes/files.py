@@ -65,7 +65,10 @@ def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
         "Without its own settings, etcd does not find its data or its peers.",
         (f"on {row.name}, restore {path} from a backup or with your configuration management",),
         needs_restart=not incident.serves(row),
-        explains=tuple(incident.problems("peer URLs")) if not incident.serves(row) else (),
+        explains=(
+            *incident.problems("peer URLs") * (not incident.serves(row)),
+            *(own for own in incident.problems("settings") if own.message.endswith(defect)),
+        ),
         is_warning=incident.serves(row),
     )
 

@@ -83,6 +83,12 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
         is_symptom = finding.check in _SYMPTOMS or "running but not responding" in finding.message
         rows = _rows(incident, finding) if finding.check not in ("quorum", "leader agreement") else []
         for row in rows:
+            if (
+                row.name in known
+                and finding.check == known[row.name].check != "certificates"
+                and len(rows) == 1
+            ):
+                return known[row.name]
             is_guess = finding.check in _GUESSES or (finding.check == "certificates" and finding.row)
             is_replaced = row.name not in known or finding.check in ("startup", "nodes", "drift")
             is_down = not incident.serves(row) and (finding.row or not is_running(row) or is_symptom)

@@ -149,7 +149,7 @@ def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
             return Cause(
                 "membership",
                 row.name,
-                (row,),
+                (row, other),
                 f"{row.name} has the WAL of {other.name} in its data directory {data}: both use the member "
                 f"ID {own_id}",
                 "A data directory or a disk was copied between members.",
@@ -157,7 +157,10 @@ def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
                     replace_manually(row),
                     f"then restart {other.name}, so that it publishes its own name again",
                 ),
-                explains=tuple(incident.problems("membership", "network", "peer URLs")),
+                explains=(
+                    *incident.problems("membership", "network", "peer URLs"),
+                    *(own for own in incident.problems("certificates") if "advertises" in own.message),
+                ),
             )
     return None
 

@@ -62,6 +62,10 @@ def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     for error in errors:
         if named := [own for own in unusual.values() if _is_named(error, own.name, own.value)]:
             return _cause(incident, row, named, _failure(row), error)
+    # If all members have a new restriction, none is unusual. The certificates have worked before.
+    for error in errors if is_running(row) and _is_edited(incident, row) else ():
+        if rules := [name for name in filter(_SECURITY.fullmatch, settings.values) if mentions(error, name)]:
+            return _to_check(incident, row, rules, error)
     return None
 
 
@@ -132,11 +136,11 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
     alarms = [alarm for alarm in incident.problems("alarms") if "NOSPACE" in alarm.message]
     for name in (*_REQUEST_LIMITS, *[QUOTA] * bool(alarms)) if is_running(row) else ():
         value, own = incident.settings(row).get(name), unusual.get(name)
-        if not value.isdecimal() or (name == QUOTA and own is None):
+        if not value.isdecimal() or (name == QUOTA and own is None and not _is_edited(incident, row)):
             continue
         warning = next((text for text in change_warnings({name: value}, 0) if "below" in text), "")
         status = row.reading.answer
-        if warning or (name == QUOTA and status and 0 < int(value) < status.db_size * 1.1):
+        if warning or (name == QUOTA and own and status and 0 < int(value) < status.db_size * 1.1):
             own = own or Difference(name, value, None, warning.rpartition(": ")[2])
             cause = _cause(incident, row, [own], "has a limit that is too low")
             return replace(
@@ -151,7 +155,7 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
 def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the unusual settings of a member whose failure nothing else explains."""
     error = frequent_error(incident, row) if is_running(row) else incident.exit_error(row)
-    has_changed = incident.has_changed(row, *incident.node(row).sources)
+    has_changed = _is_edited(incident, row)
     if incident.serves(row) or has_changed is False or not (error or is_running(row)):
         return None
     suspects = [
@@ -169,7 +173,7 @@ def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
 def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a setting that etcd names as it exits, if there is no other value to compare it with."""
     settings, error = incident.settings(row), incident.exit_error(row)
-    if not incident.has_changed(row, *incident.node(row).sources) or is_running(row):
+    if not _is_edited(incident, row) or is_running(row):
         return None
     for text in (*settings.problems, error):
         named = [own for own in settings.values.values() if _is_named(text, own.name, own.value)]
@@ -189,7 +193,7 @@ def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
 def tls_restriction(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the settings that restrict TLS, if handshakes fail since the configuration has changed."""
     error = frequent_error(incident, row)
-    if "tls:" not in error or not incident.has_changed(row, *incident.node(row).sources):
+    if "tls:" not in error or not _is_edited(incident, row):
         return None
     names = filter(_SECURITY.fullmatch, incident.settings(row).values)
     return _to_check(incident, row, [name for name in names if not name.endswith("cert-auth")], error)
@@ -208,10 +212,15 @@ def _is_broken(incident: Incident, row: EndpointRow, url: str) -> bool:
     """Return whether a URL fails. It may work although etcd listens elsewhere, through a proxy or NAT."""
     probes = list(filter(None, (node.probes.get(url) for node in incident.evidence.values())))
     if not is_running(row):
-        is_own = any(mentions(url.partition("//")[2], own) for own in incident.node(row).addresses)
-        return is_own and "listen tcp" in incident.exit_error(row)
+        error, own = incident.exit_error(row), incident.node(row).addresses
+        has_moved = "cannot assign" in error and not any(mentions(url.partition("//")[2], ip) for ip in own)
+        return "listen tcp" in error and not has_moved
     is_silent = url.rstrip("/") == row.endpoint.rstrip("/") and not row.reading.answered
     return is_silent or (bool(probes) and all(probe.failed for probe in probes))
+
+
+def _is_edited(incident: Incident, row: EndpointRow) -> bool | None:
+    return incident.has_changed(row, *incident.node(row).sources)
 
 
 def _is_fatal(finding: Finding) -> bool:

@@ -1,0 +1,132 @@
+"""Root causes from constructed evidence. It does not prove how etcd fails; tests/faults does that."""
+
+from itertools import permutations
+
+import pytest
+
+from etcdtui.model.cluster import RunState
+from etcdtui.model.evidence import FileStatus, NodeEvidence, Probe
+from etcdtui.model.facts import ClusterFacts
+from etcdtui.model.findings import findings
+from etcdtui.model.findings.base import critical, warning
+from etcdtui.model.findings.causes import explain
+from etcdtui.model.findings.causes.folding import without_conflicts
+from etcdtui.model.findings.causes.incident import Incident
+from etcdtui.model.findings.causes.links import peer_links
+from etcdtui.model.findings.causes.network import shapes
+from etcdtui.model.findings.causes.odd_one import sides
+from etcdtui.model.findings.consistency import replace_manually
+from etcdtui.model.findings.rules import condensed, ranked
+from etcdtui.model.health import Remedy
+from etcdtui.model.network import Layer, Link, matrix
+from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.setting import Setting
+from etcdtui.model.starts import Start
+from tests.model.build import down, member, node, snapshot, up
+
+NOW, CONFIG, NAMES = 1e9, "/etc/etcd.env", ("n1", "n2", "n3")
+
+
+def file(changed):
+    return FileStatus(False, 1, 0o644, "root", "root", changed)
+
+
+def incident(run_state=RunState.RUNNING, settings=None, readings=None, **of_n3):
+    """All probes succeed, and n3 is down."""
+    state = snapshot(readings or [up(1), up(2), down()], nodes=[node(1), node(2), node(3, run_state)])
+    probes = {member(n).peer_urls[0]: Probe(Layer.IDENTITY, cluster_id="c1") for n in (1, 2, 3)}
+    usual = {"probes": probes, "sources": (CONFIG,), "starts": [Start({}, NOW - 7200)], "clock": (0, 1)}
+    evidence = {name: NodeEvidence(**usual | (of_n3 if name == "n3" else {})) for name in NAMES}
+    values = {name: {"name": name} for name in NAMES} | {"n3": {"name": "n3", **(settings or {})}}
+    own = {name: resolve(Setting(*item, CONFIG) for item in values[name].items()) for name in NAMES}
+    others = [finding for finding in findings(state) if finding.check != "known issues"]
+    return Incident(state, ClusterFacts(settings=own), evidence, others)
+
+
+def problems(case):
+    return ranked(explain(case, peer_links(case)))
+
+
+@pytest.mark.parametrize(
+    ("broken", "shape"),
+    [
+        ("12 13 21 23 31 32", "1, 2, 3 cannot reach each other"),
+        ("13 23", "no peer reaches 3"),
+        ("31 32", "3 reaches no peer"),
+        ("13 23 31 32", "3 is cut off in both directions"),
+        ("12", "1 cannot reach 2"),
+    ],
+)
+def test_shape_of_the_matrix_is_one_finding(broken, shape):
+    links = [Link(a, b, "", Layer.TCP if a + b in broken else None) for a, b in permutations("123", 2)]
+    assert [text for text, *_ in shapes(links, Layer.TCP)] == [shape]
+
+
+def test_matrix_of_five_long_names_fits_80_columns_and_is_sanitized():
+    names = [f"\x1b[2Jcontrol-plane-{n}.example.com" for n in range(5)]
+    rows = matrix([Link(a, b, "", Layer.PROCESS) for a in names for b in names])
+    lines = ["".join(text for text, _ in row) for row in rows]
+    assert len(lines) == 6 and all(len(line) <= 80 and line.isprintable() for line in lines)
+
+
+def test_unknown_failure_lists_the_layers_and_the_most_frequent_error():
+    line = '{"level":"warn","msg":"failed to frobnicate","error":"code %d"}'
+    log = [*(line % n for n in range(7)), '{"level":"error","msg":"another failure"}']
+    first, *others = problems(incident(log=log, starts=[Start()]))
+    assert first.check == "unknown cause" and '"failed to frobnicate: code 6" (7 times)' in first.message
+    assert first.cause == "These layers work: host, process, DNS, TCP, TLS, identity. Not checked: socket."
+    assert others and all(other.root == first.message and not other.manual for other in others)
+
+
+@pytest.mark.parametrize("edited", [NOW - 60, NOW - 9000])
+def test_unusual_setting_is_blamed_only_if_its_file_is_newer_than_the_last_good_start(edited):
+    case = incident(RunState.FAILED, {"pre-vote": "0"}, files={CONFIG: file(edited)}, exit_error="bad")
+    first = problems(case)[0]
+    if edited > NOW - 7200:
+        assert first.manual == f"on n3, remove `pre-vote` from {CONFIG}; then run `etcdtui start n3 PROFILE`"
+        assert first.changes == (f"n3: {CONFIG} at 01:45:40 UTC (last good start: 2001-09-08 23:46 UTC)",)
+    else:
+        assert "pre-vote" not in first.message and not first.changes
+
+
+def test_stopped_member_is_started_whatever_its_settings_and_the_reboot_is_reported():
+    case = incident(RunState.STOPPED, {"pre-vote": "0"}, files={CONFIG: file(NOW - 90)}, booted=NOW - 60)
+    first = problems(case)[0]
+    assert first.remedy == "start-node" and "host rebooted at 01:45:40 UTC" in first.changes[0]
+
+
+def test_wrong_data_directory_is_corrected_instead_of_replacing_the_member():
+    starts, files = [Start({"data-dir": "/old"}, NOW - 7200), Start()], {"/old/member/wal/0.wal": file(1)}
+    case = incident(RunState.FAILED, {"data-dir": "/new"}, starts=starts, files=files)
+    case.findings.append(critical("lost data", "n3: its data is gone", Remedy("replace-member", "3")))
+    results = problems(case)
+    assert "set `data-dir=/old`" in results[0].manual and not any(own.remedy for own in results)
+
+
+def test_side_with_the_data_is_the_reference_even_against_a_quorum():
+    case = incident()
+    assert [row.name for row in sides(case, lambda row: 1 + (row.name == "n3"))[1]] == ["n3"]
+    for name in NAMES[:2]:
+        case.evidence[name].starts = [Start({}, NOW - 7200), Start({}, NOW - 60, had_data=False)]
+    assert [row.name for row in sides(case, lambda row: 1 + (row.name == "n3"))[1]] == ["n1", "n2"]
+
+
+def test_only_the_odd_clock_is_reported():
+    (finding,) = problems(incident(readings=[up(1), up(2), up(3)], clock=(601, 602)))
+    assert finding.message.startswith("the clock of n3 differs from the others by 10m")
+
+
+def test_text_folds_consequences_that_json_keeps():
+    results = problems(incident(readings=[down(), down(), down()]))
+    (line,) = (finding.message for finding in condensed(results) if finding.check == "members")
+    assert line.endswith("(and 2 more)") and sum(finding.check == "members" for finding in results) == 3
+
+
+def test_start_is_withdrawn_beside_a_recovery():
+    both = warning("members", "", Remedy("start-node", "2")), critical("quorum", "", Remedy("recover-quorum"))
+    assert [finding.remedy for finding in without_conflicts(both)] == ["", "recover-quorum"]
+
+
+def test_manual_replacement_has_no_command_with_a_missing_argument():
+    (row,) = snapshot([down()], members=[]).rows
+    assert "member add" not in replace_manually(row) and "member remove" not in replace_manually(row)
