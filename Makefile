@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -104,6 +104,10 @@ SHARE ?= 1.0
 PROVIDER ?= local
 chaos: $(DEV) tools compiled
 	$(BIN)/python -m tests.chaos --provider $(PROVIDER) --seed $(SEED) --share $(SHARE) --jobs 4 $(MORE)
+
+# Change one thing in a healthy cluster, and score the diagnosis and its fix. Needs root: make faults SEED=500 RUNS=20
+faults: $(DEV) tools compiled
+	$(BIN)/python -m tests.faults --seeds $(SEED) --harmful $(or $(RUNS),100) --out .cache/faults
 
 # Run the console in a terminal while members, links, certificates and the terminal fail and recover: make soak MINUTES=60
 soak: $(DEV) tools compiled

@@ -23,6 +23,8 @@ class HostFacts(NamedTuple):
     starts_empty: bool
     """Whether its etcd would bootstrap or vote again if it lost its data."""
     needs_password: bool
+    lost_file: str = ""
+    """The configuration file in its start command, if that file is missing or empty."""
 
 
 def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
@@ -41,12 +43,16 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
 
 def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     """Yield the members that are down and whose host has no etcd service."""
+    if not state.rows:
+        yield from (_lost_file(host) for host in hosts if host.lost_file)
     for row in state.rows:
         if row.member is None or row.reading.answered:
             continue
         names = {urlsplit(url).hostname for url in (*row.member.peer_urls, *row.member.client_urls)}
         host = next((host for host in hosts if {host.address.lower(), host.name.lower()} & names), None)
-        if host is not None and not host.has_etcd:
+        if (own := host or next((own for own in hosts if own.name == row.name), None)) and own.lost_file:
+            yield _lost_file(own, row.key)
+        elif host is not None and not host.has_etcd:
             label = f"member {sanitize(row.member.label)} ({row.member.hex_id})"
             yield warning(
                 CHECK,
@@ -54,6 +60,16 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
                 "process. Remove the member to free the host",
                 Remedy("remove-member", row.key),
             )
+
+
+def _lost_file(host: HostFacts, row: str = "") -> Finding:
+    name, path = sanitize(host.name), sanitize(host.lost_file, 200)
+    manual = (
+        f"on {name}, restore {path} from a backup or with your configuration management; "
+        "then run `etcdtui start-all PROFILE`"
+    )
+    text = f"{name}: the configuration file {path} is missing or empty"
+    return problem(Severity.CRITICAL, "files", text, row=row, manual=manual)
 
 
 def failed_login(host: str, reason: str) -> Finding:

@@ -230,7 +230,8 @@ def _is_fatal(finding: Finding) -> bool:
 def _is_named(error: str, name: str, value: str | None) -> bool:
     """Return whether an error has the name of a setting, also as a Go field, or a distinctive value."""
     words = [re.sub(r"^\w+://", "", part) for part in split_urls(value or "") if "password" not in name]
-    if any(len(word) > 3 and word not in ("true", "false") and mentions(error, word) for word in words):
+    text = error.replace("://", " ")
+    if any(len(word) > 3 and word not in ("true", "false") and mentions(text, word) for word in words):
         return True
     pattern = rf"(?i)(?<![\w/])(?<!\w-){re.escape(name).replace(re.escape('-'), '[-_ ]?')}(?![\w-])"
     return re.search(pattern, error) is not None

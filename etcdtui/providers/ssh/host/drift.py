@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from etcdtui.model.findings.hosts import HostFacts
 from etcdtui.model.membership import hardening_changes
+from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.supervision import Action
@@ -11,8 +12,11 @@ from etcdtui.providers.ssh.host.supervision import Action
 
 def host_facts(host: EtcdHost) -> HostFacts:
     address, needs_password = host.connection.hop.host, host.shell.root is Root.PASSWORD
-    has_etcd = not host.available
-    return HostFacts(host.name, address, has_etcd, host.mismatches, _starts_empty(host), needs_password)
+    has_etcd, config_file = not host.available, parse_flags(host.etcd.argv).get("config-file", "")
+    lost_file = "" if has_etcd or host.etcd.settings else config_file
+    return HostFacts(
+        host.name, address, has_etcd, host.mismatches, _starts_empty(host), needs_password, lost_file
+    )
 
 
 def _starts_empty(host: EtcdHost) -> bool:
