@@ -116,7 +116,7 @@ def test_every_file_is_described_in_the_architecture_or_its_package_docstring() 
 def test_only_the_findings_package_makes_verdicts() -> None:
     """Other code collects facts. It may only report that it failed to."""
     allowed, strangers = {"not_checked", "failed_check", "names"}, []
-    for file in set((ROOT / "etcdtui").rglob("*.py")) - set((ROOT / "etcdtui/model/findings").iterdir()):
+    for file in set((ROOT / "etcdtui").rglob("*.py")) - set((ROOT / "etcdtui/model/findings").rglob("*")):
         text = file.read_text()
         imported = re.findall(r"findings\.base import (\([^)]*|.*)", text)
         constructors = set(re.findall(r"\w+", " ".join(imported))) - allowed

@@ -19,7 +19,7 @@ from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.cli.verdict import is_out_of_service
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
-from etcdtui.model.findings.base import not_checked, ok
+from etcdtui.model.findings.causes.links import matrix_summary
 from etcdtui.model.findings.rules import (
     Rule,
     advice,
@@ -37,7 +37,6 @@ from etcdtui.runtime.diagnosis.sources import find_slow_clients
 from etcdtui.runtime.diagnosis.writers import find_most_written
 from etcdtui.runtime.session import Session
 
-_MATRIX = "network matrix"
 METRICS_INTERVAL = 0.5
 """Seconds between two scrapes of the metrics. Disk latency is computed from their difference."""
 
@@ -88,7 +87,7 @@ def _diagnose(args: argparse.Namespace, session: Session) -> _Diagnosis:
         findings += find_slow_clients(session)
     links = report.links if args.network else ()
     if args.network and not links:
-        findings.append(not_checked(_MATRIX, "the members are unknown"))
+        findings.append(matrix_summary(links))
     problems, skipped = ranked(findings), unchecked(findings)
     exit_code = exit_codes.WARNINGS if problems else 0
     if any(finding.severity is Severity.CRITICAL for finding in problems):
@@ -151,10 +150,8 @@ def _objects(result: _Diagnosis, target: list[str]) -> list[dict[str, object]]:
     if result.links:
         keys = "from", "to", "url", "result", "detail"
         cells = ((link.source, link.target, link.url, link.result, link.detail) for link in result.links)
-        checked = sum(link.is_checked for link in result.links)
-        summary = ok(_MATRIX, f"{checked} of {plural(len(result.links), 'path')} checked")
         network = [dict(zip(keys, map(sanitize, cell), strict=True)) for cell in cells]
-        objects.append(_object(summary, result.state, target) | {"network": network})
+        objects.append(_object(matrix_summary(result.links), result.state, target) | {"network": network})
     return objects
 
 

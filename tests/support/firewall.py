@@ -36,7 +36,7 @@ def follow(pid, manual, addresses):
 
 def diagnosed(cli, *target):
     """Return the root causes without version warnings, and the results of the links between members."""
-    *findings, last = json.loads(cli("diagnose", "--network", "--watch=0s", *target, "-o", "json").stdout)
+    *findings, last = json.loads(cli("diagnose", "--network", "--watch=1s", *target, "-o", "json").stdout)
     problems = [own for own in findings if own["severity"] in ("warning", "critical") and not own["follows"]]
     links = {(own["from"], own["to"]): own["result"] for own in last["network"] if own["from"] != own["to"]}
     print(findings, last)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import partial
 from http import HTTPStatus
 
@@ -10,8 +10,11 @@ from etcdtui.model.advertised import is_loopback, parse_ip
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.evidence import Address, Probe, parse_address
 from etcdtui.model.findings import metrics
+from etcdtui.model.findings.base import not_checked, ok
 from etcdtui.model.findings.causes.incident import Incident, client_urls, is_running, peer_urls
+from etcdtui.model.health import Finding
 from etcdtui.model.network import Layer, Link
+from etcdtui.model.text import plural
 
 
 def peer_links(incident: Incident) -> tuple[Link, ...]:
@@ -22,6 +25,14 @@ def peer_links(incident: Incident) -> tuple[Link, ...]:
         for source in rows
         for target in rows
     )
+
+
+def matrix_summary(links: Sequence[Link]) -> Finding:
+    """Say how complete the matrix is. Its failures have their own findings."""
+    check, checked = "network matrix", sum(link.is_checked for link in links)
+    if not links:
+        return not_checked(check, "the members are unknown")
+    return ok(check, f"{checked} of {plural(len(links), 'path')} checked")
 
 
 def client_links(incident: Incident) -> tuple[Link, ...]:
