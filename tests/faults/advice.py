@@ -35,6 +35,12 @@ def _run_etcdtui(world, _, commands):
             print(f"{world.seed:5} etcdtui {command}: {result.stderr.strip()[-400:]}", flush=True)
 
 
+def _restart(world, _, nodes):
+    for node in nodes.split(", "):
+        world.stop(node)
+        world.start(node)
+
+
 def _copy(world, _, path, source, destination, node):
     shutil.copy(world.path(source, path), world.path(node, destination))
 
@@ -76,6 +82,7 @@ STEPS = (
     (rf"set `([\w-]+)=(.*)` in {CONFIG}", lambda w, n, key, v: w.set_setting(n, key, yaml.safe_load(v))),
     (rf"remove `([\w-]+)` from {CONFIG}", World.remove_setting),
     (r"(?:then )?run (`etcdtui .*`)", _run_etcdtui),
+    (r"then restart etcd on (.*), one at a time", _restart),
     (r"run `([^`]*)`", World.sh),
     (r"copy (\S+) from (n\d) to (\S+) on (n\d)", _copy),
     (r"allow TCP from (.*) to (\S+):(\d+)", _allow),

@@ -43,15 +43,15 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
 
 def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     """Yield the members that are down and whose host has no etcd service."""
-    if not state.rows:
-        yield from (_lost_file(host) for host in hosts if host.lost_file)
+    for path in () if state.rows else sorted({host.lost_file for host in hosts} - {""}):
+        yield _lost_file(", ".join(host.name for host in hosts if host.lost_file == path), path)
     for row in state.rows:
         if row.member is None or row.reading.answered:
             continue
         names = {urlsplit(url).hostname for url in (*row.member.peer_urls, *row.member.client_urls)}
         host = next((host for host in hosts if {host.address.lower(), host.name.lower()} & names), None)
         if (own := host or next((own for own in hosts if own.name == row.name), None)) and own.lost_file:
-            yield _lost_file(own, row.key)
+            yield _lost_file(own.name, own.lost_file, row.key)
         elif host is not None and not host.has_etcd:
             label = f"member {sanitize(row.member.label)} ({row.member.hex_id})"
             yield warning(
@@ -62,8 +62,8 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
             )
 
 
-def _lost_file(host: HostFacts, row: str = "") -> Finding:
-    name, path = sanitize(host.name), sanitize(host.lost_file, 200)
+def _lost_file(hosts: str, file: str, row: str = "") -> Finding:
+    name, path = sanitize(hosts), sanitize(file, 200)
     manual = (
         f"on {name}, restore {path} from a backup or with your configuration management; "
         "then run `etcdtui start-all PROFILE`"

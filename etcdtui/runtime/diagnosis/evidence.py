@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import posixpath
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from http import HTTPStatus
@@ -16,7 +16,13 @@ from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, State
 from etcdtui.model.evidence import Evidence, NodeEvidence, parse_address
 from etcdtui.model.facts import ClusterFacts, MemberSettings
-from etcdtui.model.findings.causes.incident import client_urls, distinct_rows, is_serving, peer_urls
+from etcdtui.model.findings.causes.incident import (
+    client_urls,
+    distinct_rows,
+    is_serving,
+    peer_urls,
+    without_row,
+)
 from etcdtui.model.findings.logs import LINES
 from etcdtui.model.network import Layer
 from etcdtui.model.starts import Start, read_starts
@@ -50,7 +56,7 @@ def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> E
     members = state.members or max((probe.members for probe in probes), key=len, default=())
     if more := {url: is_peer for url, is_peer in _urls(state, members).items() if url not in urls}:
         run(partial(node.probe, more) for node in nodes)
-    if any(probe.failed is Layer.TCP for probe in probes):
+    if any(probe.failed is Layer.TCP for node in nodes for probe in node.evidence.probes.values()):
         run(node.read_firewall for node in nodes)
     # Threads that are overdue must not change the results any more.
     return {node.row.name: replace(node.evidence) for node in nodes}
@@ -61,11 +67,13 @@ def _attempt(task: Callable[[], None]) -> None:
         task()
 
 
-def _urls(state: ClusterState, members: Iterable[Member]) -> dict[str, bool]:
+def _urls(state: ClusterState, members: Sequence[Member]) -> dict[str, bool]:
     """Return the URLs of the members that may run, and whether each is a peer URL."""
     rows = [row for row in state.rows if not (row.node and row.node.run_state.cannot_answer)]
     clients = [url for row in rows for url in client_urls(row)[:1] if not is_loopback(url)]
-    return dict.fromkeys(clients, False) | {url: True for row in rows for url in peer_urls(row, members)}
+    peers = [url for row in rows for url in peer_urls(row, members)]
+    peers += (url for member in without_row(state, members) for url in member.peer_urls)
+    return dict.fromkeys(clients, False) | dict.fromkeys(peers, True)
 
 
 class _Node:

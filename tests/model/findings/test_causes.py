@@ -103,6 +103,14 @@ def test_wrong_data_directory_is_corrected_instead_of_replacing_the_member():
     assert "set `data-dir=/old`" in results[0].manual and not any(own.remedy for own in results)
 
 
+@pytest.mark.parametrize("earlier", [{}, {"data-dir": "/old"}])
+def test_data_directory_that_has_the_data_is_never_changed(earlier):
+    files = dict.fromkeys(("/old/member/wal/0.wal", "/new/member/wal/0.wal", CONFIG), file(NOW - 60))
+    starts, error = [Start(earlier, NOW - 7200), Start()], "cannot open /new/member/snap/db"
+    case = incident(RunState.FAILED, {"data-dir": "/new"}, starts=starts, files=files, exit_error=error)
+    assert (results := problems(case)) and not any("`data-dir" in own.manual for own in results)
+
+
 def test_side_with_the_data_is_the_reference_even_against_a_quorum():
     case = incident()
     assert [row.name for row in sides(case, lambda row: 1 + (row.name == "n3"))[1]] == ["n3"]

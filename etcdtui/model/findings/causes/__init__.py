@@ -20,6 +20,7 @@ _PROVEN: tuple[_Check, ...] = (
     files.lost_wal,
     odd_one.other_member,
     odd_one.not_added,
+    settings.wrong_initial_cluster,
     settings.forced_new_cluster,
     settings.rejected_setting,
     files.denied_file,
@@ -28,6 +29,7 @@ _PROVEN: tuple[_Check, ...] = (
     settings.wrong_advertised_url,
     settings.wrong_listener,
     odd_one.other_cluster,
+    odd_one.never_formed,
     settings.low_limit,
 )
 """Checks that take precedence over the findings from a log message or a single certificate."""
@@ -50,6 +52,8 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     def accept(*, is_vague: bool) -> None:
         for row in incident.rows:
             finding = None if row.name in explained() else explanation(incident, row)
+            if any(finding in cause.explains for cause in causes):
+                continue
             if finding and (is_vague or finding.check not in ("startup", "settings")):
                 known[row.name] = finding
 
@@ -63,7 +67,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     accept(is_vague=False)
     run(_AFTER_EXIT, (row for row in incident.rows if row not in running))
     accept(is_vague=True)
-    run([files.reached_limit])
+    run([files.reached_limit, network.unreachable_peers], running)
     for layer in (Layer.DNS, Layer.TCP):
         causes += list(network.peer_causes(incident, links, layer, explained()))
     causes += list(network.client_causes(incident, explained()))
@@ -72,5 +76,5 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
         causes += list(network.peer_causes(incident, links, Layer.TLS, explained()))
     if not lacks_quorum(incident, explained()):
         run([lambda _, row: unknown(incident, row, links)])
-    run([network.http_api])
+    run([network.http_api, network.no_http_api])
     return fold(incident, causes, known)

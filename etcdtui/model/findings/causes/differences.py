@@ -15,6 +15,9 @@ from etcdtui.model.findings.causes.incident import Incident, peer_urls
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.settings.values import TYPES, is_per_member, is_same, parse_value
 
+DATA_SETTINGS = ("data-dir", "wal-dir")
+"""Another value is safe only if the data is known to be there, so `differences` leaves them out."""
+
 
 class Difference(NamedTuple):
     name: str
@@ -31,6 +34,12 @@ def differences(incident: Incident, row: EndpointRow) -> dict[str, Difference]:
     good, starts = incident.good_start(row), incident.node(row).starts
     proven = good.settings.keys() - changed.keys() if good and good is not starts[-1] else ()
     odd = {own.name: own for own in from_references(incident, row) if own.name not in proven}
+    if not incident.has_changed(row, *incident.node(row).sources):
+        # Hosts may have different layouts, and every error about a file has its path.
+        odd = {name: own for name, own in odd.items() if not (name.endswith("-file") and own.value)}
+    for name in DATA_SETTINGS:
+        odd.pop(name, None)
+        changed.pop(name, None)
     # The node's own earlier path or URL is more certain than one derived from other members.
     return changed | odd | {name: own for name, own in changed.items() if is_per_member(name)}
 

@@ -10,7 +10,6 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.evidence import FileStatus
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
 from etcdtui.model.findings.causes.unknown import frequent_error
-from etcdtui.model.tls_settings import FILE_KINDS
 
 CHECK = "files"
 _LIMITS = (
@@ -135,8 +134,6 @@ def _grant(incident: Incident, row: EndpointRow, path: str, account: str, needed
             return f"chown {accounts} {quoted} && chmod {model.mode:o} {quoted}"
     if path == incident.node(row).binary:
         return f"chmod a+rx {quoted}"
-    if path in (settings.get(name) for name in FILE_KINDS if name.endswith("ca-file")):
-        return f"chmod a+r {quoted}"
     return f"chown {owner} {quoted} && chmod u+rX {quoted}"
 
 

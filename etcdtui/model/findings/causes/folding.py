@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
+import shlex
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import Role
 from etcdtui.model.findings.base import names, problem
@@ -134,7 +135,7 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
     first, rows = group[0], [row for cause in group for row in cause.rows]
     steps = [*dict.fromkeys(step for cause in group for step in cause.steps)]
     steps += _restart(incident, [row for cause in group if cause.needs_restart for row in cause.rows])
-    others = names(rows[len(first.rows) :])
+    others = names(row for cause in group if cause.message != first.message for row in cause.rows)
     severity = Severity.WARNING if all(cause.is_warning for cause in group) else Severity.CRITICAL
     finding = problem(
         Severity.ADVICE if first.is_advice else severity,
@@ -166,11 +167,23 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[str]:
     commands = [f"{'start' if node.run_state.has_ended else 'restart'} {node.name}" for node in nodes]
     are_names_safe = all(re.fullmatch(r"\w[\w.:@-]*", node.name, re.ASCII) for node in nodes)
     is_new_cluster = len(rows) > 1 and all(map(incident.started_empty, rows))
-    if not are_names_safe:
-        return [f"then restart {names(rows)}"]
-    if is_new_cluster or not quorum_status(incident.state).has_quorum:
-        commands = ["start-all"] if all(n.run_state.has_ended for n in nodes) else ["stop-all", "start-all"]
+    quorum = quorum_status(incident.state)
+    # Members that etcdtui cannot reach may still serve other clients.
+    may_serve = not quorum.has_quorum and all(
+        is_running(row) and row.state is not State.NO_LEADER and _has_joined(incident, row) for row in rows
+    )
+    if not are_names_safe or (may_serve and not is_new_cluster):
+        return [f"then restart etcd on {names(rows)}, one at a time"]
+    if is_new_cluster or not quorum.has_quorum:
+        # The cluster is out of service, so the guard of the quorum cannot pass.
+        stop = f"stop-all --override={shlex.quote(incident.state.name)}"
+        commands = ["start-all"] if all(node.run_state.has_ended for node in nodes) else [stop, "start-all"]
     return ["then run " + " and ".join(f"`etcdtui {command} PROFILE`" for command in commands)]
+
+
+def _has_joined(incident: Incident, row: EndpointRow) -> bool:
+    """True if that is unknown."""
+    return all(start.ready_at is not None for start in incident.node(row).starts[-1:])
 
 
 def without_conflicts(findings: Sequence[Finding]) -> tuple[Finding, ...]:

@@ -69,6 +69,12 @@ def peer_urls(row: EndpointRow, members: Iterable[Member]) -> list[str]:
     return list(filter(parse_address, source.peer_urls if source else ()))
 
 
+def without_row(state: ClusterState, members: Sequence[Member]) -> list[Member]:
+    """Return the members that only a peer port has listed, as with ``--this-host`` during an outage."""
+    known = {url for row in state.rows for url in peer_urls(row, members)}
+    return [] if state.members_known else [own for own in members if known.isdisjoint(own.peer_urls)]
+
+
 def client_urls(row: EndpointRow) -> list[str]:
     source = row.member or row.node
     return list(filter(parse_address, source.client_urls if source else ()))
@@ -141,6 +147,10 @@ class Incident:
         if start is None or not start.ready_at or not files:
             return None
         return any(file.changed > start.ready_at for file in files)
+
+    def has_wal(self, row: EndpointRow, data_dir: str, wal_dir: str) -> bool:
+        directory = wal_dir or f"{data_dir.rstrip('/')}/member/wal"
+        return any(file for path, file in self.node(row).files.items() if path.startswith(f"{directory}/"))
 
     def started_empty(self, row: EndpointRow) -> bool:
         """Return whether etcd has started without data since an earlier good start."""

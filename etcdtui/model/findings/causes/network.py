@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
+from http import HTTPStatus
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.evidence import parse_address
-from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, without_row
 from etcdtui.model.findings.causes.links import are_connected, client_links, own_link
+from etcdtui.model.findings.causes.unknown import frequent_error
+from etcdtui.model.health import Remedy
 from etcdtui.model.network import Layer, Link
 
 CHECK = "network"
+_BLOCKED = "etcd runs, so a firewall, a NetworkPolicy or a route blocks it. A restart does not help."
 _OPEN_CONNECTIONS = "Open connections still work, so this becomes an outage at the next restart."
 
 
@@ -55,6 +59,21 @@ def client_causes(incident: Incident, explained: Collection[str]) -> Iterator[Ca
             yield replace(cause, rows=(), reason=reason, is_advice=True)
 
 
+def unreachable_peers(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a member that waits for peers whose nodes etcdtui does not know."""
+    probes, texts, words = incident.node(row).probes, [], set[str]()
+    for member in without_row(incident.state, incident.members):
+        for url in member.peer_urls[:1]:
+            if (probe := probes.get(url)) and probe.failed and (address := parse_address(url)):
+                texts.append(f"{member.label} at {address} ({probe.failed}: {probe.error})")
+                words |= {address.host, str(address.port)}
+    if not texts or incident.serves(row):
+        return None
+    reason = _firewall(incident, (), words) or "Those members are down, or the path to them is broken."
+    step = "start those members, or open the path to their peer ports; --ssh with all hosts shows which"
+    return Cause(CHECK, "", (row,), f"{row.name} runs, but cannot reach {_join(texts)}", reason, (step,))
+
+
 def shapes(links: Sequence[Link], layer: Layer) -> Iterator[tuple[str, list[Link], Collection[str]]]:
     """Group the links that fail at a layer. Yields a description, the links and the affected members."""
     left = [link for link in links if link.failed is layer]
@@ -96,15 +115,19 @@ def _cause(
     elif layer is Layer.TCP:
         text = f"TCP to the {side} port {ports} fails ({error})"
         words = {word for _, address in sources for word in (str(address.port), address.host)}
-        reason = _firewall(incident, blamed, words)
+        reason = _firewall(incident, blamed, words) or _BLOCKED
         steps = [
             f"allow TCP from {names if side == 'peer' else 'its clients'} to {address}"
             for (_, address), names in sources.items()
         ]
     else:
         text = f"TCP to the {side} port {ports} works, but the {layer} check fails ({error})"
-        reason = "The TLS settings differ, or a proxy or a wrong MTU on the path breaks the connection."
-        steps = [f"compare the peer TLS settings and the network interfaces of {_join(sorted(blamed))}"]
+        if logged := frequent_error(incident, rows[min(blamed)]):
+            text += f"; {min(blamed)} logs {logged}"
+        reason = (
+            "The TLS settings differ, or a peer certificate lacks the address that its node connects from."
+        )
+        steps = [f"compare the peer TLS settings, certificates and addresses of {_join(sorted(blamed))}"]
     affected = tuple(row for name, row in rows.items() if name in blamed and is_running(row))
     is_latent = all(map(incident.serves, affected)) and not any(
         are_connected(incident, rows[link.source], rows[link.target]) is False
@@ -130,7 +153,7 @@ def _firewall(incident: Incident, blamed: Collection[str], words: Collection[str
             if any(mentions(rule, word) for word in words):
                 rules.setdefault(rule, []).append(name)
     if not rules:
-        return "etcd runs, so a firewall, a NetworkPolicy or a route blocks it. A restart does not help."
+        return ""
     rule, names = next(iter(rules.items()))
     return f"The firewall of {_join(names)} has the rule `{rule[:160]}`. A restart does not help."
 
@@ -159,3 +182,25 @@ def http_api(incident: Incident, row: EndpointRow) -> Cause | None:
     )
     text = f"{row.name} serves gRPC, but its HTTP API fails: {link.detail}"
     return Cause("HTTP API", "", (), text, steps=(step,), is_warning=True)
+
+
+def no_http_api(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a disabled HTTP API, unless the operator has disabled it everywhere."""
+    name, settings = "enable-grpc-gateway", incident.settings(row)
+    codes = {own.name: answer[0] for own in incident.rows if (answer := incident.node(own).http_api)}
+    is_odd = set(codes.values()) != {HTTPStatus.NOT_FOUND}
+    is_default = settings.is_complete and not settings.values.keys() & {name, "listen-client-http-urls"}
+    if codes.get(row.name) != HTTPStatus.NOT_FOUND or not (is_odd or is_default):
+        return None
+    members = _join(own for own, code in codes.items() if code == HTTPStatus.NOT_FOUND)
+    return Cause(
+        "HTTP API",
+        name,
+        (),
+        f"the HTTP API of {members} returns 404: {name} is off",
+        "Patroni and APISIX need it. With a configuration file, older etcd versions disable it by default.",
+        (f"set {name}=true, and restart the members one at a time",),
+        remedies=(Remedy("settings-set", options=(("settings", f"{name}=true"),)),) * is_odd,
+        is_warning=True,
+        is_advice=not is_odd,
+    )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Hashable, Iterator, Sequence
 
 from etcdtui.model.cluster import EndpointRow
@@ -17,7 +18,7 @@ from etcdtui.model.text import duration
 
 _UNTRUSTED = "is issued by"
 _CAS = (Role.PEER_CA, Role.SERVER_CA)
-_JOIN_ERRORS = ("member count is unequal", "unmatched member while checking", "cluster ID mismatch")
+JOIN_ERROR = "member count is unequal|unmatched member while checking PeerURLs"
 Rows = Sequence[EndpointRow]
 
 
@@ -130,9 +131,29 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         row.name,
         (row,),
         f"{row.name}: it belongs to another cluster (cluster ID mismatch: {ids})",
-        "It was started with another data directory, or with an empty one and initial-cluster-state new.",
+        "It has other data, or was bootstrapped with another initial-cluster or initial-cluster-token.",
         (replace_manually(row) if has_quorum else keep,),
         remedies=(Remedy("replace-member", row.key),) * has_quorum,
+        explains=tuple(incident.problems("cluster ID")),
+    )
+
+
+def never_formed(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report members with different cluster IDs if no side is clearly right."""
+    ids = {other.name: own for other in incident.rows if (own := cluster_id(incident, other))}
+    reference, _ = sides(incident, lambda other: ids.get(other.name))
+    if len(set(ids.values())) < 2 or row.name not in ids or reference or incident.state.answers:
+        return None
+    return Cause(
+        "cluster ID",
+        "",
+        (row,),
+        "the members have different cluster IDs: " + ", ".join(f"{ids[name]} ({name})" for name in ids),
+        "At their first start, they had different values of initial-cluster or initial-cluster-token.",
+        (
+            "if the cluster has never stored data, give all members the same values, move their data "
+            "directories away and start them. Otherwise run recover-quorum from the member with the data",
+        ),
         explains=tuple(incident.problems("cluster ID")),
     )
 
@@ -168,7 +189,7 @@ def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
 def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a node that tries to join a cluster whose member list does not have it."""
     error, urls = incident.exit_error(row), peer_urls(row, ())
-    symptom = next((text for text in _JOIN_ERRORS if text in error), "")
+    symptom = re.search(JOIN_ERROR, error)
     if incident.is_member(row) or not symptom or not urls or row.node is None:
         return None
     if waiting := [other.member for other in incident.rows if other.member and not other.member.started]:
@@ -179,7 +200,7 @@ def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
         "startup",
         row.name,
         (row,),
-        f"{row.name} was never added: it is not in the member list, so it cannot join ({symptom})",
+        f"{row.name} was never added: it is not in the member list, so it cannot join ({symptom[0]})",
         "A node can join only after `member add`.",
         (replace_manually(row),),
         remedies=(Remedy("replace-member", row.key),),

@@ -7,11 +7,18 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from etcdtui.model.advertised import is_loopback
-from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.evidence import parse_address
-from etcdtui.model.findings.causes.differences import Difference, differences, peer_ip
+from etcdtui.model.findings.causes.differences import (
+    DATA_SETTINGS,
+    Difference,
+    differences,
+    peer_ip,
+    since_good_start,
+)
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, peer_urls
 from etcdtui.model.findings.causes.links import covers, own_link
+from etcdtui.model.findings.causes.odd_one import JOIN_ERROR
 from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
@@ -29,25 +36,22 @@ _SECURITY = re.compile(r".*(allowed-.*|crl-file|cert-auth|auto-tls)|tls-.*|ciphe
 
 def moved_data(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a member that looks for its data in the wrong place. Replacing it would discard the data."""
-    good, files = incident.good_start(row), incident.node(row).files
+    good = incident.good_start(row)
     is_empty = incident.started_empty(row)
     others_have_data = not all(map(incident.started_empty, incident.references(row)))
     if good is None or not incident.is_member(row):
         return None
     if incident.serves(row) and (others_have_data or not is_empty):
         return None
-    old = good.settings.get("wal-dir") or f"{good.settings.get('data-dir', '').rstrip('/')}/member/wal"
-    has_old_wal = any(file for path, file in files.items() if path.startswith(f"{old}/"))
-    moved = [own for own in differences(incident, row).values() if own.name in ("data-dir", "wal-dir")]
-    settings = incident.settings(row)
-    new = settings.get("wal-dir") or f"{settings.get('data-dir').rstrip('/')}/member/wal"
-    has_new_wal = any(file for path, file in files.items() if path.startswith(f"{new}/"))
-    if not moved or not has_old_wal or (has_new_wal and not is_empty):
+    old = [good.settings.get(name, "") for name in DATA_SETTINGS]
+    moved = [own for own in since_good_start(incident, row) if own.name in DATA_SETTINGS]
+    was_copied = incident.has_wal(row, *map(incident.settings(row).get, DATA_SETTINGS)) and not is_empty
+    if not moved or was_copied or not incident.has_wal(row, *old):
         return None
     cause = _cause(incident, row, moved, "does not use its data")
     return replace(
         cause,
-        reason=f"Its WAL is still in {old}. Do not replace the member or restore a snapshot.",
+        reason=f"Its WAL is still in {old[1] or old[0]}. Do not replace the member or restore a snapshot.",
         explains=(*cause.explains, *incident.problems("data loss", "restored data", "cluster ID", "data")),
     )
 
@@ -73,7 +77,9 @@ def wrong_listener(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report listen URLs that do not cover the advertised URLs, if those do not work."""
     settings, node = incident.settings(row), incident.node(row)
     listed, unusual = peer_urls(row, incident.members), differences(incident, row)
-    if not settings.is_complete or moved_peer_urls(settings, listed):
+    # A member that has moved on purpose needs a new entry in the member list, which needs a quorum.
+    can_move = incident.state.leader_id is not None or bool(settings.moved)
+    if not settings.is_complete or (can_move and moved_peer_urls(settings, listed)):
         return None
     for side, urls in (("peer", listed), ("client", split_urls(settings.get("advertise-client-urls")))):
         name, wanted = f"listen-{side}-urls", list(filter(None, map(parse_address, urls)))
@@ -89,7 +95,7 @@ def wrong_listener(incident: Incident, row: EndpointRow) -> Cause | None:
             continue
         address, host = wanted[0], peer_ip(incident, row) or "0.0.0.0"  # noqa: S104
         expected = address.url if is_loopback(address.url) else address._replace(host=host).url
-        derived = Difference(name, settings.get(name) or None, expected, f"its {side} URL is {address.url}")
+        derived = Difference(name, settings.get(name) or None, expected, f"needs {expected}")
         own = unusual.get(name) or unusual.get(f"advertise-{side}-urls") or derived
         return _cause(incident, row, [own], f"does not listen at its {side} URL {address.url}")
     return None
@@ -112,6 +118,21 @@ def wrong_advertised_url(incident: Incident, row: EndpointRow) -> Cause | None:
     ):
         return _cause(incident, row, [own], "advertises a client URL that does not lead to it")
     return None
+
+
+def wrong_initial_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a member that was added, and whose initial-cluster differs from the member list."""
+    settings, symptom = incident.settings(row), re.search(JOIN_ERROR, incident.exit_error(row))
+    if row.member is None or row.member.started or not symptom or not settings.get("name"):
+        return None
+    if set(split_urls(settings.get("initial-advertise-peer-urls"))) != set(row.member.peer_urls):
+        return None
+    names = {own: settings.get("name") if own == row.member else own.label for own in incident.members}
+    entries = sorted(f"{name}={url}" for member, name in names.items() for url in member.peer_urls)
+    if entries == sorted(split_urls(value := settings.get("initial-cluster"))):
+        return None
+    own = Difference("initial-cluster", value or None, ",".join(entries), "that is not the member list")
+    return _cause(incident, row, [own], "cannot join", symptom[0])
 
 
 def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -156,6 +177,8 @@ def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the unusual settings of a member whose failure nothing else explains."""
     error = frequent_error(incident, row) if is_running(row) else incident.exit_error(row)
     has_changed = _is_edited(incident, row)
+    if row.state is State.NOT_PERMITTED:
+        return None
     if incident.serves(row) or has_changed is False or not (error or is_running(row)):
         return None
     suspects = [

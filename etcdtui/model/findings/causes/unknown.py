@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.links import own_link
+from etcdtui.model.findings.metrics import peers_see
 from etcdtui.model.log_line import read_line
 from etcdtui.model.network import Layer, Link
 from etcdtui.model.text import plural
@@ -36,6 +37,11 @@ def unknown(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Caus
     """Report a member that runs without serving, or that has exited with an error."""
     node, own = incident.node(row), own_link(incident, row)
     if incident.serves(row) or row.state is State.NOT_PERMITTED or not incident.is_member(row):
+        return None
+    if own.failed is Layer.GRPC and (
+        row.reading.hint or (row.node is None and peers_see(incident.state, row))
+    ):
+        # The check "members" has advice for the connection from here.
         return None
     if node.peer_port_answers:
         text = f"{row.name} runs: its peer port answers, but its client URL does not ({row.reading.reason})"
@@ -66,5 +72,5 @@ def unknown(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Caus
     error = frequent_error(incident, row)
     logged = f"; the most frequent error in its log is {error}" if error else ""
     text = f"{row.name} runs, but fails at the layer {first.failed}: {first.detail}{logged}"
-    step = f"read the log of {row.name} before you restart or replace it"
+    step = f"on {row.name}, read etcd's log before you restart or replace anything"
     return Cause(CHECK, str(first.failed), (row,), text, reason, (step,), is_warning=True)
