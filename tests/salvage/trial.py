@@ -1,7 +1,7 @@
 """Salvages damaged copies of aged stores. Real etcd restores and serves each result.
 
-``python -m tests.salvage.trial --stores DIR`` prints the table in docs/salvage.md. It fails if a "complete"
-is wrong, if a result is worse than the database alone, if etcd cannot serve it, or if salvage crashes.
+``python -m tests.salvage.trial --stores DIR`` prints the table in docs/measurements.md. It fails if a
+"complete" is wrong, a result is worse than the database alone, etcd cannot serve it, or salvage crashes.
 ``--case NUMBER`` repeats one case on the same stores, and leaves its files in DIR.
 """
 
