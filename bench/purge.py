@@ -1,6 +1,6 @@
 """The duration of a purge without other writers. Every measurement gets a new member that syncs to disk.
 
-Both sides save the keys durably, and then delete those that have not changed. The peer reads all keys with
+Both sides save the keys durably, and then delete the unchanged keys. The peer reads all keys with
 one request, shows no review and does not pause.
 """
 
