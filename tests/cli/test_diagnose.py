@@ -37,6 +37,13 @@ def test_healthy_cluster_under_load_has_no_findings(cli: Cli, tmp_path: Path) ->
     assert (done.returncode, done.stdout) == (0, "nothing is wrong: 3 endpoints checked\n")
 
 
+@pytest.mark.slow
+def test_network_matrix_shows_the_stopped_member(demo: Cli) -> None:
+    assert demo("stop", "n3", "demo", "--yes").returncode == 0
+    lines = demo("diagnose", "demo", "--network", "--watch", "0.6s").stdout.splitlines()
+    assert [line.split() for line in lines[-3:]] == [[f"n{n}", "ok", "ok", "process"] for n in (1, 2, 3)]
+
+
 def test_certificates_that_expire_soon_are_reported(cli: Cli, tmp_path: Path) -> None:
     pki = make_pki(tmp_path / "pki", days=3)
     with running(tmp_path / "c", tls=pki) as cluster:

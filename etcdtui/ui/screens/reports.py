@@ -135,7 +135,7 @@ def _took(seconds: float | None) -> str:
 
 
 def report_lines(report: HealthReport, remedies: Mapping[str, str], *, details: bool = False) -> list[Line]:
-    """Render a health report: the endpoints, the matrix of the members, then the findings by severity.
+    """Render a health report: the endpoints, the findings by severity, then the matrix of the members.
 
     Args:
         remedies: title and key of each available action, by action ID.
@@ -161,10 +161,11 @@ def report_lines(report: HealthReport, remedies: Mapping[str, str], *, details: 
             )
         )
     lines.append(())
+    lines += finding_lines(report.findings, remedies, details=details, fold=not details)
     if len(report.links) > 1:
-        lines += (tuple(Span(text, _tone(link)) for text, link in row) for row in matrix(report.links))
-        lines += (*((Span(note, "dim"),) for note in unchecked_notes(report.links)), ())
-    return [*lines, *finding_lines(report.findings, remedies, details=details, fold=not details)]
+        lines += ((), *(tuple(Span(text, _tone(link)) for text, link in row) for row in matrix(report.links)))
+        lines += ((Span(note, "dim"),) for note in unchecked_notes(report.links))
+    return lines
 
 
 def _tone(link: Link | None) -> str:

@@ -28,7 +28,8 @@ def peer_causes(
         link
         for link in links
         if link.source != link.target and link.target in running
-        if link.source not in explained and link.target not in explained
+        if link.target not in explained
+        if link.source not in explained or (layer is Layer.TCP and link.source not in running)
         if link.is_checked or link.url in incident.evidence[link.source].probes
     ]
     for where, group, blamed in shapes(usable, layer):
