@@ -9,7 +9,6 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import Member
 from etcdtui.model.network import Layer
-from etcdtui.model.starts import Start
 
 _URL = re.compile(r"(https?)://(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\]):(\d{1,5})/?", re.ASCII)
 
@@ -44,6 +43,18 @@ class Probe(NamedTuple):
     """The addresses to which the host name resolves on the node."""
     cluster_id: str = ""
     members: tuple[Member, ...] = ()
+
+
+@dataclass(slots=True)
+class Start:
+    """One start of etcd, according to its log."""
+
+    settings: dict[str, str] = field(default_factory=dict)
+    """The logged settings by flag name, including defaults. Untrusted text."""
+    ready_at: float | None = None
+    """None if it never served clients, and 0 if the log has no timestamps."""
+    had_data: bool = True
+    member_id: str = ""
 
 
 class FileStatus(NamedTuple):

@@ -12,11 +12,11 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import NodeError
+from etcdtui.etcd.starts import RELEVANT_LINES, read_starts
 from etcdtui.model.evidence import Address, NodeEvidence, parse_address
 from etcdtui.model.network import Layer
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
-from etcdtui.model.starts import RELEVANT_LINES, read_starts
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.inspection.node import parse_node, read_node
 from etcdtui.providers.inspection.peers import parse_probe, probe_urls

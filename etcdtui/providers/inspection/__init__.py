@@ -24,7 +24,7 @@ class NodeAccess:
     binary: str = ""
     sources: tuple[str, ...] = ()
     is_pod: bool = False
-    """The files of a pod are as old as the pod, so they do not show what has changed."""
+    """The files of a pod are as old as the pod, so their times prove no change."""
     is_contained: bool = False
     """Whether etcd runs in a container, and the commands run outside of it."""
 

@@ -9,9 +9,9 @@ import struct
 import time
 from collections.abc import Iterable
 
+from etcdtui.etcd.starts import parse_time
 from etcdtui.model.advertised import parse_ip
 from etcdtui.model.evidence import Address, FileStatus, NodeEvidence
-from etcdtui.model.starts import parse_time
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
 
 _SCRIPT = r"""

@@ -12,9 +12,10 @@ from http import HTTPStatus
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.errors import EXIT_LOG_LINES, last_run
+from etcdtui.etcd.starts import read_starts
 from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, State
-from etcdtui.model.evidence import Evidence, NodeEvidence, parse_address
+from etcdtui.model.evidence import Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.facts import ClusterFacts, MemberSettings
 from etcdtui.model.findings.causes.incident import (
     client_urls,
@@ -25,7 +26,6 @@ from etcdtui.model.findings.causes.incident import (
 )
 from etcdtui.model.findings.logs import LINES
 from etcdtui.model.network import Layer
-from etcdtui.model.starts import Start, read_starts
 from etcdtui.providers.inspection import TIMEOUT, CanInspect, NodeAccess
 from etcdtui.providers.inspection.node import read_firewall, read_node
 from etcdtui.providers.inspection.peers import PROBE_TIMEOUT, probe_urls

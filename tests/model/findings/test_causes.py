@@ -5,7 +5,7 @@ from itertools import permutations
 import pytest
 
 from etcdtui.model.cluster import RunState
-from etcdtui.model.evidence import FileStatus, NodeEvidence, Probe
+from etcdtui.model.evidence import FileStatus, NodeEvidence, Probe, Start
 from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import critical, warning
@@ -21,7 +21,6 @@ from etcdtui.model.health import Remedy
 from etcdtui.model.network import Layer, Link, matrix
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
-from etcdtui.model.starts import Start
 from tests.model.build import down, member, node, snapshot, up
 
 NOW, CONFIG, NAMES = 1e9, "/etc/etcd.env", ("n1", "n2", "n3")
@@ -84,7 +83,7 @@ def test_unusual_setting_is_blamed_only_if_its_file_is_newer_than_the_last_good_
     first = problems(case)[0]
     if edited > NOW - 7200:
         assert first.manual == f"on n3, remove `pre-vote` from {CONFIG}; then run `etcdtui start n3 PROFILE`"
-        assert first.changes == (f"n3: {CONFIG} at 01:45:40 UTC (last good start: 2001-09-08 23:46 UTC)",)
+        assert first.changes == (f"n3: {CONFIG} at 01:45:40 UTC (last good start: 23:46:40 UTC, 2h00m ago)",)
     else:
         assert "pre-vote" not in first.message and not first.changes
 

@@ -1,12 +1,13 @@
-"""Lists what has changed on a node since its last good start."""
+"""Lists the changes on a node since its last good start."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import UTC, datetime
 
 from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.facts import DAY
 from etcdtui.model.findings.causes.incident import Incident
+from etcdtui.model.text import duration
 from etcdtui.model.tls_settings import FILE_KINDS
 
 
@@ -27,5 +28,6 @@ def changes(incident: Incident, row: EndpointRow) -> Iterator[str]:
 
 
 def _format(time: float, incident: Incident) -> str:
-    moment, now = (datetime.fromtimestamp(own, UTC) for own in (time, incident.state.wall_time))
-    return f"{moment:%H:%M:%S} UTC" if moment.date() == now.date() else f"{moment:%Y-%m-%d %H:%M} UTC"
+    (day, second), now = divmod(int(time), int(DAY)), incident.state.wall_time
+    clock = f"{second // 3600:02}:{second // 60 % 60:02}:{second % 60:02} UTC"
+    return clock if day >= now // DAY else f"{clock}, {duration(now - time)} ago"

@@ -1,4 +1,4 @@
-"""Compares the settings of a node with those of its last good start and of the members that serve."""
+"""Compares the settings of a node with its last good start and with the members that serve."""
 
 from __future__ import annotations
 
@@ -89,7 +89,7 @@ def _value(incident: Incident, row: EndpointRow, name: str) -> str | None:
 
 
 def _translated(incident: Incident, value: str | None, source: EndpointRow, row: EndpointRow) -> str | None:
-    """Replace the name and the addresses of one member with those of another."""
+    """Replace the source's name and addresses in a value with the row's."""
     pairs = zip(_identity(incident, source), _identity(incident, row), strict=True)
     words = {old: new for old, new in pairs if old and new}
     pattern = "|".join(map(re.escape, sorted(words, key=len, reverse=True)))

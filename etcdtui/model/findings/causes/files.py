@@ -138,7 +138,7 @@ def _grant(incident: Incident, row: EndpointRow, path: str, account: str, needed
 
 
 def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
-    """Report members that have all started as new ones, although nobody has reinstalled them."""
+    """Report members that have all started without data, although their configuration is unchanged."""
     node, members = incident.node(row), list(filter(incident.is_member, incident.rows))
     if not all(map(incident.started_empty, members)) or incident.has_changed(row, *node.sources) is not False:
         return None

@@ -9,12 +9,11 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState
-from etcdtui.model.evidence import Evidence, NodeEvidence, parse_address
+from etcdtui.model.evidence import Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.facts import ClusterFacts, MemberSettings
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.starts import Start
 
-RECENT_START = 3600.0
+PROBATION_PERIOD = 3600.0
 """Seconds during which a start is not yet taken as good: a member can start and still be unusable."""
 
 
@@ -137,7 +136,7 @@ class Incident:
         starts = self.node(row).starts
         good = [start for start in starts if start.ready_at is not None]
         is_current = len(good) > 1 and good[-1] is starts[-1] and (is_running(row) or self.exit_error(row))
-        if is_current and self.state.wall_time - (good[-1].ready_at or 0) < RECENT_START:
+        if is_current and self.state.wall_time - (good[-1].ready_at or 0) < PROBATION_PERIOD:
             good.pop()
         return good[-1] if good else None
 

@@ -28,7 +28,7 @@ def peer_links(incident: Incident) -> tuple[Link, ...]:
 
 
 def matrix_summary(links: Sequence[Link]) -> Finding:
-    """Say how complete the matrix is. Its failures have their own findings."""
+    """Count the checked paths. Failing paths have their own findings."""
     check, checked = "network matrix", sum(link.is_checked for link in links)
     if not links:
         return not_checked(check, "the members are unknown")
@@ -88,7 +88,7 @@ def covers(listener: Address, address: Address, own: Iterable[str]) -> bool:
 
 
 def are_connected(incident: Incident, source: EndpointRow, target: EndpointRow) -> bool | None:
-    """Return what etcd's metrics say about a link; None if they do not tell."""
+    """Return whether etcd's metrics show the link as connected; None if unknown."""
     state, ends = incident.state, (source, target)
     own, other = (state.measures.get(row.endpoint) if row.reading.answered else None for row in ends)
     if own is None or own.active_peers is None:

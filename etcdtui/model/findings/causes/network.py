@@ -70,7 +70,7 @@ def unreachable_peers(incident: Incident, row: EndpointRow) -> Cause | None:
                 words |= {address.host, str(address.port)}
     if not texts or incident.serves(row):
         return None
-    reason = _firewall(incident, (), words) or "Those members are down, or the path to them is broken."
+    reason = _firewall(incident, (), words) or "The other members are down, or the path to them is broken."
     step = "start those members, or open the path to their peer ports; --ssh with all hosts shows which"
     return Cause(CHECK, "", (row,), f"{row.name} runs, but cannot reach {_join(texts)}", reason, (step,))
 

@@ -6,8 +6,8 @@ import posixpath
 from collections.abc import Sequence
 from functools import partial
 
+from etcdtui.etcd.starts import RELEVANT_LINES
 from etcdtui.model.settings.arguments import parse_flags
-from etcdtui.model.starts import RELEVANT_LINES
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost

@@ -5,9 +5,9 @@ from __future__ import annotations
 import contextlib
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass, field
 from datetime import datetime
 
+from etcdtui.model.evidence import Start
 from etcdtui.model.untrusted import read_json
 
 _BEGIN = r'"msg":"Running: "|etcd Version: '
@@ -28,16 +28,6 @@ _COMPARABLE = re.compile(
 )
 _TLS_FIELDS = {"cert": "cert-file", "key": "key-file", "trusted-ca": "trusted-ca-file"}
 _TIME = re.compile(r"(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d)(\.\d+)?(Z| ?[+-]\d\d:?\d\d)?")
-
-
-@dataclass(slots=True)
-class Start:
-    settings: dict[str, str] = field(default_factory=dict)
-    """The logged settings by flag name, including defaults. Untrusted text."""
-    ready_at: float | None = None
-    """None if it never served clients, and 0 if the log has no timestamps."""
-    had_data: bool = True
-    member_id: str = ""
 
 
 def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
