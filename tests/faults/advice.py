@@ -46,16 +46,17 @@ def _copy(world, _, path, source, destination, node):
 
 
 def _allow(world, _, sources, host, port):
-    """Put an accept rule for exactly these connections at the top of each chain."""
+    addresses = ", ".join(ADDRESS[name] for name in sources.split(", ") if name in ADDRESS)
+    _accept(world, f"ip daddr {host} tcp dport {port} {addresses and f'ip saddr {{ {addresses} }}'}")
+
+
+def _accept(world, match):
+    """Put a rule at the top of each chain. The rules that block packets stay."""
     for node in world.nodes:
-        chains = re.findall(
-            r"table (\w+ \w+) {(.*?)^}", world.sh(node, "nft list chains").stdout, re.S | re.M
-        )
-        addresses = ", ".join(ADDRESS[name] for name in sources.split(", ") if name in ADDRESS)
-        rule = f"ip daddr {host} tcp dport {port} {addresses and f'ip saddr {{ {addresses} }}'} accept"
-        for table, body in chains:
+        listing = world.sh(node, "nft list chains").stdout
+        for table, body in re.findall(r"table (\w+ \w+) {(.*?)^}", listing, re.S | re.M):
             for chain in re.findall(r"chain (\w+)", body):
-                world.sh(node, f"nft 'insert rule {table} {chain} {rule}'", check=True)
+                world.sh(node, f"nft 'insert rule {table} {chain} {match} accept'", check=True)
 
 
 def _resolve(world, node, name, address):
@@ -86,6 +87,7 @@ STEPS = (
     (r"run `([^`]*)`", World.sh),
     (r"copy (\S+) from (n\d) to (\S+) on (n\d)", _copy),
     (r"allow TCP from (.*) to (\S+):(\d+)", _allow),
+    (r"allow the replies from port (\d+) too", lambda w, _, port: _accept(w, f"tcp sport {port}")),
     (r"make (\S+) resolve to (\S+)", _resolve),
     (r"raise etcd's limit of ([\w ]+) \(.*\)", lambda w, n, name: w.set_limit(n, _LIMITS[name], None)),
     (rf"restore {CONFIG} from a backup.*", _restore_configuration),

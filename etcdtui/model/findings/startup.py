@@ -64,7 +64,7 @@ FAILURES = (
     Failure(r"too many open files", "open files", "it reached its limit of open files",
             "stop the client that leaks connections or raise LimitNOFILE, then start the member"),
     Failure(r"has already been bootstrapped|failed to purge|/member/\S*: no such file or directory",
-            "lost data", "its WAL or other data files are gone", _REPLACE),
+            "lost data", "its WAL or its whole data directory is gone", _REPLACE),
     Failure(r"crc mismatch|max entry size limit exceeded|wal: (file|snapshot) not found|wal: slice bounds|"
             r"(failed to read(?! \w+ on stream)|cannot read|read wal error).*(WAL|unexpected EOF)|walpb:|"
             r"tocommit\(\d+\) is out of range|state\.commit \d+ is out of range",

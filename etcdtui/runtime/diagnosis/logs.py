@@ -18,7 +18,7 @@ _TIMESTAMP = re.compile(r'(?:"ts":"|^)(\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-]\d\d:?
 _READY = "ready to serve client requests"
 _SHUTDOWN = re.compile(r"received (\w+ )?signal[;,] shutting down")
 _EXEC_ERROR = re.compile(
-    r"Permission denied|Exec format error|No such file|limit exceeded|pthread_create|loading shared libraries"
+    r"Permission denied|Exec format error|No such file|limit exceeded|loading shared libraries"
     r"|^unexpected error|^error |^Error|open sink"
 )
 
@@ -57,6 +57,8 @@ def exit_error(run: Sequence[str]) -> str:
     rest = run[max(ends, default=0) :]
     # A shell, systemd or etcd's flag parser can fail before etcd logs its start.
     early = [line for line in rest[-10:] if _EXEC_ERROR.search(line) and not read_line(line).level]
+    # A build with cgo aborts, and prints its stacks and registers after the reason.
+    early += (line for line in rest if line.startswith("runtime/cgo: "))
     flags = [line for line in rest[-400:] if "to verify flags" in line or "error verifying flags" in line]
     return exit_reason(rest, fatal_only=True) or exit_reason(flags) or "".join(early[-1:])
 

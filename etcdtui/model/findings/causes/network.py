@@ -121,6 +121,9 @@ def _cause(
             f"allow TCP from {names if side == 'peer' else 'its clients'} to {address}"
             for (_, address), names in sources.items()
         ]
+        rules = (rule for node in incident.evidence.values() for rule in node.firewall)
+        if any(mentions(rule, f"sport {ports}") for rule in rules):
+            steps.append(f"allow the replies from port {ports} too")
     else:
         text = f"TCP to the {side} port {ports} works, but the {layer} check fails ({error})"
         if logged := frequent_error(incident, rows[min(blamed)]):
