@@ -28,6 +28,8 @@ SIGNALS = {
 }
 _REPEAT_INTERVAL = 0.5
 """Interval in seconds at which the deadline signal is repeated."""
+_RETRY_DELAY = 0.1
+"""Seconds after which a signal is sent again if Python has dropped its exception."""
 Handler = Callable[[int, FrameType | None], None]
 
 
@@ -60,6 +62,39 @@ def handling(handler: Handler) -> Iterator[None]:
     finally:
         for number, old in before.items():
             signal.signal(number, old)
+
+
+@contextlib.contextmanager
+def stopping_at_once() -> Iterator[None]:
+    """Raise Stopped from this context on a signal, whichever code the signal interrupts."""
+    before, retries = sys.unraisablehook, list[threading.Timer]()
+
+    def retry(dropped: sys.UnraisableHookArgs) -> None:
+        # Python prints and drops an exception in a finalizer, and every import runs one.
+        if isinstance(dropped.exc_value, Stopped):
+            arguments = (threading.get_ident(), dropped.exc_value.number)
+            retries.append(threading.Timer(_RETRY_DELAY, signal.pthread_kill, arguments))
+            # On a busy machine, the signal can arrive before this hook has returned.
+            try:
+                retries[-1].start()
+            except Stopped:
+                retry(dropped)
+        else:
+            before(dropped)
+
+    with handling(stop_at_once):
+        try:
+            sys.unraisablehook = retry
+            yield
+        except RuntimeError as error:
+            # Python 3.11 wraps an exception in `__set_name__`, which dataclasses and enums use.
+            if isinstance(error.__cause__, Stopped):
+                raise error.__cause__ from None
+            raise
+        finally:
+            sys.unraisablehook = before
+            for timer in retries:
+                timer.cancel()
 
 
 @contextlib.contextmanager
@@ -98,9 +133,9 @@ def deadline(seconds: float | None) -> Iterator[None]:
     if not seconds:
         yield
         return
-    # Repeat the signal, because Python ignores exceptions in some places, such as garbage collection.
-    signal.setitimer(signal.ITIMER_REAL, seconds, _REPEAT_INTERVAL)
     try:
+        # Repeat the signal, because a library may swallow the exception.
+        signal.setitimer(signal.ITIMER_REAL, seconds, _REPEAT_INTERVAL)
         yield
     finally:
         signal.setitimer(signal.ITIMER_REAL, 0)

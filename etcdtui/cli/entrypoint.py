@@ -153,8 +153,7 @@ def _run(argv: Sequence[str]) -> int:
     run: Callable[[argparse.Namespace], int] = getattr(import_module(f"etcdtui.cli.{module}"), name)
     if args.command in ("launch", "demo", "browse"):
         return run(args)
-    handled = command_signals.handling(command_signals.stop_at_once)
-    with handled, command_signals.deadline(getattr(args, "deadline", None)):
+    with command_signals.stopping_at_once(), command_signals.deadline(getattr(args, "deadline", None)):
         return run(args)
 
 

@@ -82,7 +82,7 @@ class Cli:
             env=self.environ(**env),
             check=False,
         )
-        assert "Traceback" not in done.stderr + done.stdout
+        assert "Traceback" not in done.stderr + done.stdout, done.stderr
         return done
 
     def here(self, *args: str, **env: str) -> subprocess.CompletedProcess[str]:

@@ -226,3 +226,41 @@ def test_signal_is_deferred_inside_held_back() -> None:
             built = True
         pytest.fail("it is handled at the end")
     assert built
+
+
+SIGNAL_DURING_COMMAND = """
+import signal, sys, threading
+from etcdtui.cli import main, offline
+
+class Hook:
+    def {method}(self, *args):
+        signal.raise_signal(signal.{name})
+
+def command(args):
+    {statement}
+    threading.Event().wait(30)
+
+offline.themes = command
+sys.exit(main(["themes"]))
+"""
+
+
+@pytest.mark.parametrize(
+    ("method", "statement"), [("__del__", "Hook()"), ("__set_name__", "class Owner: hook = Hook()")]
+)
+@pytest.mark.parametrize(
+    ("name", "code", "text"), [("SIGALRM", 124, "deadline reached"), ("SIGTERM", 143, "terminated")]
+)
+def test_signal_stops_the_command_where_python_drops_or_wraps_exceptions(
+    tmp_path, method, statement, name, code, text
+):
+    """Every import runs such code."""
+    script = SIGNAL_DURING_COMMAND.format(method=method, statement=statement, name=name)
+    done = subprocess.run(
+        [sys.executable, "-c", script],
+        capture_output=True,
+        text=True,
+        env=Cli(tmp_path).environ(),
+        check=False,
+    )
+    assert (done.returncode, done.stderr) == (code, f"etcdtui: {text}\n")
