@@ -29,7 +29,7 @@ from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError, os_errors
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import fill_target, sanitize
 from etcdtui.ops.engine.action import Kind
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, plan_object, read_file
@@ -238,8 +238,8 @@ def _print_failure(result: Result, *, is_brief: bool) -> None:
 
 def _for_target(args: argparse.Namespace, tasks: Sequence[str], profile: str = "") -> tuple[str, ...]:
     """Make the commands in tasks select the same cluster as the running command."""
-    target = sanitize("".join(f" {shlex.quote(word)}" for word in target_arguments(args, profile)))
-    return tuple(re.sub(" PROFILE(?=`| --)", lambda _: target, with_target(task)) for task in tasks)
+    target = shlex.join(target_arguments(args, profile))
+    return tuple(fill_target(with_target(task), target) for task in tasks)
 
 
 def _with_resume_command(args: argparse.Namespace, result: Result) -> Result:

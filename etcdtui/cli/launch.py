@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import contextlib
 import dataclasses
+import shlex
 import sys
 import termios
 from collections.abc import Callable, Sequence
@@ -21,6 +22,7 @@ from etcdtui.cli.target import (
     local,
     read_config,
     settings_for,
+    target_arguments,
 )
 from etcdtui.config.profiles import Config, LocalProfile, Profile, UiSettings
 from etcdtui.errors import UsageError
@@ -120,6 +122,7 @@ def _open(
         cleanup.finish(cluster.finish)
         session = Session.of(cluster.provider, profile, settings)
         cleanup.close(session.close)
+        session.target = shlex.join(_target(args, config, profile))
         launched = session.watch_plans().expect_launch() if cluster.starts else lambda: None
 
         def prepare() -> str:
@@ -149,6 +152,16 @@ def _open(
         )
         code = run_console(app)
     return code, cluster.instead()
+
+
+def _target(args: argparse.Namespace, config: Config, profile: Profile) -> list[str]:
+    """Return the arguments that select the open cluster. One that is given by flags has no profile."""
+    if args.command == "demo":
+        return ["--local", "--dir", str(args.dir)] if args.dir else [profile.name]
+    # The wizard has saved its flags as a profile.
+    if args.command == "bootstrap" or (profile.name in config.profiles and not target_arguments(args)):
+        return [profile.name, *(["--config", str(args.config)] if args.config else [])]
+    return target_arguments(args)
 
 
 def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile]) -> int:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import shlex
 import threading
 import time
 from collections import deque
@@ -84,6 +85,8 @@ class Session:
         if isinstance(provider, Remote):
             provider.use_timeout(timeout)
         self.profile = profile
+        self.target = shlex.quote(profile)
+        """The arguments that select this cluster in a suggested command, quoted for a shell."""
         self.read_only = read_only
         self.changes_forbidden = read_only
         """Whether the operator forbids changes. False if only the command, like `diagnose`, is read-only."""

@@ -280,7 +280,7 @@ class EtcdtuiApp(AppActions):
             # For a demo cluster, known issues of the etcd version appear only in the health check.
             visible = [f for f in findings(main.state) if not self._demo or f.check != "known issues"]
             width, height = main.size.width, main.room_for_findings
-            main.show_findings(first_lines(visible, self.remedies(), width, height))
+            main.show_findings(first_lines(visible, self.remedies(), width, height, self.session.target))
 
     def _check_interrupted(self) -> None:
         """Check for interrupted operations. This repeats, because another console may exit during a plan."""

@@ -199,7 +199,7 @@ class AppActions(Console):
         cached_report = preliminary_report(self.main.state, checked=is_live)
         # `remedies` shows the palette's key for an action that has none of its own.
         keys = {action.id: self.bound.get(action.id) or self.keys["palette"] for action in self.actions}
-        screen = HealthScreen(cached_report, start, compare, self.remedies(), keys)
+        screen = HealthScreen(cached_report, start, compare, self.remedies(), keys, self.session.target)
         self.push_screen(screen, fix)
 
     def remedies(self) -> dict[str, str]:

@@ -8,7 +8,7 @@ from etcdtui.model.events import Severity
 from etcdtui.model.findings import PLANNED_WORK
 from etcdtui.model.findings.rules import advice, cause_of, condensed, manual_of, ranked, unchecked
 from etcdtui.model.health import Finding
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import fill_target, plural, sanitize
 from etcdtui.ui.render import SIGN
 from etcdtui.ui.spans import Line, Span, cut, fitted
 
@@ -18,7 +18,12 @@ _ALWAYS_LISTED = (PLANNED_WORK, "data")
 
 
 def finding_lines(
-    findings: Iterable[Finding], remedies: Mapping[str, str], *, details: bool = False, fold: bool = False
+    findings: Iterable[Finding],
+    remedies: Mapping[str, str],
+    *,
+    details: bool = False,
+    fold: bool = False,
+    target: str = "PROFILE",
 ) -> Iterator[Line]:
     """Yield the problems by urgency, then advice, checks that could not run, and checks that passed.
 
@@ -26,6 +31,7 @@ def finding_lines(
         remedies: the title and key of every available action, by ID.
         details: whether to include the details of each finding.
         fold: whether to count the passed checks in one line instead of listing them.
+        target: see `Session.target`.
     """
     findings, previous = tuple(findings), ""
     passed = [finding for finding in findings if finding.severity is Severity.OK]
@@ -47,7 +53,7 @@ def finding_lines(
         previous = cause
         yield from ((Span(f"{_INDENT}Changed: ", "dim"), Span(sanitize(line))) for line in finding.changes)
         if manual := manual_of(finding):
-            yield (Span(f"{_INDENT}Manual: ", "dim"), Span(sanitize(manual)))
+            yield (Span(f"{_INDENT}Manual: ", "dim"), Span(fill_target(sanitize(manual), target)))
         if details:
             yield from (
                 (Span(f"{_INDENT}- {sanitize(line)}"),) for line in (*finding.details, *finding.refusals)
@@ -58,10 +64,12 @@ def finding_lines(
 
 
 def first_lines(
-    findings: Iterable[Finding], remedies: Mapping[str, str], width: int, height: int
+    findings: Iterable[Finding], remedies: Mapping[str, str], width: int, height: int, target: str
 ) -> list[Line]:
     """Return as many finding lines as fit on the screen. The last line shows how many were left out."""
-    lines = [(Span(" "), *fitted(line, width - 2)) for line in finding_lines(findings, remedies)]
+    lines = [
+        (Span(" "), *fitted(line, width - 2)) for line in finding_lines(findings, remedies, target=target)
+    ]
     if len(lines) <= height:
         return lines
     missing = plural(len(lines) - height + 1, "more line")

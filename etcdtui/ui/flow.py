@@ -244,7 +244,7 @@ class ActionFlow:
         from etcdtui.ui.screens.action import ProgressPanel
 
         cancel = threading.Event()
-        self.running = panel = ProgressPanel(plan, cancel, self._session.profile)
+        self.running = panel = ProgressPanel(plan, cancel, self._session.target)
         self._app.push_screen(panel, lambda accepted: self._follow_up(panel.result if accepted else None))
 
         def progress(report: Any) -> None:
@@ -271,7 +271,7 @@ class ActionFlow:
 
         self._busy = False
         self.running = None
-        offer, lines = self._offer_after(result), result_lines(result, self._session.profile)
+        offer, lines = self._offer_after(result), result_lines(result, self._session.target)
         needs_attention = result.next_steps or result.summary.warnings
         fits = sum(len(folded(line, self._app.size.width - 6)) for line in lines) <= MAX_TOAST_LINES
         is_done = str(result.outcome) == "done"

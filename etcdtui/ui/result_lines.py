@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import shlex
-
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import fill_target, sanitize
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ui.spans import Line, Span
 
@@ -17,9 +15,9 @@ TONES = {
 }
 
 
-def result_lines(result: Result, profile: str) -> list[Line]:
+def result_lines(result: Result, target: str) -> list[Line]:
     """Return the outcome, the cause of a failure, warnings, the operator's tasks, and paths and figures."""
-    summary, target = result.summary, f" {shlex.quote(sanitize(profile))}" if profile else ""
+    summary = result.summary
     lines: list[Line] = [(Span(summary.sentence(), "strong"),)] if summary.changed else []
     if result.outcome is not Outcome.DONE or not summary.changed:
         lines.append((Span(sanitize(result.message), TONES[result.outcome]),))
@@ -27,5 +25,5 @@ def result_lines(result: Result, profile: str) -> list[Line]:
         lines.insert(0, (Span("Press r to review and resume the remaining steps.", "warn"),))
     lines += [(Span(f"▲ warning: {text}", "warn"),) for text in summary.warnings]
     tasks = summary.next_steps if summary.changed else result.next_steps
-    lines += [(Span("Next: ", "warn"), Span(task.replace(" PROFILE", target))) for task in tasks]
+    lines += [(Span("Next: ", "warn"), Span(fill_target(task, target))) for task in tasks]
     return [*lines, *((Span(text),) for text in summary.details)]

@@ -18,6 +18,8 @@ from typing import IO
 import psutil
 import pytest
 
+from etcdtui.model.findings.base import warning
+from etcdtui.ui.finding_lines import finding_lines
 from tests.cli.command import Cli
 from tests.providers.local.support import wait_until
 from tests.support.timeouts import scaled_timeout
@@ -173,3 +175,15 @@ def test_mismatched_node_count_is_a_usage_error(demo: Cli, tmp_path: Path) -> No
     finally:
         console.close()
     assert b"the demo in" in console.output
+
+
+@pytest.mark.parametrize("arguments", ["--endpoints 127.0.0.1:1", "demo"])
+def test_advice_in_the_console_selects_the_open_cluster(cli: Cli, monkeypatch, arguments: str) -> None:
+    """The name of a cluster that is given by flags is not a profile."""
+    apps = []
+    monkeypatch.setattr("etcdtui.cli.launch.in_terminal", lambda _instead, run: run())
+    monkeypatch.setattr("etcdtui.ui.app.run_console", lambda app: apps.append(app) or 0)
+    assert cli.here("launch", *arguments.split()).returncode == 0
+    finding = warning("settings", "wrong", manual="run `etcdtui restart n1 PROFILE`")
+    *_, advice = finding_lines([finding], {}, target=apps[0].session.target)
+    assert advice[-1].text == f"run `etcdtui restart n1 {arguments}`"

@@ -340,11 +340,11 @@ class ProgressPanel(Panel[bool]):
         Binding("r", "resume", "resume", show=False),
     ]
 
-    def __init__(self, plan: Plan, cancel: threading.Event, profile: str = "") -> None:
+    def __init__(self, plan: Plan, cancel: threading.Event, target: str = "") -> None:
         super().__init__(f"{sanitize(plan.title)}: running", "c: cancel after this step")
         self.plan = plan
         self._cancel = cancel
-        self._profile = profile
+        self._target = target
         self._at = 0
         self._note = ""
         self.end = FIRST
@@ -401,7 +401,7 @@ class ProgressPanel(Panel[bool]):
             lines[:done] = [(Span("✔ ", "ok"), Span(f"{done} of {len(self.plan.steps)} steps done"))]
         if self.result is not None:
             steps = [] if self.result.outcome is Outcome.DONE else lines
-            lines = [*result_lines(self.result, self._profile), *steps]
+            lines = [*result_lines(self.result, self._target), *steps]
         elif self._cancel.is_set() and self.end.down:
             lines.append((Span(f"Cancelling {self.end.sentence(self.plan)}", "warn"),))
             self.hint(f"Cancelling {self.end.sentence(self.plan, why=False)}")

@@ -134,7 +134,9 @@ def _took(seconds: float | None) -> str:
     return f"{seconds:.1f} s" if seconds >= 0.9995 else f"{seconds * 1000:.{int(seconds < 0.01)}f} ms"
 
 
-def report_lines(report: HealthReport, remedies: Mapping[str, str], *, details: bool = False) -> list[Line]:
+def report_lines(
+    report: HealthReport, remedies: Mapping[str, str], *, details: bool = False, target: str = "PROFILE"
+) -> list[Line]:
     """Render a health report: the endpoints, the findings by severity, then the matrix of the members.
 
     Args:
@@ -161,7 +163,7 @@ def report_lines(report: HealthReport, remedies: Mapping[str, str], *, details: 
             )
         )
     lines.append(())
-    lines += finding_lines(report.findings, remedies, details=details, fold=not details)
+    lines += finding_lines(report.findings, remedies, details=details, fold=not details, target=target)
     if len(report.links) > 1:
         lines += ((), *(tuple(Span(text, _tone(link)) for text, link in row) for row in matrix(report.links)))
         lines += ((Span(note, "dim"),) for note in unchecked_notes(report.links))
@@ -184,6 +186,7 @@ class HealthScreen(Panel[Finding]):
         compare: starts comparing the members' data in the background, and finally calls `show_finding`.
         remedies: see `report_lines`.
         keys: key bindings by action ID.
+        target: see `Session.target`.
     """
 
     BINDINGS = [  # noqa: RUF012
@@ -199,12 +202,14 @@ class HealthScreen(Panel[Finding]):
         compare: Callable[[], None],
         remedies: Mapping[str, str],
         keys: Mapping[str, str],
+        target: str = "PROFILE",
     ) -> None:
         super().__init__("Health check", self.KEYS)
         self._start_check = start
         self._start_comparison = compare
         self._remedies = remedies
         self._keys = keys
+        self._target = target
         self._report = known
         self._spinner: Timer | None = None
         """Timer that animates the title while the check is running."""
@@ -278,7 +283,7 @@ class HealthScreen(Panel[Finding]):
         self._report = report
         if self._spinner is None:
             self._show_state(Span(" Healthy ", "badge") if report.healthy else Span(" Unhealthy ", "alert"))
-        self.show(report_lines(report, self._remedies, details=self._details))
+        self.show(report_lines(report, self._remedies, details=self._details, target=self._target))
 
     def show_error(self, reason: str) -> None:
         self._stop_spinner()
