@@ -38,6 +38,10 @@ def plan_start_all(request: Request) -> Plan:
     if isinstance(request.provider, Orchestrated):
         return _start_together(request, request.provider, down)
     checks = {node.name: _check_node(request, node) for node in down}
+    if len(down) == len(wanted) and all(check.problem and check.overridable for check in checks.values()):
+        # There is no member to copy the data from.
+        hint = "no member has its latest data: check the data directories, and override if they are right"
+        checks = {name: replace(check, hint=hint) for name, check in checks.items()}
     lost = [node for node in down if checks[node.name].problem and not checks[node.name].overridable]
     # Start the node with the newest data first.
     down = sorted((n for n in down if n not in lost), key=lambda n: _progress(checks[n.name]), reverse=True)

@@ -121,6 +121,21 @@ def test_rolled_back_data_dir_is_reported(tmp_path: Path) -> None:
             assert "tocommit" in session.execute(plan, override="demo").message
 
 
+def test_replacement_is_not_advised_if_all_members_have_older_data(tmp_path: Path) -> None:
+    with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
+        ready(session)
+        put(provider, "n1", 5)
+        done(session.execute(prepare(session, "stop-all"), override="demo"))
+        (file,) = (paths.state_dir() / "members").iterdir()
+        later = {"raft_index": 999, "raft_term": 99}
+        file.write_text(json.dumps({key: seen | later for key, seen in json.loads(file.read_text()).items()}))
+        plan = prepare(session, "start-all")
+        refusal = session.execute(plan).message
+        assert "no member has its latest data" in refusal and "replace" not in refusal
+        done(session.execute(plan, override="demo"))
+        assert keys(provider, "n2") == 5
+
+
 def test_state_recorded_for_an_earlier_cluster_does_not_block_a_start(tmp_path: Path) -> None:
     """The earlier cluster had the same member IDs, because etcd derives them from the URLs and the token."""
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:

@@ -176,8 +176,11 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[str]:
         return [f"then restart etcd on {names(rows)}, one at a time"]
     if is_new_cluster or not quorum.has_quorum:
         # The cluster is out of service, so the guard of the quorum cannot pass.
-        stop = f"stop-all --override={shlex.quote(incident.state.name)}"
-        commands = ["start-all"] if all(node.run_state.has_ended for node in nodes) else [stop, "start-all"]
+        override = f" --override={shlex.quote(incident.state.name)}"
+        commands = [] if all(node.run_state.has_ended for node in nodes) else [f"stop-all{override}"]
+        # The new cluster has the IDs of the old one, whose data may look older by now.
+        is_replaced = is_new_cluster and len(rows) == len(incident.rows)
+        commands.append(f"start-all{override * is_replaced}")
     return ["then run " + " and ".join(f"`etcdtui {command} PROFILE`" for command in commands)]
 
 
