@@ -11,7 +11,7 @@ from etcdtui.model.evidence import Start
 from etcdtui.model.untrusted import read_json
 
 _BEGIN = r'"msg":"Running: "|etcd Version: '
-_READY = "ready to serve client requests"
+READY = "ready to serve client requests"
 _MEMBER = r"(re)?starting (local )?member"
 _LABELS_OF_3_4 = {
     "name": "name", "data dir": "data-dir", "dedicated WAL dir": "wal-dir",
@@ -20,7 +20,7 @@ _LABELS_OF_3_4 = {
 }  # fmt: skip
 _SETTING_OF_3_4 = f"(^|: )({'|'.join(_LABELS_OF_3_4)}) = (.*)"
 _SETTINGS = "starting an etcd server"
-RELEVANT_LINES = "|".join((_BEGIN, _READY, _MEMBER, _SETTING_OF_3_4, _SETTINGS, "trusted-ca = "))
+RELEVANT_LINES = "|".join((_BEGIN, READY, _MEMBER, _SETTING_OF_3_4, _SETTINGS, "trusted-ca = "))
 """A pattern for ``grep -E``. Other lines do not change the result."""
 _COMPARABLE = re.compile(
     r"name|(data|wal)-dir|.*-urls|force-new-cluster|heartbeat-interval|election-timeout|etcd-version"
@@ -36,7 +36,7 @@ def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
     for line in filter(re.compile(RELEVANT_LINES).search, lines):
         if re.search(_BEGIN, line):
             starts.append(start := Start())
-        elif _READY in line:
+        elif READY in line:
             start.ready_at = parse_time(line, zone)
         elif match := re.search(_MEMBER, line):
             start.had_data = bool(match[1])

@@ -546,15 +546,21 @@ class Session:
         """
         from etcdtui.model.findings.causes.folding import without_conflicts
         from etcdtui.model.findings.causes.incident import distinct_rows
-        from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT, investigate
+        from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT, investigate, with_crashes
 
         self.settled()
         self._keep_latest(self._poller.fresh(self._poller.patience, compare_all=True))
         state = self.check_data(self.settled(), "thorough")
         facts = self._facts.read(replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT))
         state = replace(state, facts=facts.condensed(time.time()))
-        check = partial(self.check_health, state, on_result=on_result)
-        report = investigate(self, state, facts, check, with_hashes=compare_data)
+
+        def examine(state: ClusterState) -> HealthReport:
+            check = partial(self.check_health, state, on_result=on_result)
+            return investigate(self, state, facts, check, with_hashes=compare_data)
+
+        report = examine(state)
+        if corrected := with_crashes(self, state):
+            state, report = corrected, examine(corrected)
         return replace(report, findings=without_conflicts(self.plan_remedies(report.findings, state)))
 
     def compare_data(self) -> Finding:

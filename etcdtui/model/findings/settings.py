@@ -87,6 +87,7 @@ def _addresses(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
     moves = {row.node.name: facts.settings[row.name].moved for row in rows if row.node is not None}
     if not moves:
         return
+    moves = dict(sorted(moves.items()))
     text = ", ".join(f"{name} from {old} to {new}" for name, (old, new) in moves.items())
     addresses = " ".join(f"{name}={new}" for name, (_, new) in moves.items())
     yield critical(

@@ -11,7 +11,7 @@ from functools import partial
 from http import HTTPStatus
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.etcd.errors import EXIT_LOG_LINES, last_run
+from etcdtui.etcd.errors import EXIT_LOG_LINES
 from etcdtui.etcd.starts import read_starts
 from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, State
@@ -30,7 +30,7 @@ from etcdtui.providers.inspection import TIMEOUT, CanInspect, NodeAccess
 from etcdtui.providers.inspection.node import read_firewall, read_node
 from etcdtui.providers.inspection.peers import PROBE_TIMEOUT, probe_urls
 from etcdtui.providers.node_config import tls_paths
-from etcdtui.runtime.diagnosis.logs import exit_error
+from etcdtui.runtime.diagnosis.logs import exit_error, relevant_run
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import run_all
 
@@ -132,7 +132,7 @@ class _Node:
     def read_log(self) -> None:
         node, logs = self.row.node, self._session.logs
         if node and logs and not node.unreachable and not is_serving(self._state, self.row):
-            self.evidence.log = run = last_run(logs.log_tail(node.name, EXIT_LOG_LINES))
+            self.evidence.log = run = relevant_run(self.row, logs.log_tail(node.name, EXIT_LOG_LINES))
             self.evidence.exit_error = exit_error(run)
 
     def read_firewall(self) -> None:

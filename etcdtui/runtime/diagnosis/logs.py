@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import UTC, datetime
 
 from etcdtui.etcd.errors import exit_reason, last_run
+from etcdtui.etcd.starts import READY, parse_time
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.logs import LINES, Log
@@ -15,7 +15,6 @@ from etcdtui.runtime.diagnosis import slow_clients
 
 HOUR = 3600.0
 _TIMESTAMP = re.compile(r'(?:"ts":"|^)(\d{4}-\d\d-\d\d[T ][\d:.]+(?:Z|[+-]\d\d:?\d\d)?)')
-_READY = "ready to serve client requests"
 _SHUTDOWN = re.compile(r"received (\w+ )?signal[;,] shutting down")
 _EXEC_ERROR = re.compile(
     r"Permission denied|Exec format error|No such file|limit exceeded|loading shared libraries"
@@ -31,10 +30,20 @@ def read_log(state: ClusterState, row: EndpointRow, lines: Sequence[str]) -> Log
     return Log(recent, error, [group.describe(hosts) for group in groups])
 
 
+def relevant_run(row: EndpointRow, lines: Sequence[str]) -> list[str]:
+    """Return the lines of the last run. In a restart loop, that is the last one that has already failed."""
+    run = last_run(lines)
+    has_failed = row.node is not None and row.node.run_state is RunState.FAILED
+    if not has_failed or exit_error(run) or any(READY in line or _SHUTDOWN.search(line) for line in run):
+        return run
+    previous = last_run(lines[: -len(run)])
+    return previous if exit_reason(previous, fatal_only=True) and len(run) < len(previous) else run
+
+
 def _startup_error(row: EndpointRow, lines: Sequence[str]) -> str:
     """Return the error that keeps a member from serving; empty if there is none."""
-    run = last_run(lines)
-    has_served = any(_READY in line for line in run)
+    run = relevant_run(row, lines)
+    has_served = any(READY in line for line in run)
     if row.node is not None and row.node.run_state is RunState.RUNNING:
         # A member that has served logs the same messages about other members.
         texts = () if has_served else (read_line(line).text for line in run[-200:])
@@ -53,7 +62,7 @@ def _startup_error(row: EndpointRow, lines: Sequence[str]) -> str:
 
 def exit_error(run: Sequence[str]) -> str:
     """Return the error with which a run failed. Empty if it served until it was stopped or killed."""
-    ends = [at + 1 for at, line in enumerate(run) if _READY in line or _SHUTDOWN.search(line)]
+    ends = [at + 1 for at, line in enumerate(run) if READY in line or _SHUTDOWN.search(line)]
     rest = run[max(ends, default=0) :]
     # A shell, systemd or etcd's flag parser can fail before etcd logs its start.
     early = [line for line in rest[-10:] if _EXEC_ERROR.search(line) and not read_line(line).level]
@@ -68,15 +77,6 @@ def last_hour(lines: Iterable[str], now: float) -> Iterator[tuple[float, str]]:
     logged_at = now
     for line in lines:
         if timestamp := _TIMESTAMP.search(line[:200]):
-            logged_at = _unix_time(timestamp[1])
+            logged_at = parse_time(timestamp[1])
         if now - logged_at < HOUR:
             yield logged_at, line
-
-
-def _unix_time(timestamp: str) -> float:
-    """Parse a timestamp. One without a time zone is taken as UTC."""
-    try:
-        moment = datetime.fromisoformat(timestamp.rstrip("."))
-    except ValueError:
-        return 0.0
-    return (moment if moment.tzinfo is not None else moment.replace(tzinfo=UTC)).timestamp()

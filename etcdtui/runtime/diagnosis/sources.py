@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from etcdtui import paths
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
-from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.evidence import NodeEvidence
 from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import (
@@ -34,6 +34,7 @@ from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.quorum import cut_off
 from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
+from etcdtui.providers.base import HasNodes
 from etcdtui.providers.capabilities import HasDependents
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.runtime.alerts import failed_deliveries
@@ -87,6 +88,29 @@ def investigate(
     incident = Incident(state, facts, evidence, findings)
     links = peer_links(incident)
     return replace(report, findings=explain(incident, links), links=links)
+
+
+def with_crashes(session: OpenCluster, state: ClusterState) -> ClusterState | None:
+    """Mark the silent nodes whose process has ended since the poll as failed. None if there are none.
+
+    A poll often finds a member in a restart loop running, which would look like a fault of the network.
+    """
+    silent = [row.node for row in state.rows if row.node and not row.reading.answered and not row.activity]
+    suspects = {node.name: node for node in silent if node.run_state is RunState.RUNNING}
+    if not suspects or not isinstance(session.provider, HasNodes):
+        return None
+    failed: dict[str, Node] = {}
+    with contextlib.suppress(EtcdtuiError):
+        for now in session.provider.nodes():
+            if (old := suspects.get(now.name)) is None or now.run_state is RunState.UNKNOWN:
+                continue
+            if now.run_state.has_ended:
+                failed[now.name] = now
+            elif (now.pid, now.restarts) != (old.pid, old.restarts):
+                failed[now.name] = replace(now, run_state=RunState.FAILED, pid=None)
+    rows = tuple(replace(row, node=row.node and failed.get(row.node.name, row.node)) for row in state.rows)
+    nodes = tuple(failed.get(node.name, node) for node in state.nodes)
+    return replace(state, rows=rows, nodes=nodes) if failed else None
 
 
 def complete(

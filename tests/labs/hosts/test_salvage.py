@@ -38,8 +38,10 @@ def test_member_in_a_restart_loop_is_salvaged(hosts, tmp_path):
     wait_until(lambda: int(machine.run("systemctl", "show", "-P", "NRestarts", "kvstore")) > 2, "a loop", 60)
 
     cli = Cli(tmp_path, hosts.home(tmp_path / "home"), timeout=300)
-    diagnosis = cli("diagnose", "--ssh", "n1")
-    assert "etcdtui salvage n1" in diagnosis.stdout, diagnosis.stdout
+    # Each diagnosis finds the loop at another point.
+    for _ in range(12):
+        diagnosis = cli("diagnose", "--ssh", "n1", "--watch", "100ms").stdout
+        assert "etcdtui salvage n1" in diagnosis and "firewall" not in diagnosis, diagnosis
     result = cli("salvage", "n1", "--ssh", "n1", "--yes")
     assert result.returncode == 0, result.stderr
     assert "salvage 20 keys from n1 (complete)" in result.stderr

@@ -1,5 +1,6 @@
 """Root causes from constructed evidence. It does not prove how etcd fails; tests/faults does that."""
 
+from dataclasses import replace
 from itertools import permutations
 
 import pytest
@@ -137,3 +138,15 @@ def test_start_is_withdrawn_beside_a_recovery():
 def test_manual_replacement_has_no_command_with_a_missing_argument():
     (row,) = snapshot([down()], members=[]).rows
     assert "member add" not in replace_manually(row) and "member remove" not in replace_manually(row)
+
+
+@pytest.mark.parametrize(("last_used", "check"), [("192.0.2.3", "peer URLs"), ("192.0.2.9", "settings")])
+def test_host_has_moved_only_if_etcd_has_used_the_missing_address(last_used, check):
+    name, url = "advertise-client-urls", "http://192.0.2.3:2379"
+    starts = [Start({name: f"http://{host}:2379"}, NOW - 60) for host in ("192.0.2.9", last_used)]
+    case = incident(settings={name: url}, starts=starts, probes={url: Probe(None, Layer.TCP)})
+    case.facts.settings["n3"] = replace(case.facts.settings["n3"], moved=("192.0.2.3", "192.0.2.9"))
+    moved = critical("peer URLs", "the host's address has changed", Remedy("change-address"))
+    first, *others = problems(replace(case, findings=[*case.findings, moved]))
+    assert first.check == check
+    assert all(other.follows for other in others)

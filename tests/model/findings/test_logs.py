@@ -12,6 +12,7 @@ from etcdtui.model.events import Severity
 from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings.logs import log_findings
 from etcdtui.runtime.diagnosis.logs import HOUR, read_log
+from tests.model.build import down, node, snapshot
 from tests.ops.worlds import simple
 
 NOW = 1_800_000_000.0
@@ -112,3 +113,11 @@ def test_failure_to_join_means_lost_data_only_if_the_member_has_run_before(name,
     lines = [line("discovery failed", level="fatal", error=error)]
     (finding,) = judge(lines, row=row)
     assert finding.remedy == remedy
+
+
+@pytest.mark.parametrize(("run_state", "is_reported"), [(RunState.FAILED, True), (RunState.RUNNING, False)])
+def test_restart_loop_is_explained_by_the_last_run_that_has_ended(run_state, is_reported):
+    row = snapshot([down()], nodes=[node(1, run_state)]).rows[0]
+    start = line("Running: ", level="info")
+    findings = judge([start, line("novel failure", level="fatal"), start], row=row)
+    assert any("novel failure" in finding.message for finding in findings) == is_reported

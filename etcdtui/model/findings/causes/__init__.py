@@ -62,6 +62,9 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
         run([settings.moved_data])
         return fold(incident, causes, {})
     running = list(filter(is_running, incident.rows))
+    for finding in incident.problems("peer URLs"):
+        if any(remedy.action == "change-address" for remedy in finding.remedies):
+            known |= {row.name: finding for row in incident.rows if incident.has_moved(row)}
     run(_PROVEN)
     causes += odd_one.other_clocks(incident)
     accept(is_vague=False)

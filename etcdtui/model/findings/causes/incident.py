@@ -147,6 +147,13 @@ class Incident:
             return None
         return any(file.changed > start.ready_at for file in files)
 
+    def has_moved(self, row: EndpointRow) -> bool:
+        """Return whether the host has lost an address that etcd has used. A mistyped one was never used."""
+        good = [start for start in self.node(row).starts if start.ready_at is not None]
+        used = [value for start in good[-1:] for value in start.settings.values()]
+        text = " ".join((*used, *(row.member.peer_urls if row.member else ()))).replace("//", " ")
+        return any(mentions(text, old) for old in self.settings(row).moved[:1])
+
     def has_wal(self, row: EndpointRow, data_dir: str, wal_dir: str) -> bool:
         directory = wal_dir or f"{data_dir.rstrip('/')}/member/wal"
         return any(file for path, file in self.node(row).files.items() if path.startswith(f"{directory}/"))
