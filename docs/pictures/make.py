@@ -106,7 +106,7 @@ async def scenes(session: Session) -> None:
         shoot("refused")
         (HERE / "recording.svg").write_text(animate(film))
         await pilot.press("escape", "c")
-        await until(pilot, lambda: "Unhealthy" in screen_text(app), 30)
+        await until(pilot, lambda: "from \\ to" in screen_text(app), 30)
         keep(app, "health")
         await pilot.press("escape", "question_mark")
         await pilot.pause()
