@@ -7,6 +7,7 @@ import itertools
 import json
 import secrets
 import threading
+from urllib.error import HTTPError
 
 from tests.labs.kube import settings
 from tests.labs.kube.api import Api
@@ -33,7 +34,13 @@ class ServiceClient:
 
     def ready(self):
         """Return the addresses of the Service's ready pods, by pod name."""
-        subsets = self._api.get(self._path).get("subsets", ())
+        try:
+            subsets = self._api.get(self._path).get("subsets", ())
+        except HTTPError as error:
+            # A controller creates the Endpoints some time after the Service.
+            if error.code != 404:
+                raise
+            return {}
         return {pod["targetRef"]["name"]: pod["ip"] for part in subsets for pod in part.get("addresses", ())}
 
     def call(self, address, method, **body):
