@@ -15,6 +15,7 @@ from etcdtui.model.text import sanitize
 
 CHECK = "API server"
 _LOG = "its log (with kubeadm: /var/log/pods/kube-system_kube-apiserver-*)"
+_CHECK_FLAGS = "check its --etcd-* flags"
 _CLUSTER_CAUSES = ("data loss", "alarms", "quorum")
 
 
@@ -38,8 +39,13 @@ def _instruction(server: Dependent) -> str:
     if server.needs_repair:
         return f"renew its certificate, then {restart}"
     if server.is_disconnected:
-        return f"check its --etcd-* flags, then {restart}: it reads etcd's CA file only at startup"
+        return f"{_CHECK_FLAGS}, then {restart}: it reads etcd's CA file only at startup"
     return f"read {_LOG}. Unless it is still starting, {restart}"
+
+
+def is_disconnected(finding: Finding) -> bool:
+    """Return whether a finding is about an API server that runs, but cannot use etcd."""
+    return finding.check == CHECK and _CHECK_FLAGS in finding.manual
 
 
 def with_cause(state: ClusterState, finding: Finding, others: Sequence[Finding]) -> Finding:

@@ -6,9 +6,10 @@ from itertools import permutations
 import pytest
 
 from etcdtui.model.cluster import RunState
+from etcdtui.model.dependents import Dependent, Readiness
 from etcdtui.model.evidence import FileStatus, NodeEvidence, Probe, Start
 from etcdtui.model.facts import ClusterFacts
-from etcdtui.model.findings import findings
+from etcdtui.model.findings import api_servers, findings
 from etcdtui.model.findings.base import critical, warning
 from etcdtui.model.findings.causes import explain
 from etcdtui.model.findings.causes.folding import without_conflicts
@@ -150,3 +151,16 @@ def test_host_has_moved_only_if_etcd_has_used_the_missing_address(last_used, che
     first, *others = problems(replace(case, findings=[*case.findings, moved]))
     assert first.check == check
     assert all(other.follows for other in others)
+
+
+def test_api_server_and_failed_read_follow_a_blocked_peer_port():
+    case, url = incident(readings=[up(1), up(2), up(3)]), member(3).peer_urls[0]
+    for name in ("n1", "n2"):
+        case.evidence[name].probes = case.evidence[name].probes | {
+            url: Probe(Layer.DNS, Layer.TCP, "timeout")
+        }
+    server = Dependent("kube-apiserver", "n3", run="7", readiness=Readiness.NOT_READY, is_disconnected=True)
+    symptoms = [api_servers.readiness(case.rows[2], server), critical("members", "n3: deadline exceeded")]
+    first, *others = problems(replace(case, findings=symptoms))
+    assert first.message.startswith("no peer reaches n3") and "still work" not in first.cause
+    assert [(other.follows, other.manual) for other in others] == [("network", "")] * 2

@@ -10,6 +10,7 @@ from dataclasses import replace
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import Role
+from etcdtui.model.findings import api_servers
 from etcdtui.model.findings.base import names, problem
 from etcdtui.model.findings.causes.changes import changes
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
@@ -83,6 +84,8 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
             return listed.get(finding)
         is_symptom = finding.check in _SYMPTOMS or "running but not responding" in finding.message
         rows = _rows(incident, finding) if finding.check not in ("quorum", "leader agreement") else []
+        if api_servers.is_disconnected(finding) and rows and (root := by_name.get(rows[0].name)):
+            return root if root.check == "network" or not incident.serves(rows[0]) else None
         for row in rows:
             if (
                 row.name in known

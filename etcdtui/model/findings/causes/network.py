@@ -7,6 +7,7 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.events import Severity
 from etcdtui.model.evidence import parse_address
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, without_row
 from etcdtui.model.findings.causes.links import are_connected, client_links, own_link
@@ -133,7 +134,12 @@ def _cause(
         )
         steps = [f"compare the peer TLS settings, certificates and addresses of {_join(sorted(blamed))}"]
     affected = tuple(row for name, row in rows.items() if name in blamed and is_running(row))
-    is_latent = all(map(incident.serves, affected)) and not any(
+    # A member can still have a leader although its reads already fail.
+    failures = " ".join(
+        own.message for own in incident.problems("members") if own.severity is Severity.CRITICAL
+    )
+    is_latent = all(incident.serves(row) and not mentions(failures, row.name) for row in affected)
+    is_latent &= not any(
         are_connected(incident, rows[link.source], rows[link.target]) is False
         for link in links
         if side == "peer"
