@@ -37,22 +37,24 @@ class Event:
     """ID of the plan that the session was running, if any. Its last ``action`` event is its result."""
 
 
-_ROUTINE_KINDS = frozenset({"action", "node", "member", "up"})
+_ROUTINE_KINDS = frozenset({"action", "node", "member", "up", "provider"})
 
 
 def fold_plans(events: Sequence[Event]) -> list[tuple[Event, list[Event]]]:
     """Return the timeline's entries, oldest first: an event, and the events that are folded into it.
 
     A plan's routine events are folded into its result, or into its start while it runs. Problems, elections
-    and the recovery of a member that failed during the plan keep their own entries.
+    and the recovery of a member or connection that failed during the plan keep their own entries.
     """
     heads = {event.plan: event for event in events if event.plan and event.kind == "action"}
     folded: dict[str, list[Event]] = {plan: [] for plan in heads}
     failed = {(event.plan, event.member_id) for event in events if event.kind == "down"}
+    disturbed = {e.plan for e in events if e.kind == "provider" and e.severity is not Severity.OK}
     entries = []
     for event in events:
         # A lost route is reported for several members at once, without an ID.
         recovers = event.kind == "up" and bool({(event.plan, event.member_id), (event.plan, None)} & failed)
+        recovers |= event.kind == "provider" and event.plan in disturbed
         is_routine = event.severity is Severity.OK and event.kind in _ROUTINE_KINDS and not recovers
         if event is heads.get(event.plan):
             entries.append((event, folded[event.plan]))

@@ -60,6 +60,10 @@ def test_failures_and_recoveries_during_a_plan_are_not_folded():
     ]
     assert fold_plans(events[:2]) == [(started, [joined])]
     assert fold_plans([joined]) == [(joined, [])]
+    note = replace(joined, kind="provider")
+    lost = replace(note, severity=Severity.WARNING)
+    assert fold_plans([note, done]) == [(done, [note])]
+    assert fold_plans([lost, note, done]) == [(lost, []), (note, []), (done, [])]
 
 
 async def test_timeline_entry_opens_and_the_filter_finds_folded_events():
