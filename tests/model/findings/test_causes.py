@@ -9,7 +9,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.dependents import Dependent, Readiness
 from etcdtui.model.evidence import FileStatus, NodeEvidence, Probe, Start
 from etcdtui.model.facts import ClusterFacts
-from etcdtui.model.findings import api_servers, findings
+from etcdtui.model.findings import api_servers, findings, startup
 from etcdtui.model.findings.base import critical, warning
 from etcdtui.model.findings.causes import explain
 from etcdtui.model.findings.causes.folding import without_conflicts
@@ -164,3 +164,12 @@ def test_api_server_and_failed_read_follow_a_blocked_peer_port():
     first, *others = problems(replace(case, findings=symptoms))
     assert first.message.startswith("no peer reaches n3") and "still work" not in first.cause
     assert [(other.follows, other.manual) for other in others] == [("network", "")] * 2
+
+
+def test_unknown_startup_error_does_not_hide_the_remedy_for_a_pod():
+    case = incident(RunState.FAILED)
+    error = startup.unknown_failure(case.rows[2], "member not found")
+    drift = warning("drift", "n3 keeps failing", Remedy("replace-member", "n3"))
+    first, *others = problems(replace(case, findings=[*case.findings, error, drift]))
+    assert first.remedy == "replace-member"
+    assert all(other.follows == "drift" for other in others)

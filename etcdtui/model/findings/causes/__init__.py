@@ -54,7 +54,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
             finding = None if row.name in explained() else explanation(incident, row)
             if any(finding in cause.explains for cause in causes):
                 continue
-            if finding and (is_vague or finding.check not in ("startup", "settings")):
+            if finding and (is_vague or finding.check not in ("startup", "settings", "drift")):
                 known[row.name] = finding
 
     if incident.state.data_loss is not None:

@@ -53,7 +53,12 @@ def explanation(incident: Incident, row: EndpointRow) -> Finding | None:
                 for fact, text in defects
             )
         ):
-            return finding
+            is_unknown_error = finding.check == "startup" and finding.severity is Severity.WARNING
+            # The StatefulSet's checks also know the errors of a chart's start script.
+            drift = (
+                own for own in incident.problems("drift") if own.remedies and own.row in (row.key, row.name)
+            )
+            return next(drift, finding) if is_unknown_error else finding
     return None
 
 
