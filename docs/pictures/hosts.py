@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import sys
 import tempfile
 from pathlib import Path
@@ -35,6 +36,8 @@ async def scenes(lab: Lab, session: Session, prompter: ConsolePrompter) -> None:
             await until(pilot, lambda question=question: app.screen is not question, 10)  # type: ignore[misc]
         await until(pilot, lambda: "3 of 3 voters healthy" in screen_text(app), 60)
         await until(pilot, lambda: "running" in screen_text(app), 30)
+        # The first round trip includes the wait for the host keys.
+        await until(pilot, lambda: not re.search(r"≤\d+s", screen_text(app)), 60)
         keep(app, "ssh-healthy")
 
         def on(name: str) -> bool:
