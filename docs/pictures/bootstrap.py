@@ -107,6 +107,7 @@ async def console(profile: Profile, root: Path, name: str) -> None:
                 raise SystemExit(screen_text(app))
             await pilot.press("escape")
             await until(pilot, lambda: "3 of 3 voters healthy" in screen_text(app), 60)
+            await until(pilot, lambda: name != "kube" or "3/3 ready" in screen_text(app), 60)
             await pilot.pause(1)
             keep(app, f"bootstrap-{name}-done")
     finally:

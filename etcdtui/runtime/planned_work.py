@@ -234,12 +234,18 @@ def _begun(entry: StoredPlan) -> Iterator[tuple[int, Step, bool]]:
             yield index, step, state.mark == "done"
 
 
+def _is_bootstrap(entry: StoredPlan) -> bool:
+    return entry.plan.action == "bootstrap" and not entry.plan.undoes
+
+
 def _changes_nodes(entry: StoredPlan) -> bool:
-    return any(_begun(entry))
+    return _is_bootstrap(entry) or any(_begun(entry))
 
 
 def _cause(entry: StoredPlan, row: EndpointRow) -> Cause | None:
     """Return the latest step of a plan that affects a row."""
+    if _is_bootstrap(entry) and not is_responding(row) and _run_state(row) is not RunState.FAILED:
+        return Cause((entry.id, 0), Activity.STARTING)
     cause, joining = None, False
     for index, step, done in _begun(entry):
         if not _applies(step, row):

@@ -34,11 +34,13 @@ RUN_STATES = {
 class Watched:
     """A stored plan, and polls of its cluster one second apart."""
 
-    def __init__(self, directory: Path, *steps: str, cluster: int = build.CLUSTER, **args: str) -> None:
+    def __init__(
+        self, directory: Path, *steps: str, cluster: int = build.CLUSTER, action: str = "x", **args: str
+    ) -> None:
         parts = (step.partition(" ") for step in steps)
         plan = Plan(
             "p1",
-            "x",
+            action,
             "x",
             "demo",
             cluster,
@@ -73,6 +75,15 @@ def problems(state: ClusterState) -> str:
 
 def header(state: ClusterState) -> str:
     return "".join(span.text for span in header_lines(state, False, 120, tour=())[1])
+
+
+def test_bootstrap_is_no_outage_unless_a_node_fails(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "wait", action="bootstrap")
+    watched.begin(0)
+    for nodes in ("sss", "rrs", "uur", "uuu"):
+        state = watched.poll(nodes)
+        assert not problems(state) and "down" not in header(state)
+    assert "n3 is down" in problems(watched.poll("uuf"))
 
 
 def test_restart_is_shown_as_stopping_and_starting(tmp_path: Path) -> None:

@@ -387,7 +387,7 @@ class ProgressPanel(Panel[bool]):
             if n < done:
                 lines.append((Span("✔ ", "ok"), title))
             elif n == done and self.result is None:
-                note = Span(f" {self._note}", "dim") if self._note else Span("")
+                note = Span(f": {self._note}", "dim") if self._note else Span("")
                 lines.append((Span("▶ ", "leader"), title, note))
                 if (fraction := fraction_done(self._note)) is not None:
                     bar = ("█" * round(fraction * BAR_WIDTH)).ljust(BAR_WIDTH, "░")
