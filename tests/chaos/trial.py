@@ -79,7 +79,7 @@ class Outcome:
     hit: bool = False
     """Whether the fault was injected before the plan had finished."""
     settled: str = ""
-    """``done`` if the plan completed on its own, ``finished`` if it was resumed, or ``undone``."""
+    """``done`` if the plan completed on its own, ``finished`` if resumed, ``undone``, or ``forgotten``."""
     lost: int = 0
     """Number of acknowledged writes that are missing."""
     written: int = 0
@@ -258,10 +258,17 @@ def _settle(stage: Stage, point: Point, outcome: Outcome, random: Random) -> Non
             code, message = run(how, left[0]["id"])
         if code == 0:
             outcome.settled = {"resume": "finished", "undo": "undone"}[how]
+        elif "set back" in stage.notes and "is no longer in the member list" in message:
+            # The member was replaced as advised, so the rest of the plan no longer applies.
+            stage.run("forget", left[0]["id"], stage.profile)
+            outcome.settled = "forgotten"
         elif code in (1, 3):
             # Act like an operator: start the stopped nodes, replace a rolled-back member, and retry.
-            run("start-all")
+            refusal = run("start-all")[1]
             if old := stage.notes.get("set back"):
+                for node in stage.provider.nodes() if "once the others have a quorum" in refusal else ():
+                    if node.name != old and node.run_state.has_ended:
+                        run("start", node.name)
                 run("replace-member", str(old))
     if nothing and code == 3 and stage.run("forget", left[0]["id"], stage.profile)[0] == 0:
         # Nothing was changed and resume is permanently refused, as for a recovery whose quorum has returned.
@@ -287,7 +294,9 @@ def _revive(stage: Stage, operation: Operation, outcome: Outcome) -> None:
         # The surviving node may have been killed during the last step.
         code, output = stage.run("start", str(stage.notes["survivor"]), stage.profile, "--yes")
         outcome.history.append(f"start: {code} {output}".strip())
-    if (old := stage.notes.get("set back")) and any(node.name == old for node in stage.provider.nodes()):
+    # After a recovery, a replacement would add a second member.
+    old = stage.notes.get("set back") if back or not operation.shrinks_to_one else None
+    if any(node.name == old for node in stage.provider.nodes()):
         # The console refuses to start a node with rolled-back data, and suggests replacing it.
         code, output = stage.run("replace-member", str(old), stage.profile, "--yes")
         outcome.history.append(f"replace: {code} {output}".strip())
