@@ -103,4 +103,4 @@ def describe_v2_keys(keys: Sequence[str]) -> str:
 
 def fill_target(text: str, target: str) -> str:
     """Replace ``PROFILE`` in the commands of a text with the quoted arguments that select a cluster."""
-    return re.sub(" PROFILE(?=`| --)", lambda _: sanitize(target and f" {target}"), text)
+    return re.sub(" PROFILE(?=`| --|$)", lambda _: sanitize(target and f" {target}"), text)

@@ -224,6 +224,7 @@ class ScriptedSession(Session):
     first: ClusterState
     read_only: bool = False
     profile: str = "demo"
+    target: str = "demo"
     refresh: float = 1.0
     paused: bool = False
     verdict: tuple[Verdict, ...] = (verdict(True, "quorum holds: 2 of 3 voters remain, 2 needed"),)
