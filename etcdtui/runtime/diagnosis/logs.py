@@ -31,7 +31,7 @@ def read_log(state: ClusterState, row: EndpointRow, lines: Sequence[str]) -> Log
 
 
 def relevant_run(row: EndpointRow, lines: Sequence[str]) -> list[str]:
-    """Return the lines of the last run. In a restart loop, that is the last one that has already failed."""
+    """Return the lines of the last run. In a restart loop, that is the last run that has already failed."""
     run = last_run(lines)
     has_failed = row.node is not None and row.node.run_state is RunState.FAILED
     if not has_failed or exit_error(run) or any(READY in line or _SHUTDOWN.search(line) for line in run):
