@@ -11,6 +11,7 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import (
+    REPLACE,
     StartCheck,
     awaits_kubelet,
     check_start,
@@ -38,7 +39,9 @@ def plan_start_all(request: Request) -> Plan:
     if isinstance(request.provider, Orchestrated):
         return _start_together(request, request.provider, down)
     checks = {node.name: _check_node(request, node) for node in down}
-    if len(down) == len(wanted) and all(check.problem and check.overridable for check in checks.values()):
+    if len(down) == len(wanted) and all(
+        check.overridable and check.hint == REPLACE for check in checks.values()
+    ):
         # There is no member to copy the data from.
         hint = "no member has its latest data: check the data directories, and override if they are right"
         checks = {name: replace(check, hint=hint) for name, check in checks.items()}

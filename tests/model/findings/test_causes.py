@@ -153,8 +153,9 @@ def test_host_has_moved_only_if_etcd_has_used_the_missing_address(last_used, che
     assert all(other.follows for other in others)
 
 
-def test_api_server_and_failed_read_follow_a_blocked_peer_port():
-    case, url = incident(readings=[up(1), up(2), up(3)]), member(3).peer_urls[0]
+@pytest.mark.parametrize("leader", [1, 0])
+def test_api_server_and_failed_read_follow_a_blocked_peer_port(leader):
+    case, url = incident(readings=[up(1), up(2), up(3, leader)]), member(3).peer_urls[0]
     for name in ("n1", "n2"):
         case.evidence[name].probes = case.evidence[name].probes | {
             url: Probe(Layer.DNS, Layer.TCP, "timeout")

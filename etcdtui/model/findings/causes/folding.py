@@ -22,6 +22,7 @@ from etcdtui.model.text import sanitize
 _OF_CLUSTER = frozenset({"quorum", "leader agreement", "members", "errors"})
 _SYMPTOMS = _OF_CLUSTER | {"network", "index lag", "restarts", "failed calls", "stuck member"}
 """Checks that report the effects of a member that does not serve."""
+_NOT_CAUSES = _OF_CLUSTER | {"drift", "alarms", api_servers.CHECK}
 _GUESSES = frozenset({"startup", "settings", "nodes", "lost data", "damaged data", "cluster ID", "drift"})
 """Checks that judge a node by one sign, and give way to a cause that has more evidence."""
 _DATA_IS_GONE = frozenset({"lost data", "damaged data", "removed member", "cluster ID"})
@@ -43,7 +44,7 @@ def explanation(incident: Incident, row: EndpointRow) -> Finding | None:
     ]
     for finding in ranked(incident.findings):
         is_final = finding.severity is Severity.CRITICAL or finding.check in ("lost data", "startup")
-        if finding.follows or not is_final or finding.check in (*_OF_CLUSTER, "drift", "alarms"):
+        if finding.follows or not is_final or finding.check in _NOT_CAUSES:
             continue
         if finding.row == row.key or (
             finding.check == "certificates"
