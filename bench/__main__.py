@@ -34,7 +34,6 @@ PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
     "status": ("Status and single commands", status.run),
     "console": ("Console", console.run),
     "undelete": ("Undelete and snapshots", undelete.run),
-    "undelete-memory": ("Undelete and snapshots", undelete_memory.run),
     "snapshot": ("Undelete and snapshots", snapshot.run),
     "purge": ("Purge", purge.run),
     "purge-writer": ("Purge", purge_writer.run),
@@ -42,6 +41,7 @@ PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
     "keys": ("Key browser", keys.run),
     "ssh": ("SSH and Kubernetes", ssh.run),
     "kube": ("SSH and Kubernetes", kube.run),
+    "undelete-memory": ("Undelete and snapshots", undelete_memory.run),
 }
 """The topic of each part, and the function that takes a directory and whether to use small sizes."""
 UNAVAILABLE = (pytest.skip.Exception, pytest.fail.Exception)
