@@ -174,3 +174,12 @@ def test_unknown_startup_error_does_not_hide_the_remedy_for_a_pod():
     first, *others = problems(replace(case, findings=[*case.findings, error, drift]))
     assert first.remedy == "replace-member"
     assert all(other.follows == "drift" for other in others)
+
+
+def test_missing_client_certificate_is_not_blamed_on_a_setting():
+    refused = replace(down(), hint="give a client certificate and its key")
+    log = ["embed: rejected connection: tls: client didn't provide a certificate"]
+    case = incident(
+        settings={"max-wals": "1"}, readings=[up(1), up(2), refused], files={CONFIG: file(NOW)}, log=log
+    )
+    assert "settings" not in [finding.check for finding in problems(case)]

@@ -75,7 +75,8 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
         causes += list(network.peer_causes(incident, links, layer, explained()))
     causes += list(network.client_causes(incident, explained()))
     if not lacks_quorum(incident, explained()):
-        run([settings.unusual_setting, settings.tls_restriction], running)
+        suspects = (row for row in running if not incident.lacks_client_certificate(row))
+        run([settings.unusual_setting, settings.tls_restriction], suspects)
         causes += list(network.peer_causes(incident, links, Layer.TLS, explained()))
     if not lacks_quorum(incident, explained()):
         run([lambda _, row: unknown(incident, row, links)])

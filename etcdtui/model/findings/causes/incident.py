@@ -147,6 +147,11 @@ class Incident:
             return None
         return any(file.changed > start.ready_at for file in files)
 
+    def lacks_client_certificate(self, row: EndpointRow) -> bool:
+        """Return whether a member is silent because etcdtui has no certificate for it."""
+        is_logged = any("didn't provide a certificate" in line for line in self.node(row).log)
+        return is_logged and "client certificate" in f"{row.reading.reason} {row.reading.hint}"
+
     def has_moved(self, row: EndpointRow) -> bool:
         """Return whether the host has lost an address that etcd has used. A mistyped one was never used."""
         good = [start for start in self.node(row).starts if start.ready_at is not None]
