@@ -269,6 +269,9 @@ def record(checkout: Path, folder: Path, home: Path) -> None:
         write("cluster.json", (release.data / "cluster.json").read_text())
     finally:
         release.run("demo", "--stop", "--dir", str(release.data))
+    if "harden" in commands:
+        stored.record_v2_keys(release, write)
+        stored.record_held(release, write)
     if "certs rotate-ca" in commands:
         stored.record_rotation(release, folder)
         stored.record_annotations(release, write)

@@ -8,11 +8,14 @@ import subprocess
 
 from tests.ops.certs import test_real as tls
 from tests.ops.certs.support import Authority
+from tests.ops.recovery.test_v2_real import swap, v2_cluster
+from tests.support.consoles import cluster, console, ready
 from tests.support.etcd import etcdctl
 from tests.support.kube import lab_up, namespace, wait_until
 
 KEYS = {"a": "one", "b/ü": "two\nlines", "empty": ""}
 """The keys below each deleted prefix."""
+V2_KEYS = {"/pg/members/a": "ü\nb", "/pg/empty": "", "/_hidden": "not listed"}
 
 
 def _require(result: tuple[int, str]) -> str:
@@ -48,12 +51,54 @@ def record_deletions(release, folder, write) -> None:
     write("etcdctl.json", {**before, "restored": get("/del/")})
 
 
+def record_v2_keys(release, write) -> None:
+    """Record the v2 keys that a restore saves, and the same keys as etcd served them."""
+    with v2_cluster(release.home / "v2", 1) as (provider, _, gateway):
+        for key, value in V2_KEYS.items():
+            gateway.v2("PUT", key, value=value)
+        swap(gateway, 20)
+        write("v2-served.json", {key: gateway.v2("GET", key) for key in (*V2_KEYS, "/pg/config")})
+        etcdctl(provider.seeds(), "snapshot", "save", str(release.home / "v2.db"))
+        target = "--local", "--dir", str(provider.directory)
+        _require(release.run("restore", "v2.db", "--yes", "--override=demo", *target))
+    (file,) = release.state("snapshots/*/*.v2")
+    write("saved.v2", file.read_text())
+
+
+def record_held(release, write) -> None:
+    """Record how much data a cluster held, before and after two of its three members have lost it."""
+    root = release.home / "held"
+    # The clusters of the other recordings have the same name.
+    for file in release.state("held/*"):
+        file.unlink()
+    with cluster(root / "c") as provider, console(provider, root) as session:
+        ready(session)
+        for key, value in KEYS.items():
+            etcdctl(provider.seeds(), "put", key, value)
+
+        def held(name, code):
+            assert release.run("status", "--local", "--dir", str(provider.directory))[0] == code
+            write(f"held-{name}.json", release.state("held/demo.json")[0].read_text())
+
+        statuses = json.loads(etcdctl(provider.seeds(), "endpoint", "status", "-w", "json"))
+        write("held-served.json", [status["Status"]["header"] for status in statuses])
+        held("intact", 0)
+        for name in ("n1", "n2", "n3"):
+            provider.kill_node(name)
+        wait_until(lambda: all(node.run_state.has_ended for node in provider.nodes()), "stopped", 30, 0.1)
+        for name in ("n1", "n2"):
+            shutil.rmtree(provider.directory / name / "member")
+            provider.start_node(name)
+        ready(session, 3, 2)
+        held("lost", 1)
+
+
 def record_rotation(release, folder) -> None:
     """Record a CA rotation after its first round."""
     root = release.home / "tls"
     root.mkdir()
-    with tls.running(root, 1, Authority()) as cluster:
-        (config,) = cluster.cli.root.glob("config/etcdtui/*.yaml")
+    with tls.running(root, 1, Authority()) as secured:
+        (config,) = secured.cli.root.glob("config/etcdtui/*.yaml")
         _require(release.run("certs", "rotate-ca", "p", "--yes", "--override=p", f"--config={config}"))
     # Copied as it is: replacing a short host name would damage the certificates.
     shutil.copyfile(release.state("pki/p/rotation.json")[0], folder / "rotation.json")

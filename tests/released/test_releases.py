@@ -30,7 +30,7 @@ from etcdtui.ops.engine import plan as plans
 from etcdtui.ops.engine import store
 from etcdtui.ops.engine.audit import AuditLog, Phase, Record, members_of
 from etcdtui.ops.engine.guards import Verdict
-from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, read_file
+from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, Summary, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan, undo_plan
 from etcdtui.ops.engine.store import PlanStore, StepState, StoredPlan
 from etcdtui.providers.local.cluster_file import SpecFile
@@ -129,9 +129,8 @@ def test_released_json_fields_keep_their_types(release: Path, capsys: pytest.Cap
     check = Check("quorum")
     step = Step("wait", {}, "", "", (check,), check, undo=Step("wait", {}, "", "", (check,), check))
     plan = Plan("1", "stop-node", "", "c", 1, (step,), ("so",), (1,), members=(1,), clusters=(1,))
-    print_outcome(
-        "planned", "", plan=plan, verdicts=[asdict(Verdict(check, True, ""))], refused=False, file="f"
-    )
+    verdicts, summary = [asdict(Verdict(check, True, ""))], asdict(Summary("", "", ("a",), ("b",), ("c",)))
+    print_outcome("planned", "", plan=plan, verdicts=verdicts, refused=False, file="f", summary=summary)
     outcome = fields(json.loads(capsys.readouterr().out))
     members = members_of(snapshot)
     record = Record(Phase.END, "p", "ssh", "c", 1, "1", "stop-node", 1, outcome="done", duration=0.1,

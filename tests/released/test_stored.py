@@ -2,14 +2,17 @@
 
 import json
 import shutil
+import zlib
 from base64 import b64decode
 from contextlib import closing
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
 from etcdtui import paths
 from etcdtui.errors import ProviderError
+from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.certs.files import Rotation
 from etcdtui.ops.certs.inventory import store_directory
 from etcdtui.ops.deleted_keys import DeletedKeysFile, is_deleted_keys_file
@@ -18,7 +21,11 @@ from etcdtui.providers.kube.bootstrap.steps import _is_marked, _with_mark
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.reconfigure import _backup, _body
 from etcdtui.providers.kube.statefulset.spec import read_set
+from etcdtui.runtime.diagnosis import held_before
+from tests.ops.recovery.test_v2_real import v2_cluster
 from tests.released.test_releases import RELEASES, read
+from tests.support.consoles import done, prepare
+from tests.support.etcd import etcdctl
 
 
 @pytest.fixture(params=RELEASES[3:], ids=lambda path: path.name)
@@ -40,6 +47,40 @@ def test_saved_keys_equal_what_etcdctl_read_before_the_deletion(release, command
         assert list(saved.keys(b"")) == expected
         assert int(saved.origin.cluster_id, 16) == before["header"]["cluster_id"]
         assert command in saved.origin.command
+
+
+@pytest.mark.timeout(240)
+@pytest.mark.parametrize("release", RELEASES[4:], ids=lambda path: path.name)
+def test_saved_v2_keys_are_restored_with_their_values_and_indexes(release, tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
+    served = read(release / "v2-served.json")
+    with v2_cluster(tmp_path, 1) as (provider, session, gateway):
+        etcdctl(provider.seeds(), "snapshot", "save", saved := str(tmp_path / "saved.db"))
+        plan = prepare(session, "restore", options={"snapshot": saved})
+        # As in a resumed plan, the file exists already and has newer keys than the node.
+        (file,) = (Path(step.args["path"]) for step in plan.steps if step.verb == "v2.save")
+        file.parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(release / "saved.v2", file)
+        done(session.execute(plan, override="demo"))
+        assert {key: gateway.v2("GET", key) for key in served} == served
+
+
+@pytest.mark.parametrize("release", RELEASES[4:], ids=lambda path: path.name)
+def test_record_of_held_data_equals_what_etcd_reported(release):
+    headers, state = read(release / "held-served.json"), ClusterState("demo", place="a boot")
+    file = paths.of_profile("held", state.name, ".json")
+    file.parent.mkdir(parents=True)
+    revisions = {header["member_id"]: header["revision"] for header in headers}
+    intact = held_before.HeldBefore(headers[0]["cluster_id"], revisions, zlib.crc32(b"a"))
+    shutil.copy(release / "held-intact.json", file)
+    assert held_before.load(state) == intact
+    lost = read(shutil.copy(release / "held-lost.json", file))
+    assert lost["lost_at"] and lost["leadership"]
+    assert held_before.load(state) == intact._replace(
+        lost_at=lost["lost_at"], leadership=tuple(lost["leadership"]), keepers={"n3": headers[2]["revision"]}
+    )
+    file.write_text(json.dumps({**lost, "format": 2}))
+    assert held_before.load(state) == held_before.HeldBefore()
 
 
 def test_rotation_keeps_its_progress_and_cas(release, tmp_path, monkeypatch):
