@@ -58,7 +58,7 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
     if action.id.startswith("settings-"):
         command.takes_flag = lambda word: "=" in word or is_setting(flag_name(word))
     if action.scope is Scope.NODE:
-        command.add_argument("node", metavar="NODE", help="name, member ID or endpoint")
+        command.add_argument("node", metavar="NODE", help="name, host, member ID or endpoint")
     for field in action.fields:
         if field.required and field.kind is not Kind.SECRET:
             word = WORD_LISTS.get(action.id)

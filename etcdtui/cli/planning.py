@@ -31,11 +31,8 @@ def prepared(session: Session, args: argparse.Namespace, given: dict[str, Any]) 
 
 
 def _find_row(state: ClusterState, word: str) -> EndpointRow:
-    """Return the row with this name, ID, endpoint or discovered address. Raises UsageError."""
-    row = state.find(word) or next(
-        (row for row in state.rows if row.node is not None and ("address", word) in row.node.details), None
-    )
-    if row is not None:
+    """Return the row with this name, ID, endpoint or address. Raises UsageError."""
+    if row := state.find(word):
         return row
     if state.answers and not state.members_known:
         problem = f"{sanitize(state.name)}: cannot look up {sanitize(word)!r} without the member list"

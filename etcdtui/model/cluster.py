@@ -303,9 +303,18 @@ class Node:
     """Whether the run state is unknown only because the login or the probe has not finished yet."""
     alias: str = ""
     """The host's name in the profile, if the node is named after its member instead."""
+    discovered_at: str = ""
+    """The host's address in the member list, if the host was discovered from that list."""
+    other_names: tuple[str, ...] = ()
+    """The host's addresses and member name, unless they also stand for another host of the profile."""
+
+    @property
+    def host(self) -> str:
+        """The name that does not depend on whether etcd is running."""
+        return self.discovered_at or self.alias or self.name
 
     def is_named(self, name: str) -> bool:
-        return name in (self.name, self.alias or self.name)
+        return name in (self.name, self.host)
 
 
 @dataclass(frozen=True, slots=True)
@@ -602,7 +611,7 @@ class ClusterState:
         return next((row for row in self.rows if row.key == key), None)
 
     def find(self, word: str) -> EndpointRow | None:
-        """Return the row that matches a node name, a member name, a hex member ID or an endpoint."""
+        """Return the row that matches a node, a member name, a hex member ID, an endpoint or an address."""
 
         def at_node(row: EndpointRow) -> bool:
             # A node may run another cluster's member, while one of our members has that node's name.
@@ -614,6 +623,7 @@ class ClusterState:
             lambda r: r.member_id is not None and f"{r.member_id:x}" == word.lower().removeprefix("0x"),
             lambda r: bool(r.endpoint) and word in (r.endpoint, r.endpoint.split("://")[-1]),
             lambda r: r.node is not None and r.node.is_named(word),
+            lambda r: r.node is not None and word in (*r.node.other_names, *r.node.client_urls),
         ):
             matches = [row for row in self.rows if match(row)]
             if len(matches) == 1:

@@ -242,8 +242,8 @@ def printed_columns(state: ClusterState) -> list[Column]:
 def status_objects(state: ClusterState) -> list[dict[str, Json]]:
     """Return the endpoint table as JSON, one object per row. Sizes are in bytes, times in seconds.
 
-    In addition to the columns, each object has ``reason`` (for a missing response), ``node``, ``run_state``,
-    ``pid`` and, if the provider reports node details, ``node_facts``.
+    In addition to the columns, each object has ``reason`` (for a missing response), ``node``, ``host``,
+    ``run_state``, ``pid`` and, if the provider reports node details, ``node_facts``.
     """
     out = []
     for row in state.rows:
@@ -253,6 +253,7 @@ def status_objects(state: ClusterState) -> list[dict[str, Json]]:
         item["revision"] = status.revision if status is not None else None
         item["reason"] = row.reading.reason or None
         item["node"] = row.node.name if row.node else None
+        item["host"] = row.node.host if row.node else None
         item["run_state"] = row.node.run_state.value if row.node else None
         item["pid"] = row.node.pid if row.node else None
         if row.node is not None and row.node.details:
@@ -293,6 +294,7 @@ def member_objects(state: ClusterState) -> list[dict[str, Json]]:
             "client_addrs": list(member.client_urls),
             "is_learner": member.is_learner,
             "node": node.name if node else None,
+            "host": node.host if node else None,
             "run_state": node.run_state.value if node else None,
             "pid": node.pid if node else None,
         }

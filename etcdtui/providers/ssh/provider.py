@@ -97,6 +97,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
         """The settings of hosts from the member list, by ``[user@]name[:port]``."""
         self._member_urls: dict[str, tuple[str, ...]] = {}
         """The client URLs of discovered hosts according to the member list, by name."""
+        self._discovered_at: dict[str, str] = {}
+        """The addresses of discovered hosts according to the member list, by name."""
         self._host_tls: dict[str, HostTls] = {}
         """The `host_tls` of hosts that have their own, by name."""
         self._events: list[Event] = []
@@ -428,11 +430,19 @@ class SshProvider(NodeCapabilities, LoggedIn):
         node = replace(host.latest, unreachable=host.connection.status is Status.LOST)
         address = (("address", host.address),) if host.address else ()
         node = replace(node, name=host.name, alias=host.given_name if host.given_name != host.name else "")
+        discovered_at = self._discovered_at.get(host.name, "")
+        node = replace(node, discovered_at=discovered_at, other_names=self._other_names(host))
         node = replace(node, client_urls=self._urls(host), details=(*address, *node.details))
         if not late:
             return node
         why = host.connection.why() or f"no answer from {host.connection.hop.label} yet"
         return replace(node, run_state=RunState.UNKNOWN, detail=why, pid=None, pending=not host.probe_failed)
+
+    def _other_names(self, host: EtcdHost) -> tuple[str, ...]:
+        """Return `Node.other_names`. Free hosts count too, because a plan may name them."""
+        others = (other for other in list(self._hosts.values()) if other is not host)
+        taken = {word for other in others for word in (other.name, other.given_name, *_possible_names(other))}
+        return tuple(sorted(_possible_names(host) - taken - {""}))
 
     def _discover(self) -> bool:
         """Connect to the hosts of members that are not in the profile. Return whether there are new hosts."""
@@ -449,6 +459,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             try:
                 name = self._node_name(member, members) or address
                 self._member_urls[name] = tuple(url for url in member.client_urls if not is_loopback(url))
+                self._discovered_at[name] = address
                 self._add_discovered(name, address)
             except EtcdtuiError as error:
                 if (note := f"{address}: {error.message}") not in self.notes:
@@ -725,6 +736,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
 def _addresses(member: Member) -> list[str]:
     """Return the hosts in a member's URLs, those of its peer URLs first."""
     return [host for url in (*member.peer_urls, *member.client_urls) if (host := urlsplit(url).hostname)]
+
+
+def _possible_names(host: EtcdHost) -> set[str]:
+    return {host.address, host.connection.hop.host, host.etcd.member_name}
 
 
 def _is_at(host: EtcdHost, url: str) -> bool:
