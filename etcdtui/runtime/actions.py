@@ -24,6 +24,7 @@ from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import only_reads
+from etcdtui.ops.engine.node_names import find_target, with_current_node_names
 from etcdtui.ops.engine.plan import UNDO_FAILED, Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
@@ -63,15 +64,25 @@ _REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
 """Actions whose source of data depends on `ClusterState.data_loss`."""
 
 
-def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
-    """Return the changes that a plan makes. Titles and checks are omitted: they differ between releases."""
-    changing = (step for step in plan.steps if step.verb not in _AUXILIARY and not only_reads([step]))
-    return [
+def _outline(plan: Plan, saved: Plan) -> list[tuple[str, Any, Any]]:
+    """Return the changes that a plan makes, for a comparison with the saved plan.
+
+    Titles and checks are omitted: they differ between releases.
+    """
+    # A plan may now keep v2 keys that it used to drop, but not the reverse.
+    ignored = _AUXILIARY | ({"v2.save"} - {step.verb for step in saved.steps})
+    changing = [step for step in plan.steps if step.verb not in ignored and not only_reads([step])]
+    changes = [
         (verb, step.args.get("node"), step.args.get("member"))
         for step in changing
         # Released versions restart a static pod in two steps.
         for verb in (("node.stop", "node.start") if step.verb == "node.restart" else (step.verb,))
     ]
+    survivor = next((node for verb, node, _ in changes if verb in ("data.copy", "node.force-new")), None)
+    if plan.action != "recover-quorum" or survivor is None:
+        return changes
+    # Releases rebuild the survivor in different ways, and archive the other nodes before or after that.
+    return [("recover", survivor, None), *sorted((c for c in changes if c[1] != survivor), key=repr)]
 
 
 def _refuse_other_cluster(action_id: str, state: ClusterState, row: EndpointRow) -> None:
@@ -194,11 +205,10 @@ class ActionService:
         """
         state = self._session.settled()
         check_plan(plan, state)
-        row = state.row_by_key(plan.target) or state.find(plan.target) if plan.target else None
-        if plan.target and row is None:
-            raise PlanStale(f"{sanitize(plan.target, 40)} no longer exists", "make a new plan")
+        plan = with_current_node_names(plan, state)
+        row = find_target(plan, state, self._session.provider) if plan.target else None
         new_plan = self.prepare(plan.action, row, plan.options)
-        if _outline(new_plan) != _outline(plan):
+        if _outline(new_plan, plan) != _outline(plan, plan):
             steps = ", ".join(step.title for step in new_plan.steps)
             raise PlanStale(f"the steps have changed since the plan was saved: {steps}", "make a new plan")
         return new_plan

@@ -26,6 +26,7 @@ _OPTIONS = {
     "downgrade": {"version": ("release.switch", "version")},
     "compact": {"revision": ("store.compact", "revision"), "physical": ("store.compact", "physical")},
     "disarm-alarm": {"alarm": ("alarm.disarm", "kind")},
+    "recover-quorum": {"node": ("node.force-new", "node")},
     "restore": {"snapshot": ("snapshot.check", "path"), "revision_bump": ("node.restore", "bump")},
 }
 """For each option of an action, the step verb and argument that contain its value in format 1."""
@@ -56,11 +57,11 @@ def _field(flag: str) -> str:
 
 
 def _target(plan: Json) -> str:
-    """Return the node name or member ID that the plan targets; empty for the whole cluster."""
+    """Return the member ID, or else the node name, that the plan targets; empty for the whole cluster."""
     if plan["action"] not in _ON_A_ROW:
         return ""
     nodes = [step["args"]["node"] for step in plan["steps"] if step["args"].get("node")]
-    return str(nodes[0]) if nodes else f"{plan['member_ids'][-1]:x}"
+    return str(nodes[0]) if nodes and len(plan["member_ids"]) != 1 else f"{plan['member_ids'][-1]:x}"
 
 
 def _options(plan: Json) -> dict[str, Any]:
@@ -70,7 +71,7 @@ def _options(plan: Json) -> dict[str, Any]:
         values = [step["args"][key] for step in plan["steps"] if step["verb"] == verb]
         if values:
             options[name] = ",".join(values[0]) if isinstance(values[0], list) else values[0]
-    if "node" in options:
+    if plan["action"] == "add-member" and "node" in options:
         # The node determines the peer URLs.
         del options["peer_urls"]
     if plan["action"] == "scale":

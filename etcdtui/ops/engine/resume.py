@@ -10,7 +10,6 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState
@@ -19,6 +18,7 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine import executors, guards
 from etcdtui.ops.engine.action import member_ids
+from etcdtui.ops.engine.node_names import with_current_node_names
 from etcdtui.ops.engine.plan import AFTERWARDS, WAIT_CALL, Args, Check, Plan, Step, bind_member, wait_step
 from etcdtui.ops.engine.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
@@ -31,8 +31,6 @@ _NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.
 """Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
 _SKIPPED_ON_REPEAT = ("node-running", "node-stopped", "no-member")
 """Guards that fail once their step has taken effect, so they are dropped when the step is repeated."""
-_NOT_NODES = ("member_name", "names", "settings")
-"""Step arguments whose values are not node names, although they can equal one."""
 _FINAL_FAILURE = re.compile(
     r"make a new plan|plan again:|run change-address again|; rolled back:| differs?\b"
 )
@@ -164,30 +162,8 @@ def _has_rebuilt(entry: StoredPlan) -> bool:
 
 
 def _with_current_node_names(entry: StoredPlan, state: ClusterState) -> StoredPlan:
-    """Rename the hosts in a plan, which may use their addresses, profile names or member names."""
-    names = {address: node.name for node in state.nodes if (address := dict(node.details).get("address"))}
-    used = {step.args.get("node") for step in (*entry.before, *entry.plan.steps)}
-    unknown = used - {"", *(node.name for node in state.nodes)}
-    names |= {node.alias: node.name for node in state.nodes if node.alias}
-    names |= {node.member_name: node.name for node in state.nodes if node.member_name in unknown}
-
-    def rename(value: Any) -> Any:
-        if isinstance(value, dict):
-            return {
-                names.get(key, key): item if key in _NOT_NODES else rename(item)
-                for key, item in value.items()
-            }
-        if isinstance(value, list | tuple):
-            return [rename(item) for item in value]
-        return names.get(value, value) if isinstance(value, str) else value
-
-    def renamed(plan: Plan) -> Plan:
-        return replace(plan, steps=Plan.from_json(rename(plan.to_json())).steps)
-
-    if not names:
-        return entry
-    before = renamed(replace(entry.plan, steps=entry.before)).steps
-    return replace(entry, plan=renamed(entry.plan), before=before)
+    before = with_current_node_names(replace(entry.plan, steps=entry.before), state).steps
+    return replace(entry, plan=with_current_node_names(entry.plan, state), before=before)
 
 
 def _same_cluster(plan: Plan, state: ClusterState) -> bool:

@@ -365,7 +365,7 @@ def test_done_before_returns_the_completed_steps_of_the_origin_plan(tmp_path: Pa
 def test_plan_that_names_a_discovered_host_by_address_is_resumed_by_name(tmp_path, monkeypatch):
     old_start = replace(START, args={"node": "10.0.0.3"}, undo=replace(STOP, args={"node": "10.0.0.3"}))
     entry = left("-", old_start, before=(old_start,)).entry
-    nodes = (Node("n3", details=(("address", "10.0.0.3"),)),)
+    nodes = (Node("n3", discovered_at="10.0.0.3"),)
     plans = PlanStore(tmp_path)
     monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
     (interrupted,) = interrupted_plans(plans, replace(DOWN, nodes=nodes))
@@ -374,10 +374,30 @@ def test_plan_that_names_a_discovered_host_by_address_is_resumed_by_name(tmp_pat
 
 
 @pytest.mark.parametrize(
-    ("planned", "node"), [("n1", Node("etcd1", alias="n1")), ("etcd1", Node("n1", member_name="etcd1"))]
+    ("planned", "node"), [("n1", Node("etcd1", alias="n1")), ("etcd1", Node("n1", other_names=("etcd1",)))]
 )
 def test_plan_is_resumed_under_either_name_of_the_seed(tmp_path, monkeypatch, planned, node):
     entry = left("-", replace(START, args={"node": planned, "member_name": planned})).entry
     monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
     (interrupted,) = interrupted_plans(PlanStore(tmp_path), replace(DOWN, nodes=(node,)))
     assert interrupted.entry.plan.steps[0].args == {"node": node.name, "member_name": planned}
+
+
+def test_restore_keeps_its_member_names_when_its_host_is_renamed(tmp_path, monkeypatch):
+    args = {"node": "n1", "initial_cluster": {"n1": "http://10.0.0.1:2380"}}
+    entry = left("-", replace(START, verb="node.restore", args=args)).entry
+    entry = replace(entry, plan=replace(entry.plan, options={"node": "n1", "name": "n1"}))
+    monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
+    node = Node("10.0.0.1", member_name="n1", other_names=("n1",))
+    (interrupted,) = interrupted_plans(PlanStore(tmp_path), replace(DOWN, nodes=(node,)))
+    assert interrupted.entry.plan.steps[0].args == {**args, "node": "10.0.0.1"}
+    assert interrupted.entry.plan.options == {"node": "10.0.0.1", "name": "n1"}
+
+
+def test_name_of_a_host_is_not_taken_for_the_member_on_another_host(tmp_path, monkeypatch):
+    entry = left("-", replace(START, args={"node": "n1"})).entry
+    monkeypatch.setattr(PlanStore, "entries", lambda _: (entry,))
+    # The host n1 is free, so it is no node, and the provider leaves its name out of `other_names`.
+    node = Node("a", member_name="n1")
+    (interrupted,) = interrupted_plans(PlanStore(tmp_path), replace(DOWN, nodes=(node,)))
+    assert interrupted.entry.plan.steps[0].args == {"node": "n1"}
