@@ -72,8 +72,10 @@ def _outline(plan: Plan, saved: Plan) -> list[tuple[str, Any, Any]]:
     # A plan may now keep v2 keys that it used to drop, but not the reverse.
     ignored = _AUXILIARY | ({"v2.save"} - {step.verb for step in saved.steps})
     changing = [step for step in plan.steps if step.verb not in ignored and not only_reads([step])]
+    # The steps of earlier releases name their member less often.
+    unbound = {step.verb for step in saved.steps if "member" not in step.args}
     changes = [
-        (verb, step.args.get("node"), step.args.get("member"))
+        (verb, step.args.get("node"), None if verb in unbound else step.args.get("member"))
         for step in changing
         # Released versions restart a static pod in two steps.
         for verb in (("node.stop", "node.start") if step.verb == "node.restart" else (step.verb,))
