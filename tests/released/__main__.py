@@ -8,23 +8,18 @@ from __future__ import annotations
 import argparse
 import json
 import os
-import pty
 import re
 import shutil
-import signal
 import sqlite3
 import subprocess
-import sys
 import tempfile
-import threading
-import time
 import zlib
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from etcdtui.paths import cache_dir
-from tests.released import stored
+from tests.released import hosts, stored
+from tests.released.release import Release
 
 HERE = Path(__file__).parent
 PARSER = r"""
@@ -107,78 +102,6 @@ CODES = {
 """Commands that need no cluster, for recording their exit codes."""
 
 
-class Release:
-    """Runs a checkout with its own home directory."""
-
-    def __init__(self, checkout: Path, home: Path) -> None:
-        self.home = home
-        self.data = home / "cluster"
-        self._environment = {
-            "PATH": os.environ["PATH"],
-            "HOME": str(home),
-            "TERM": "xterm",
-            "PYTHONPATH": str(checkout),
-            "XDG_CACHE_HOME": str(cache_dir().parent),
-        }
-
-    def start(self, *words: str, **kwargs: Any) -> subprocess.Popen[str]:
-        """Start a command of the release."""
-        argv = [sys.executable, *words] if words[0] == "-c" else [sys.executable, "-m", "etcdtui", *words]
-        return subprocess.Popen(argv, env=self._environment, cwd=self.home, text=True, **kwargs)
-
-    def run(self, *words: str) -> tuple[int, str]:
-        """Run a command and return its exit code and output."""
-        with self.start(*words, stdin=-3, stdout=-1, stderr=-2 if words[0] != "-c" else None) as process:
-            text, _ = process.communicate(timeout=300)
-        return process.returncode, text
-
-    def ask(self, program: str) -> str:
-        """Run a script that imports the release and return its output."""
-        code, text = self.run("-c", program)
-        if code:
-            raise SystemExit(f"the release does not answer:\n{program}")
-        return text
-
-    def cluster(self, *words: str) -> tuple[int, str]:
-        """Run a command on the demo cluster."""
-        return self.run(*words, "--local", "--dir", str(self.data))
-
-    def start_cluster(self) -> None:
-        """Start a cluster that outlives its console."""
-        keep = "--keep-running" if "--keep-running" in self.run("demo", "--help")[1] else "--keep"
-        master, slave = pty.openpty()
-        with self.start(
-            "demo", keep, "--dir", str(self.data), stdin=slave, stdout=slave, stderr=slave
-        ) as console:
-            threading.Thread(target=lambda: list(_chunks(master)), daemon=True).start()
-            while self.cluster("status")[0]:
-                time.sleep(1)
-            console.send_signal(signal.SIGTERM)
-        os.close(slave)
-
-    def interrupt(self) -> None:
-        """Kill a console right after it has added a member."""
-        argv = ("scale", "5", "--yes", "--local", "--dir", str(self.data))
-        with self.start(*argv, stdout=subprocess.DEVNULL) as console:
-            while console.poll() is None:
-                plans = [json.loads(file.read_text()) for file in self.state("plans/*.json")]
-                if any(state["mark"] == "begun" for plan in plans for state in plan["states"][2:]):
-                    console.kill()
-                time.sleep(0.01)
-
-    def state(self, pattern: str) -> list[Path]:
-        """Return files that the release has stored."""
-        return sorted((self.home / ".local").glob(f"*/etcdtui/{pattern}"))
-
-
-def _chunks(master: int) -> Iterator[bytes]:
-    while True:
-        try:
-            yield os.read(master, 65536)
-        except OSError:
-            return
-
-
 KINDS = {
     "bool": "boolean",
     "int": "number",
@@ -201,27 +124,28 @@ def fields(value: Any, path: str = "") -> dict[str, str]:
     return types
 
 
+def neutral(text: str, home: str = hosts.HOME) -> str:
+    """Replace this machine's paths and host name in a text."""
+    text = text.replace(home, hosts.HOME).replace(str(cache_dir().parent), f"{hosts.HOME}/.cache")
+    text = re.sub(rf"\b{re.escape(os.uname().nodename)}\b", "host", text)
+    return re.sub(r'(?<="place": ")[^"]+', "a boot", text)
+
+
+def record_hosts(checkout: Path, folder: Path) -> None:
+    lines = (json.dumps(line) + "\n" for line in hosts.isolated(hosts.record, str(checkout)))
+    (folder / "hosts.jsonl").write_text(neutral("".join(lines)))
+
+
 def record(checkout: Path, folder: Path, home: Path) -> None:
     """Record all interfaces of a checkout."""
     release = Release(checkout, home)
 
-    def neutral(text: str) -> str:
-        """Replace this machine's paths and host name in a text."""
-        caches = str(cache_dir().parent)
-        for old, new in (
-            (str(home), "/home/ops"),
-            (os.uname().nodename, "host"),
-            (caches, "/home/ops/.cache"),
-        ):
-            text = text.replace(old, new)
-        return re.sub(r'(?<="place": ")[^"]+', "a boot", text)
-
     def packed(data: bytes) -> bytes:
-        return zlib.compress(neutral(zlib.decompress(data).decode()).encode())
+        return zlib.compress(neutral(zlib.decompress(data).decode(), str(home)).encode())
 
     def write(name: str, value: Any) -> None:
         text = value if isinstance(value, str) else json.dumps(value, indent=1) + "\n"
-        (folder / name).write_text(neutral(text), encoding="utf-8")
+        (folder / name).write_text(neutral(text, str(home)), encoding="utf-8")
 
     commands = json.loads(release.ask(PARSER))
     target = set.intersection(*(set(c["flags"]) for c in commands.values() if "--endpoints=" in c["flags"]))
@@ -255,9 +179,8 @@ def record(checkout: Path, folder: Path, home: Path) -> None:
         release.cluster("snapshot", "save")
         if "purge" in commands:
             stored.record_deletions(release, folder, write)
-        release.interrupt()
-        for file in release.state("plans/*.json"):
-            write("interrupted.json", json.loads(file.read_text()))
+        # The step before has added a member.
+        write("interrupted.json", release.interrupt(2, "scale", "5", "--local", "--dir", str(release.data)))
         for file in release.state("snapshots/*/*.json"):
             write("snapshot.json", json.loads(file.read_text()))
         for file in release.state("history/*.sqlite"):
@@ -280,10 +203,14 @@ def record(checkout: Path, folder: Path, home: Path) -> None:
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Record what a release offers.")
     parser.add_argument("checkout", type=Path, help="clean checkout of the release")
-    checkout = parser.parse_args().checkout.resolve()
+    parser.add_argument("--only-hosts", action="store_true", help="record only the behavior on SSH hosts")
+    args = parser.parse_args()
+    checkout = args.checkout.resolve()
     commit = subprocess.check_output(["git", "-C", checkout, "rev-parse", "--short=8", "HEAD"], text=True)
-    folder = HERE / commit.strip()
+    folder = next(HERE.glob(f"{commit[:7]}*"), HERE / commit.strip())
     folder.mkdir(exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix="etcdtui-") as home:
-        record(checkout, folder, Path(home))
+    record_hosts(checkout, folder)
+    if not args.only_hosts:
+        with tempfile.TemporaryDirectory(prefix="etcdtui-") as home:
+            record(checkout, folder, Path(home))
     print(*sorted(folder.iterdir()), sep="\n")

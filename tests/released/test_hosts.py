@@ -1,0 +1,196 @@
+"""Compares today's JSON values and plans on SSH hosts with the recordings of all releases."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+from urllib.parse import urlsplit
+
+import pytest
+
+from etcdtui.cli.parser import build_parser
+from etcdtui.cli.session import opened
+from etcdtui.errors import EtcdtuiError, PlanStale
+from etcdtui.model.views.tables import member_objects, status_objects
+from etcdtui.ops.engine.plan import read_file
+from tests.cli.command import Cli, environment
+from tests.released.hosts import ADDRESSES, ALIASES, HOME, NAMESPACES, OUTPUTS, PROFILES, comparable, isolated
+from tests.released.test_releases import RELEASES
+from tests.support.sshd import programs
+from tests.support.tools import OLD, etcd
+
+ADDRESS_OF = {
+    name: address
+    for names in (ADDRESSES, ALIASES, ("n1", "n2", "n3"))
+    for name, address in zip(names, ADDRESSES, strict=True)
+}
+
+
+@pytest.mark.timeout(300)
+@pytest.mark.parametrize(
+    "profiles",
+    [
+        pytest.param("seed-address seed-alias swapped", marks=pytest.mark.slow),
+        pytest.param("addresses aliases", marks=pytest.mark.long),
+    ],
+)
+def test_released_values_and_plans_hold_on_ssh_hosts(profiles):
+    programs()
+    etcd(OLD)
+    if subprocess.call([*NAMESPACES, "true"]):
+        pytest.skip("this account cannot create namespaces")
+    breaks = isolated(find_breaks, *profiles.split())
+    assert not breaks, "\n".join(breaks)
+
+
+def find_breaks(hosts, *profiles):
+    """Return a line for each difference from the recordings."""
+    records = [
+        {"release": release.name, **json.loads(line.replace(HOME, str(hosts.root)))}
+        for release in RELEASES
+        for line in (release / "hosts.jsonl").read_text().splitlines()
+    ]
+    hosts.configure("swapped", ALIASES, aliases=ALIASES[::-1])
+    cli, parser, breaks = Cli(hosts.root, apart=False), build_parser(), []
+    for situation in hosts.situations():
+        for profile in profiles:
+            args = parser.parse_args(["status", *hosts.target(profile)])
+            with environment(cli.environ()), opened(args, read_only=False) as session:
+                replay = Replay(hosts, session, profile, situation, records)
+                lines = [*replay.values(), *replay.saved(), *replay.interrupted(), *replay.other_member()]
+            breaks += [f"{profile}, {situation}: {line}" for line in lines]
+        if "seed-address" in profiles:
+            breaks += run_to_the_end(hosts, cli, situation, records)
+    return breaks
+
+
+def run_to_the_end(hosts, cli, situation, records):
+    """Stop the seed with a plan that names its address, and start it with one that names its member."""
+    seed = [record for record in records if record["profile"] == "seed-address"]
+    if situation == "up":
+        saved = next(r["saved"] for r in seed if r["release"] == "f19b4703" and "saved" in r)
+        (file := hosts.root / "stop.json").write_text(json.dumps(saved))
+        words = "run", str(file)
+    elif situation == "n1 down":
+        stored = next(r["interrupted"] for r in seed if r["release"] == "3a9ec6c3" and "interrupted" in r)
+        (cli.audit.parent / f"plans/{stored['plan']['id']}.json").write_text(json.dumps(stored))
+        words = "resume", stored["plan"]["id"]
+    else:
+        return []
+    result = cli(*words, *hosts.target("seed-address"), "--yes")
+    is_done = result.returncode == 0 and hosts.is_running(1) == (words[0] == "resume")
+    return [] if is_done else [f"{words[0]}: {result.stderr}"]
+
+
+class Replay:
+    """Judges the recordings in one session. Each method yields the breaks that it finds."""
+
+    def __init__(self, hosts, session, profile, situation, records):
+        self.root, self.session, self.profile, self.situation = hosts.root, session, profile, situation
+        self.records = records
+        self.state = session.settled()
+        self.results = {}
+
+    def values(self):
+        if self.profile == "swapped":
+            return
+        state = self.state
+        outputs = status_objects(state), member_objects(state), self.session.check_health(state).objects()
+        for command, rows in zip(OUTPUTS, outputs, strict=True):
+            today, released = by_address(comparable(rows)), {}
+            for record in self.own("output"):
+                if (record["situation"], record["command"]) == (self.situation, command):
+                    # If releases disagree, the latest one applies.
+                    rows_then = by_address(record["output"])
+                    released = {key: released.get(key, {}) | row for key, row in rows_then.items()}
+            if today.keys() != released.keys():
+                yield f"{command}: had rows for {list(released)}, now for {list(today)}"
+            for address in today.keys() & released.keys():
+                expected, row = released[address], today[address]
+                if "node" in expected:
+                    listed = {ADDRESS_OF[host]: host for host in PROFILES[self.profile]}
+                    expected = {"host": listed.get(address, address), **expected}
+                    found = state.find(expected["host"])
+                    if found is None or not found.node.is_named(expected["node"]):
+                        yield f"{expected['host']} is not accepted as an argument"
+                for key in (key for key, value in expected.items() if row.get(key, "gone") != value):
+                    yield f"{command} {address} .{key}: was {expected[key]!r}, is {row.get(key, 'gone')!r}"
+
+    def saved(self):
+        for record in (record for record in self.records if "saved" in record):
+            action, nodes = record["saved"]["plan"]["action"], nodes_of(record["saved"])
+            is_own = (record["profile"], record["situation"]) == (self.profile, self.situation)
+            # These plans must also survive a rewritten profile, and the loss or return of the member list.
+            is_portable = action == ("stop-node" if self.situation == "up" else "start-node")
+            if not is_own and not (is_portable and self.profile in ("aliases", "seed-address", "swapped")):
+                continue
+            # Without a member list, format 1 stored only the host's name, so nothing can show a swap.
+            if self.profile == "swapped" and record["saved"].get("members", "format 2") is None:
+                continue
+            # An alias is unknown to a profile that does not list it, and means another host in "swapped".
+            is_valid = nodes & set(ALIASES) <= set(PROFILES.get(self.profile, ()))
+            result = self.replan(record["saved"])
+            if (
+                result != {ADDRESS_OF[node] for node in nodes}
+                if is_valid
+                else not isinstance(result, PlanStale)
+            ):
+                origin = "{release}, {profile}, {situation}".format(**record)
+                yield f"`{record['command']}` ({origin}): {result}"
+
+    def other_member(self):
+        """Give n1 the data of n2. Without a member list, only that data shows the change."""
+        if self.situation != "down" or self.profile != "seed-address":
+            return
+        for old, new in (("n1", "spare"), ("n2", "n1")):
+            (self.root / old).rename(self.root / new)
+        self.results.clear()
+        for record in (record for record in self.records if record["profile"] == "addresses"):
+            is_start = (record.get("situation"), record["command"]) == ("n1 down", f"start {ADDRESSES[0]}")
+            if is_start and not isinstance(self.replan(record["saved"]), PlanStale):
+                yield f"the plan of {record['release']} for n1 would start n2"
+        for old, new in (("n1", "n2"), ("spare", "n1")):
+            (self.root / old).rename(self.root / new)
+
+    def interrupted(self):
+        """Resume a restart of n1, once for each format and name."""
+        changes, records = self.session.changes, self.own("interrupted") if self.situation != "down" else ()
+        kinds = {(r["interrupted"]["format"], *nodes_of(r["interrupted"])): r for r in records}
+        for record in kinds.values():
+            file = changes.store.directory / f"{record['interrupted']['plan']['id']}.json"
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text(json.dumps(record["interrupted"]))
+            (plan,) = changes.interrupted()
+            # If n1 is up, only a verification is left to resume.
+            rest = plan.entry.plan if self.situation == "up" else changes.resume(plan)
+            if self.addresses(rest) != {ADDRESSES[0]}:
+                yield f"`{record['command']}` ({record['release']}) is not resumed on its host"
+            file.unlink()
+
+    def own(self, kind):
+        return [record for record in self.records if kind in record and record["profile"] == self.profile]
+
+    def replan(self, saved):
+        """Return the addresses that a saved plan would act on, or its refusal. Equal plans are tried once."""
+        (file := self.root / "plan.json").write_text(json.dumps(saved))
+        plan = read_file(file)
+        steps = [(step.verb, step.args.get("node"), step.args.get("member")) for step in plan.steps]
+        key = repr((plan.action, plan.target, plan.options, steps))
+        if key not in self.results:
+            try:
+                self.results[key] = self.addresses(self.session.changes.replan(plan))
+            except EtcdtuiError as error:
+                self.results[key] = error
+        return self.results[key]
+
+    def addresses(self, plan):
+        at = {node.name: urlsplit(node.client_urls[0]).hostname for node in self.state.nodes}
+        return {at.get(name) for name in nodes_of({"plan": plan.to_json()})}
+
+
+def nodes_of(stored):
+    return {step["args"]["node"] for step in stored["plan"]["steps"] if step["args"].get("node")}
+
+
+def by_address(rows):
+    return {urlsplit(row.get("endpoint") or row["client_addrs"][0]).hostname: row for row in rows}
