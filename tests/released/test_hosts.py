@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import subprocess
 from urllib.parse import urlsplit
 
@@ -65,7 +66,7 @@ def find_breaks(hosts, *profiles):
 
 
 def run_to_the_end(hosts, cli, situation, records):
-    """Stop the seed with a plan that names its address, and start it with one that names its member."""
+    """Stop the seed by its address in a saved plan, and start it by its member name in a resumed plan."""
     seed = [record for record in records if record["profile"] == "seed-address"]
     if situation == "up":
         saved = next(r["saved"] for r in seed if r["release"] == "f19b4703" and "saved" in r)
@@ -123,6 +124,9 @@ class Replay:
             # These plans must also survive a rewritten profile, and the loss or return of the member list.
             is_portable = action == ("stop-node" if self.situation == "up" else "start-node")
             if not is_own and not (is_portable and self.profile in ("aliases", "seed-address", "swapped")):
+                continue
+            # In a user namespace, / has an unknown owner, so etcdtui trusts no binary for a recovery.
+            if action == "recover-quorum" and os.geteuid():
                 continue
             # Without a member list, format 1 stored only the host's name, so nothing can show a swap.
             if self.profile == "swapped" and record["saved"].get("members", "format 2") is None:

@@ -1,4 +1,4 @@
-"""The differences between a saved plan and today's plan that `run` accepts, and those that it refuses."""
+"""Tests which differences between a saved plan and today's plan `run` accepts."""
 
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.runtime.actions import _outline
