@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from etcdtui import exit_codes
 
@@ -168,6 +168,19 @@ class GuardRefused(EtcdtuiError):
     exit_code = exit_codes.REFUSED
     overridable = False
     """Whether the refusal can be overridden by typing the cluster's name."""
+
+
+class ManagedElsewhere(GuardRefused):
+    """Another tool manages a node's etcd.
+
+    Args:
+        procedures: that tool's way to reach the goal of an action, by `Action.id`. It replaces the hint.
+        is_distribution: whether the tool also manages the membership, so that etcd's own procedures fail.
+    """
+
+    def __init__(self, message: str, hint: str, procedures: Mapping[str, str], is_distribution: bool) -> None:
+        super().__init__(message, hint)
+        self.procedures, self.is_distribution = procedures, is_distribution
 
 
 class PlanStale(EtcdtuiError):

@@ -6,7 +6,7 @@ import contextlib
 from dataclasses import replace
 from pathlib import Path
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import GuardRefused, ManagedElsewhere
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
@@ -25,6 +25,15 @@ _NEED_ALL_HOSTS = (
 
 def plan_within_reach(action: Action, request: Request) -> Plan:
     """Plan an action. Raises GuardRefused if it needs a host that the profile lacks."""
+    try:
+        return _plan(action, request)
+    except ManagedElsewhere as error:
+        # The host knows only which step it refuses, such as the stop at the beginning of a restore.
+        error.hint = error.procedures.get(action.id, error.hint)
+        raise
+
+
+def _plan(action: Action, request: Request) -> Plan:
     provider, state, row = request.provider, request.state, request.row
     if not isinstance(provider, MayLackHosts) or not (hint := reach_hint(provider)):
         return action.plan(request)

@@ -10,7 +10,7 @@ import time
 from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
-from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown, ProviderError
+from etcdtui.errors import ManagedElsewhere, NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.formats import newer
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.effective import ReadFile, read_settings
@@ -39,7 +39,7 @@ from etcdtui.providers.ssh.host.manifest import (
 )
 from etcdtui.providers.ssh.host.probe import PROBE, ProbeResult, Process, parse_probe, probe_arguments
 from etcdtui.providers.ssh.host.status import describe
-from etcdtui.providers.ssh.host.supervision import KNOWN_UNITS, Action, supervisor_named
+from etcdtui.providers.ssh.host.supervision import KNOWN_UNITS, Action, Supervisor, supervisor_named
 from etcdtui.providers.ssh.host.survey import SURVEY
 from etcdtui.providers.ssh.host.unit import environment_files, unit_variables
 
@@ -295,10 +295,12 @@ class Host:
         return self.shell.run_privileged(test).code == 0
 
     def require(self, action: Action) -> None:
-        """Raise GuardRefused if the detected service does not support an action."""
+        """Raise ManagedElsewhere if the detected service does not support an action."""
         why, instead = self.etcd.refusal(action)
         if why:
-            raise GuardRefused(f"{self.name}: {sanitize(why)}", sanitize(instead, 300))
+            row = self.etcd.supervisor or Supervisor(name="")
+            message, hint = f"{self.name}: {sanitize(why)}", sanitize(instead, 300)
+            raise ManagedElsewhere(message, hint, row.procedures, row.is_distribution)
 
     def require_stopped(self, what: str) -> ProbeResult:
         """Run a full probe and return it. Raises NodeError if etcd is running."""

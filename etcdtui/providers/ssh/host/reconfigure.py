@@ -21,20 +21,10 @@ from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
 from etcdtui.providers.ssh.host.manifest import command_in
 from etcdtui.providers.ssh.host.pod_probes import describe_moved_probes, with_moved_probes
 from etcdtui.providers.ssh.host.probe import stopped_manifest
-from etcdtui.providers.ssh.host.supervision import KOPS_APPLY, Action
+from etcdtui.providers.ssh.host.supervision import Action
 
 COMMAND_LINE = "command line"
 """Takes the place of a path for a process that was started manually."""
-_BELONGS = {
-    "k3s": "set `etcd-arg` in /etc/rancher/k3s/config.yaml, and restart one server at a time",
-    "RKE2": "set `etcd-arg` in /etc/rancher/rke2/config.yaml, and restart one server at a time",
-    "k0s": "set spec.storage.etcd.extraArgs in k0s.yaml, and restart one controller at a time",
-    "OpenShift": "its etcd operator writes the settings: see `oc edit etcd cluster`",
-    "kOps": f"set `manager.env` in `etcdClusters` {KOPS_APPLY}",
-    "runit service": "edit its `run` script, then run `etcdtui rolling-restart`",
-    "supervisord program": "edit its [program] section, then `supervisorctl update` one host at a time",
-}
-"""Where settings belong, by supervisor. The supervisors' own instructions are for removing a member."""
 _MANAGED = re.compile(r"^\s*[#;].*?\b(ansible|puppet|chef|salt(?:stack)?)\b", re.IGNORECASE | re.MULTILINE)
 
 
@@ -152,11 +142,8 @@ def _require_editable(host: Host, source: settings.Source) -> None:
     """Raise GuardRefused if another tool has the settings, and say where the change belongs."""
     service = host.etcd
     reason, hint = service.refusal(Action.CONFIGURE)
-    if service.supervisor is not None:
-        is_container = bool(service.supervisor.container)
-        recreate = "recreate its container with the new settings, on one host at a time"
-        hint = recreate if is_container else _BELONGS.get(service.supervisor.name, hint)
-    elif service.contained and not source.config_file and not service.refusal(Action.STOP)[0]:
+    is_in_unit = service.supervisor is None and service.contained
+    if is_in_unit and not source.config_file and not service.refusal(Action.STOP)[0]:
         # Kubespray's unit passes its environment file to the container.
         names = (parse_environment_file(text).get("ETCD_NAME") for text in source.files.values())
         reason = "" if service.member_name in names else reason

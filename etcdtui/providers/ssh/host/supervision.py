@@ -51,15 +51,33 @@ class Supervisor:
     log: str = ""
     """Command that prints a container's log. It must accept ``--tail``, ``--since`` and ``--follow``."""
     instead: Mapping[Action, str] = field(default_factory=dict)
-    """Manual instructions for each unsupported action."""
+    """Manual instructions for each unsupported action. Any plan shows them, so they must delete nothing."""
+    procedures: Mapping[str, str] = field(default_factory=dict)
+    """Manual instructions that take the place of `instead` if the operator asked for this `Action.id`."""
+    is_distribution: bool = False
+    """Whether it manages the membership, so that etcd's own procedures do not apply."""
 
     def argv(self, action: Action, service: str) -> list[str]:
         """Return the command for an action on a container or service."""
         return [service if word == "ID" else word for word in self.commands[action].split()]
 
 
+def _plain_procedures(remove: str, add: str) -> dict[str, str]:
+    """Return etcd's own procedures, for a supervisor that only runs the process."""
+    first = "stop all members, and copy their data directories to a safe place"
+    return _procedures(
+        remove=f"check that the other members have a quorum, and run `etcdctl member remove`; then {remove}",
+        add=f"run `etcdctl member add`, and {add} with the printed settings and an empty data directory",
+        restore=f"{first}. On each, run `etcdutl snapshot restore` into a new data directory, and start etcd "
+        "with that directory",
+        recover=f"{first}. Start the member with the newest data once with --force-new-cluster, and add the "
+        "others as new members",
+    )
+
+
 def _container(name: str, tool: str) -> Supervisor:
-    remove = f"remove the member, then `{tool} rm` its container"
+    remove = f"`{tool} rm` its container, which deletes the data that is not on a volume"
+    recreate = "recreate its container with {}, on one host at a time; its data must be on a volume"
     return Supervisor(
         name=f"{name} container",
         container=rf"{tool.replace('podman', '(?:podman|libpod)')}[-/ ]([0-9a-f]{{12}})[0-9a-f]{{52}}",
@@ -68,7 +86,11 @@ def _container(name: str, tool: str) -> Supervisor:
             Action.KILL: f"{tool} kill ID",
         },
         log=f"{tool} logs",
-        instead={Action.UPGRADE: "recreate its container with another image", Action.CONFIGURE: remove},
+        instead={
+            Action.UPGRADE: recreate.format("another image"),
+            Action.CONFIGURE: recreate.format("the new settings"),
+        },
+        procedures=_plain_procedures(remove, "create a container"),
     )  # fmt: skip
 
 
@@ -80,6 +102,7 @@ def _restarting(name: str, above: str, start: str, stop: str) -> Supervisor:
         name=name, above=above,
         instead={action: f"run `{way}` there" for action, way in ways.items()}
         | {Action.UPGRADE: change, Action.CONFIGURE: change},
+        procedures=_plain_procedures(f"run `{stop}` and disable the service", "start a service"),
     )  # fmt: skip
 
 
@@ -94,6 +117,49 @@ def _rancher(name: str) -> tuple[str, ...]:
     return f"{folder}/server-ca.crt", f"{folder}/client.crt", f"{folder}/client.key"
 
 
+def _procedures(*, remove: str, add: str, restore: str, recover: str) -> dict[str, str]:
+    """Return `Supervisor.procedures`. Only `remove` may delete anything, and it must say what."""
+    return {
+        "remove-member": remove, "add-member": add, "restore": restore, "recover-quorum": recover,
+        "replace-member": f"{remove}. Then {add}", "scale": f"to grow, {add}. To shrink, {remove}",
+        "salvage": f"save the readable keys with `etcdtui salvage DATA_DIR --to FILE`. To restore, {restore}",
+    }  # fmt: skip
+
+
+def _rancher_procedures(name: str, stop: str) -> dict[str, str]:
+    server = f"/var/lib/rancher/{name}/server"
+    first = f"run {stop} on all servers, and copy {server}/token and {server}/db to a safe place"
+    rejoin = (
+        f"start it normally. On each other server, move {server}/db to another place, point `server:` at "
+        "that first server, keep the token, and start it"
+    )
+    return _procedures(
+        remove=f"check that the other servers have a quorum, and copy {server}/token and the snapshots in "
+        f"{server}/db to another host. Run `kubectl delete node NAME`, which removes its member, and disable "
+        "its unit: its next start discards its etcd data",
+        add=f"start {name} on the host with the cluster's token, and with `server:` set to a running server",
+        restore=f"{first}. On one server, unset `server:` and run `{name} server --cluster-reset "
+        "--cluster-reset-restore-path=FILE` with the unit's other options and the token of the snapshot's "
+        f"time; then {rejoin}",
+        recover=f"{first}. On the server with the newest data, unset `server:` and run "
+        f"`{name} server --cluster-reset` with the unit's other options; then {rejoin}",
+    )
+
+
+_ETCD_ARG = "set `etcd-arg` in /etc/rancher/{}/config.yaml, and restart one server at a time"
+_K0S_RESTORE = (
+    "run `k0s stop` on all controllers, and move /var/lib/k0s to a safe place on each. On the controller "
+    "that saved the archive with `k0s backup`, run `k0s restore ARCHIVE` and start it; it does not take a "
+    "plain snapshot. Join the other controllers with new tokens"
+)
+_OPENSHIFT_RECOVERY = (
+    "keep /var/lib/etcd on all control planes, and follow OpenShift's disaster recovery guide"
+)
+_KOPS_RESTORE = (
+    "run `etcd-manager-ctl --backup-store=STORE restore-backup NAME`, then restart etcd-manager on every "
+    "control plane node; writes since that backup are lost"
+)
+
 SUPERVISORS = (
     Supervisor(
         name="k0s", above="k0s", unit="k0scontroller.service", data="/var/lib/k0s/etcd",
@@ -102,10 +168,21 @@ SUPERVISORS = (
             Action.START: "run `k0s start` there", Action.STOP: "run `k0s stop` there",
             Action.KILL: "run `k0s stop` there",
             Action.UPGRADE: "upgrade k0s, which bundles etcd",
-            Action.CONFIGURE: "to restore, use `k0s restore` with an archive of `k0s backup`; to remove a "
-            "controller while the others have quorum, run `k0s etcd leave --peer-address ITS_IP`, then on it "
-            "`k0s stop` and `k0s reset`, which deletes its data",
+            Action.CONFIGURE: "set spec.storage.etcd.extraArgs in k0s.yaml, and restart one controller at a "
+            "time",
         },
+        is_distribution=True,
+        procedures=_procedures(
+            remove="check that the other controllers have a quorum, and save an archive of `k0s backup` on "
+            "another host. Run `k0s etcd leave --peer-address ITS_IP`, then on that controller `k0s stop` "
+            "and `k0s reset`, which deletes /var/lib/k0s with its etcd data and certificates",
+            add="join a controller with a new token of `k0s token create --role=controller`",
+            restore=_K0S_RESTORE,
+            recover="k0s has no command for this. Run `k0s stop` on all controllers, and copy /var/lib/k0s "
+            "to a safe place on each. Start the one with the newest data once with `force-new-cluster: "
+            '"true"` in spec.storage.etcd.extraArgs (untested), remove that setting, and join the others '
+            "with new tokens and empty data directories. Or use `k0s restore ARCHIVE` with a backup",
+        ),
     ),
     Supervisor(
         name="k3s", above="k3s-server", unit="k3s.service", data="/var/lib/rancher/k3s/server/db/etcd",
@@ -113,32 +190,45 @@ SUPERVISORS = (
         instead={
             Action.START: "run `systemctl start k3s` there", Action.STOP: "run `systemctl stop k3s` there",
             Action.KILL: "run `systemctl stop k3s` there",
-            Action.UPGRADE: "upgrade k3s, which embeds etcd",
-            Action.CONFIGURE: "`kubectl delete node`, then `k3s-uninstall.sh`",
+            Action.UPGRADE: "upgrade k3s, which embeds etcd", Action.CONFIGURE: _ETCD_ARG.format("k3s"),
         },
+        is_distribution=True, procedures=_rancher_procedures("k3s", "`systemctl stop k3s`"),
     ),
     Supervisor(
         name="RKE2", manifest=r"/rke2/", tls=_rancher("rke2"),
         instead={
-            Action.UPGRADE: "upgrade RKE2, which bundles etcd",
-            Action.CONFIGURE: "`kubectl delete node`, then `rke2-uninstall.sh`",
+            Action.UPGRADE: "upgrade RKE2, which bundles etcd", Action.CONFIGURE: _ETCD_ARG.format("rke2"),
         },
+        is_distribution=True,
+        # Stopping the unit leaves etcd's pod running.
+        procedures=_rancher_procedures("rke2", "`systemctl stop rke2-server` and `rke2-killall.sh`"),
     ),
     Supervisor(
         name="OpenShift", manifest=r"/etcd-pod\.yaml$",
         instead={
             Action.UPGRADE: "upgrade OpenShift, which bundles etcd",
-            Action.CONFIGURE: "its etcd operator replaces members: delete the machine, or see `oc get etcd`",
+            Action.CONFIGURE: "its etcd operator writes the settings: see `oc edit etcd cluster`",
         },
+        is_distribution=True,
+        procedures=_procedures(
+            remove="check with `oc get etcd` that the other members are healthy, and save a backup on "
+            "another host. Delete the machine, which deletes its disk: the operator removes its member",
+            add="add a control plane machine: the etcd operator adds its member",
+            restore=_OPENSHIFT_RECOVERY, recover=_OPENSHIFT_RECOVERY,
+        ),
     ),
     Supervisor(
         name="kOps", manifest=r"/etcd-?manager",
         instead={
             Action.UPGRADE: f"set `version` in `etcdClusters` {KOPS_APPLY}",
-            Action.CONFIGURE: "its etcd-manager configures the members; to restore, run "
-            "`etcd-manager-ctl --backup-store=STORE restore-backup NAME`, then restart etcd-manager on "
-            "every control plane node",
+            Action.CONFIGURE: f"set `manager.env` in `etcdClusters` {KOPS_APPLY}",
         },
+        is_distribution=True,
+        procedures=_procedures(
+            remove="save a backup, and remove the member from `etcdMembers` with `kops edit cluster`",
+            add="add the member to `etcdMembers` with `kops edit cluster`",
+            restore=_KOPS_RESTORE, recover=_KOPS_RESTORE,
+        ),
     ),
     Supervisor(
         name="a snap", unit=r"snap\..+\.service",
@@ -153,7 +243,8 @@ SUPERVISORS = (
     Supervisor(
         name="runit service", above="runsv",
         commands={Action.START: "sv up ID", Action.STOP: "sv down ID", Action.KILL: "sv kill ID"},
-        instead={Action.CONFIGURE: "change its `run` script, or remove the member and then the service"},
+        instead={Action.CONFIGURE: "edit its `run` script, then run `etcdtui rolling-restart`"},
+        procedures=_plain_procedures("disable its `run` script", "write a `run` script"),
     ),
     # The kernel truncates process names to 15 characters.
     _restarting("OpenRC", "supervise-daemo", "rc-service SERVICE start", "rc-service SERVICE stop"),
@@ -166,7 +257,10 @@ SUPERVISORS = (
             Action.START: "supervisorctl start ID", Action.STOP: "supervisorctl stop ID",
             Action.KILL: "supervisorctl signal KILL ID",
         },
-        instead={Action.CONFIGURE: "change its [program] section, or remove the member and then the section"},
+        instead={
+            Action.CONFIGURE: "edit its [program] section, then `supervisorctl update` one host at a time",
+        },
+        procedures=_plain_procedures("remove its [program] section", "write a [program] section"),
     ),
 )  # fmt: skip
 
