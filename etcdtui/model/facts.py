@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from typing import NamedTuple
 
+from etcdtui.model.mounts import NodeStorage
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.text import duration, plural, sanitize
 
@@ -216,6 +217,8 @@ class ClusterFacts:
     """Whether kube-apiserver's compaction key exists in an uncompacted store; None if the read failed."""
     valid_since: float | None = None
     """Unix time since which no certificate has had a fatal problem; None while one has."""
+    storage: Mapping[str, NodeStorage] = field(default_factory=dict)
+    """By the name of the node. Only for hosts that can be reached."""
 
     def unchecked_lines(self, members: Container[str] | None = None) -> list[tuple[str, str]]:
         """Return the check and a text like ``n1, n2: reason`` for each reason, for all or some members."""

@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 
 from etcdtui.errors import GuardRefused, NotOffered, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Node, RunState
+from etcdtui.model.mounts import refuse_missing
 from etcdtui.model.quorum import TRANSFER_LAG, is_responding, quorum_of
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.effective import is_enabled
@@ -22,6 +23,7 @@ from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.providers.base import Provider, RestartsInPlace
 from etcdtui.providers.capabilities import DataInspectable, HasHosts, has_hosts, managed
 from etcdtui.providers.data_dir import StoredData, find_gap, newest, stored_cluster_id
+from etcdtui.providers.inspection import HasMounts
 from etcdtui.providers.node_config import HasNodeConfig
 
 _CLUSTER_DATA_VERBS = ("data.shelve", "data.copy", "node.force-new")
@@ -46,6 +48,19 @@ def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData]
     with ThreadPoolExecutor() as pool:
         results = pool.map(lambda name: (name, stored_data(provider, name)), names)
         return {name: data for name, data in results if data is not None}
+
+
+def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefused]:
+    """Return a refusal for each node whose data disk is not mounted. Unreadable nodes are omitted."""
+
+    def refusal(name: str) -> GuardRefused | None:
+        with contextlib.suppress(ProviderError, OutcomeUnknown):
+            if isinstance(provider, HasMounts) and (mounts := provider.node_storage(name).missing()):
+                return GuardRefused(*refuse_missing(name, mounts))
+        return None
+
+    with ThreadPoolExecutor() as pool:
+        return {name: own for name, own in zip(names, pool.map(refusal, names), strict=True) if own}
 
 
 def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState) -> str:
@@ -173,6 +188,14 @@ def check_start(provider: Provider, state: ClusterState, name: str) -> StartChec
 
     The check is skipped for a running node and for providers that cannot inspect data.
     """
+    check = _check_data(provider, state, name)
+    is_suspect = check.held is not None and (check.held.empty or check.problem)
+    if is_suspect and (refusal := unmounted(provider, [name]).get(name)):
+        return StartCheck(name, check.held, refusal.message, refusal.hint)
+    return check
+
+
+def _check_data(provider: Provider, state: ClusterState, name: str) -> StartCheck:
     node = state.node(name)
     if not isinstance(provider, DataInspectable) or node is None:
         return StartCheck(name)

@@ -21,8 +21,8 @@ from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import forget_steps, local_file
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.data_checks import quorum_to_elect
-from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
+from etcdtui.ops.engine.data_checks import quorum_to_elect, unmounted
+from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import steps as recovery_steps
@@ -288,7 +288,24 @@ def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, in
 
 def plan_recover_quorum(request: Request) -> Plan:
     """Plan a new cluster from a surviving node: either that node alone, or its data on all nodes."""
-    provider, pairs = request.provider, recovery_steps.pairs_of(request)
+    pairs = recovery_steps.pairs_of(request)
+    refusals = unmounted(request.provider, [node.name for _, node in pairs])
+    given = request.options.get("node") or ""
+    for _, node in pairs:
+        if node.name in refusals and (len(refusals) == len(pairs) or node.is_named(given)):
+            raise refusals[node.name]
+    plan = _plan_recovery(request, pairs)
+    for name, refusal in refusals.items():
+        if any(step.verb == "data.copy" and step.args["node"] == name for step in plan.steps):
+            raise refusal
+        # That disk may have newer data, or the vote that the quorum lacks.
+        check = Check("data-is-older", {"node": name, "reason": str(refusal), "loses_data": True})
+        plan = replace(plan, steps=with_guard(plan.steps, check))
+    return plan
+
+
+def _plan_recovery(request: Request, pairs: tuple[Pair, ...]) -> Plan:
+    provider = request.provider
     held = recovery_steps.held_data(provider, pairs)
     node_name = request.options.get("node") or _keeper(request.state, held) or _best(pairs, held)
     if not node_name:

@@ -14,7 +14,7 @@ from etcdtui.model.settings.effective import moved_peer_urls
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.data_checks import read_data
+from etcdtui.ops.engine.data_checks import read_data, unmounted
 from etcdtui.ops.engine.plan import Check, Step, wait_step
 from etcdtui.ops.recovery.checks import NEW_CLUSTER
 from etcdtui.providers.base import Provider
@@ -243,7 +243,7 @@ def rebuild(
 ) -> ClusterRebuild:
     """Return the steps that stop all nodes, archive their data, restore the snapshot on each and start them.
 
-    Raises UsageError or ProviderError.
+    Raises UsageError, ProviderError, or GuardRefused if a data disk is not mounted.
 
     Args:
         path: path of the snapshot.
@@ -255,6 +255,8 @@ def rebuild(
         request.provider,
         {node.name: peer_urls(request.provider, row, node) for row, node in pairs},
     )
+    for refusal in unmounted(provider, list(urls)).values():
+        raise refusal
     founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
     members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
     healthy = Check(NEW_CLUSTER, {"cluster_id": founds, "members": len(pairs)})

@@ -6,6 +6,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Protocol, runtime_checkable
 
+from etcdtui.model.mounts import NodeStorage
+
 TIMEOUT = 12.0
 """Seconds for one command, including all probes that it runs in parallel."""
 
@@ -33,3 +35,9 @@ class NodeAccess:
 class CanInspect(Protocol):
     def node_access(self, node: str) -> NodeAccess:
         """Raises ProviderError if the node is unreachable."""
+
+
+@runtime_checkable
+class HasMounts(Protocol):
+    def node_storage(self, node: str) -> NodeStorage:
+        """Read the node's mounts now, without a prompt. Raises ProviderError or OutcomeUnknown."""

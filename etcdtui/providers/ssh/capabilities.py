@@ -19,6 +19,7 @@ from etcdtui.providers.ssh.connection.hop import Status
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
     from etcdtui.model.dependents import Dependent
+    from etcdtui.model.mounts import NodeStorage
     from etcdtui.providers.inspection import NodeAccess
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.sole_member import SoleMember
@@ -292,6 +293,11 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host.access import host_access
 
         return host_access(self._host(node))
+
+    def node_storage(self, node: str) -> NodeStorage:
+        from etcdtui.providers.ssh.host.mounts import host_storage
+
+        return host_storage(self._host(node))
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         from etcdtui.providers.ssh.host.node_config import read_launch

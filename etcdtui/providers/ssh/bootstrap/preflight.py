@@ -24,6 +24,7 @@ from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host import releases
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.mounts import require_mounted
 from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR
 
 MAX_CLOCK_SKEW = 1.0
@@ -435,6 +436,7 @@ def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap) -> HostReport:
     ports = [str(member.client_port), str(member.peer_port)]
     # Log in first, so that the login time does not distort the clock measurement.
     checked(run(["true"]), host.name)
+    require_mounted(host, etcd_config.data_dir(boot, member))
     asked = time.time()
     clock = checked(run(["date", "+clock %s.%N"]), host.name).text
     answered = time.time()

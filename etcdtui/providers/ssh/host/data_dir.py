@@ -20,6 +20,7 @@ from etcdtui.providers.ssh.connection.shell import TAKE, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import MOVE_TIMEOUT, Files, sha256, stamp
 from etcdtui.providers.ssh.host.host import RECORDS
+from etcdtui.providers.ssh.host.mounts import require_mounted
 from etcdtui.providers.ssh.host.settings import change_settings, owner, read
 from etcdtui.providers.ssh.host.tools import FIND_TOOL, tool_arguments
 from etcdtui.providers.ssh.host.writer import WRITER
@@ -314,6 +315,8 @@ class DataDir:
 
     def create(self, path: str, owner: str) -> None:
         """Create the data directory if it does not exist. Raises NodeError if it contains member data."""
+        # A plan that is resumed after a reboot has not been planned again.
+        require_mounted(self.host, path)
         self._run(_ROOM, posixpath.normpath(path), owner)
 
     def holds_member(self) -> bool:

@@ -179,7 +179,8 @@ class Provisioning:
             program = program_of(pattern)
             # `Setup` copies a missing binary, or refuses.
             is_missing = program.startswith("/") and not exists(host, program)
-            check_host(host, sibling, "" if is_missing else program, settings["data-dir"], listening)
+            data_dir, wal_dir = settings["data-dir"], settings.get("wal-dir", "")
+            check_host(host, sibling, "" if is_missing else program, data_dir, listening, wal_dir)
         elif host.available:
             memo, others = host.kept(RETIRED), self.siblings(host)
             argv = memo.get("argv") if memo.get("runs") != ServiceManager.STATIC_POD else ()

@@ -10,6 +10,7 @@ from etcdtui.model.advertised import parse_ip
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import minor_version
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.mounts import require_mounted
 from etcdtui.providers.ssh.host.tools import PROGRAM
 
 MIN_FREE_BYTES = 300_000_000
@@ -25,7 +26,9 @@ df -Pk "$place" 2>/dev/null | awk 'NR == 2 { print "space " $4 }'
 _LISTENING = r"""cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" { print $2 }'"""
 
 
-def check_host(host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, urls: Iterable[str]) -> None:
+def check_host(
+    host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, urls: Iterable[str], wal_dir: str = ""
+) -> None:
     """Check that a host can run a member configured like a sibling's.
 
     Args:
@@ -33,8 +36,9 @@ def check_host(host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, u
         data_dir: the future data directory; empty if unknown.
         urls: the URLs to listen on; empty if the previous member is still running.
 
-    Raises NodeError with all unmet requirements.
+    Raises NodeError with all unmet requirements, or GuardRefused if the data disk is not mounted.
     """
+    require_mounted(host, data_dir, wal_dir)
     problems = [*_program_faults(host, sibling, program)] if program else []
     problems += [*(_data_dir_faults(host, data_dir) if data_dir else ()), *port_faults(host, urls)]
     if problems:

@@ -1,0 +1,54 @@
+"""The mounts that a host declares for etcd's directories, but lacks. All text is untrusted."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from etcdtui.model.text import sanitize
+
+
+class MissingMount(NamedTuple):
+    point: str
+    declared_in: str
+    """The path of fstab or of the mount unit."""
+    command: str
+    """The shell command that mounts it."""
+    is_required: bool = True
+    """False if the host may run without it, as with ``noauto``. It then counts only if data is missing."""
+
+
+class NodeStorage(NamedTuple):
+    """The state of a node's data and WAL directories."""
+
+    mounts: tuple[MissingMount, ...] = ()
+    """In the order in which they must be mounted."""
+    has_data: bool | None = None
+    """Whether both a WAL file and the database exist. None if the directories cannot be read."""
+    unchecked: str = ""
+    """The reason why the node could not be read."""
+
+    def missing(self, *, is_data_lost: bool = False) -> tuple[MissingMount, ...]:
+        """Return the mounts that may have the data. With `is_data_lost`, files that exist prove nothing."""
+        counts = is_data_lost or self.has_data is False or any(mount.is_required for mount in self.mounts)
+        return self.mounts if counts else ()
+
+
+def describe_missing(node: str, mounts: Sequence[MissingMount]) -> str:
+    places = " and ".join(f"{mount.point} ({mount.declared_in})" for mount in mounts)
+    return sanitize(f"{node}: etcd's data belongs on {places}, which {_is(mounts)} not mounted", 600)
+
+
+def mount_step(node: str, mounts: Sequence[MissingMount]) -> str:
+    return sanitize(f"on {node}, run `{' && '.join(mount.command for mount in mounts)}`")
+
+
+def refuse_missing(node: str, mounts: Sequence[MissingMount]) -> tuple[str, str]:
+    """Return the message and the hint for an action that needs these mounts."""
+    files = sanitize(" and ".join(dict.fromkeys(mount.declared_in for mount in mounts)), 400)
+    hint = f"{mount_step(node, mounts)}; if that disk is gone for good, remove the mount from {files}"
+    return describe_missing(node, mounts), hint
+
+
+def _is(mounts: Sequence[MissingMount]) -> str:
+    return "is" if len(mounts) == 1 else "are"
