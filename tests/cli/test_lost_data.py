@@ -272,3 +272,19 @@ def test_recovery_does_not_advise_starting_empty_nodes(cli):
         stage.wipe("n2", "n3")
         wait_until(lambda: not stage.call("n1", lambda api: api.status(5)).leader, "n1 has no leader")
         assert "starting" not in stage.run("recover-quorum demo --dry-run")
+
+
+@pytest.mark.slow
+def test_alarm_ends_when_the_disks_of_the_majority_are_back(cli, tmp_path):
+    with staged(cli, seen=True) as stage:
+        stage.kill("n1", "n2", "n3")
+        directories = {name: Path(node(stage.provider, name).data_dir) for name in ("n2", "n3")}
+        for name, directory in directories.items():
+            shutil.copytree(directory, tmp_path / f"disk-{name}")
+        stage.empty_majority()
+        assert "n1 has the only copy" in stage.run("status demo", 1)
+        stage.wipe("n2", "n3")
+        for name, directory in directories.items():
+            shutil.move(tmp_path / f"disk-{name}", directory)
+        stage.run("start-all demo --yes")
+        assert stage.keys("n2") == KEYS

@@ -130,7 +130,9 @@ class Evidence:
             are_empty = bool(disks) and all(data and data.empty and not data.archived for data in disks)
             # The old disks may have been mounted again.
             are_back = sum(data.latest_revision >= revision for data in disks if data) >= self._quorum
-            return bool(before.lost_at and (before.keepers or not are_back)) or (revision > 1 and are_empty)
+            if before.keepers:
+                are_back = all(map(self._shares_history_with_quorum, before.keepers))
+            return bool(before.lost_at and not are_back) or (revision > 1 and are_empty)
         if self._was_restored():
             return False
         has_same_start = 0 < self.first_write == before.first_write
@@ -146,6 +148,15 @@ class Evidence:
         # Without the WAL, only the first key shows that a very small snapshot was restored.
         is_same_history = self._leader_disk is None and has_same_start
         return now.revision < revision and not is_same_history
+
+    def _shares_history_with_quorum(self, name: str) -> bool:
+        """Return whether a quorum of disks has the same raft log as a node, and not a later, empty one."""
+        if (own := self.disks.get(name)) is None:
+            return False
+        starts = [data.start for data in self.disks.values() if data.cluster_id == own.cluster_id]
+        if own.start.is_purged:
+            return sum(start.is_purged for start in starts) >= self._quorum
+        return sum(0 < start.founded == own.start.founded for start in starts) >= self._quorum
 
     def likely_keepers(self) -> dict[str, int]:
         """Return the nodes that had the data and are not known to have lost it, with their revision."""
