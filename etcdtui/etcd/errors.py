@@ -37,6 +37,9 @@ class Explanation:
     error: type[EtcdError] = Refused
 
 
+_MOUNT_OR_REPLACE = (
+    "check that its data disk is mounted; if its data is gone and the others have a quorum, replace it"
+)
 _EXPLANATIONS: tuple[Explanation, ...] = (
     # Authentication and authorization.
     Explanation(
@@ -199,22 +202,22 @@ _EXPLANATIONS: tuple[Explanation, ...] = (
     Explanation(
         "cluster ID mismatch",
         "the member belongs to another cluster: its initial members or token differ",
-        "compare --initial-cluster and --initial-cluster-token, or give it an empty data directory",
+        "compare --initial-cluster and --initial-cluster-token; both sides log this, so keep all data",
     ),
     Explanation(
         "has already been bootstrapped",
         "the member lost its data and the cluster still lists its old ID",
-        "remove the old member, add it again and start it with --initial-cluster-state existing",
+        _MOUNT_OR_REPLACE,
     ),
     Explanation(
         "permanently removed from the cluster",
         "this member was removed, and its data directory cannot be used again",
-        "move the data directory away and add it as a new member",
+        "if the others have a quorum, move the data directory away and add it as a new member",
     ),
     Explanation(
         "could not retrieve cluster information from the given URLs",
         "it has no data and no other member to join: its data was lost",
-        "replace the member: it then copies all data from the other members",
+        _MOUNT_OR_REPLACE,
     ),
     Explanation(
         "member count is unequal",

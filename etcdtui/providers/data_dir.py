@@ -244,7 +244,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         committed = max(committed, database.applied)
         commit = commit_record(wal, logs[-1], committed) if log[-1] > committed else None
     except DAMAGED as error:
-        hint = "replace the member, or restore a snapshot"
+        hint = "keep that directory, and run `etcdtui diagnose`: the fix depends on the other members"
         raise NodeError(f"{node}: {sanitize(files.path)}/member is damaged: {error}", hint) from None
     latest = max(modified, listing[logs[-1]][1])
     unapplied = log[-1] - database.applied

@@ -52,7 +52,8 @@ def _leftover_pvcs(api: Api, manifests: Manifests) -> Iterator[str]:
     if leftover:
         yield (
             f"{plural(len(leftover), 'PVC')} of an earlier cluster exist, and data is never "
-            f"overwritten; to delete them: kubectl -n {manifests.namespace} delete pvc {' '.join(leftover)}"
+            "overwritten; to delete them with that cluster's data: "
+            f"kubectl -n {manifests.namespace} delete pvc {' '.join(leftover)}"
         )
 
 

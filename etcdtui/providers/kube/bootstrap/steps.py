@@ -225,7 +225,8 @@ class Installation:
         if not left:
             return "no PVC is left"
         pvcs = " ".join(left)
-        return f"PVCs kept; they block a new bootstrap: kubectl -n {made.namespace} delete pvc {pvcs}"
+        command = f"kubectl -n {made.namespace} delete pvc {pvcs}"
+        return f"PVCs kept; they block a new bootstrap. To delete them with their data: {command}"
 
     # -- teardown ------------------------------------------------------------------------------
 

@@ -91,7 +91,8 @@ class Scaling:
         if node.name not in (*state.pods, *state.etcd.stopped) and (left := state.existing_pvcs(node.name)):
             raise NodeError(
                 f"{node.name}: its PVC {', '.join(left)} holds the data of a removed member",
-                f"delete it first: kubectl -n {state.etcd.namespace} delete pvc {' '.join(left)}",
+                "copy the data that you need, then: "
+                f"kubectl -n {state.etcd.namespace} delete pvc {' '.join(left)}",
             )
         if not state.etcd.own_file:
             return f"{node.name}: {self._joining.prepare(node, initial_cluster)}"
@@ -173,7 +174,8 @@ class Scaling:
         pvcs = etcd.pvc_names(node)
         raise NotOffered(
             f"{node}: a PVC cannot be archived",
-            f"stop the node, then: kubectl -n {etcd.namespace} delete pvc {' '.join(pvcs)}",
+            "stop the node and copy the data that you need, then: "
+            f"kubectl -n {etcd.namespace} delete pvc {' '.join(pvcs)}",
         )
 
     def archive_old_data(self, node: str) -> str:
@@ -399,7 +401,10 @@ class Scaling:
         failure = self._client.failures.get(node, ("", ""))[1]
         data_lost = any(phrase in failure for phrase in DATA_LOST_MESSAGES)
         if not data_lost and (reason := stays_with_volume(etcd, self._client.state().config, node)):
-            raise NotOffered(f"{node}: {reason}", "delete that data first, so that etcd fails without it")
+            raise NotOffered(
+                f"{node}: {reason}",
+                "if the others have a quorum, move that data away first, so that etcd fails without it",
+            )
         if count > etcd.replicas + 1:
             first = etcd.pod(etcd.end)
             raise NodeError(f"{node}: a StatefulSet starts its pods in order", f"start {first} first")

@@ -110,9 +110,7 @@ class StaticPod:
         wal = host.etcd.wal_dir or f"{host.etcd.data_dir}/member/wal"
         if host.etcd.data_dir.startswith("/") and host.shell.sudo(["test", "-d", wal]).code:
             problem = f"{host.name}: {sanitize(wal, 200)} is missing, so etcd would start without its data"
-            raise NodeError(
-                problem, "save a snapshot if it still responds; then replace the member or restore"
-            )
+            raise NodeError(problem, "save a snapshot if it still responds, then run `etcdtui diagnose`")
         unit = kubelet.require_working(host)
         before, process = kubelet.read_pods(host, ("etcd",)), self._process()
         if process is not None:
