@@ -115,8 +115,9 @@ def health(args: argparse.Namespace) -> int:
 
 def _check_health(session: Session, state: ClusterState, timeout: float | None) -> HealthReport:
     from etcdtui.model.findings import combine
+    from etcdtui.runtime.diagnosis.storage import with_storage
 
-    state = session.check_data(state)
+    state = with_storage(session.provider, session.check_data(state))
     report = session.check_health(state, timeout)
     findings = session.plan_remedies(combine(state, report.findings), state)
     return dataclasses.replace(report, findings=findings)

@@ -18,6 +18,7 @@ from etcdtui.model.findings import (
     consistency,
     data_loss,
     metrics,
+    mounts,
     settings,
     startup,
     storage,
@@ -26,6 +27,7 @@ from etcdtui.model.findings import (
 from etcdtui.model.findings.base import ok as _ok
 from etcdtui.model.findings.base import warning as _warning
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
+from etcdtui.model.findings.preconditions import withhold_unsafe
 from etcdtui.model.findings.rules import link_causes
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
@@ -45,8 +47,13 @@ def findings(state: ClusterState) -> tuple[Finding, ...]:
 
 
 def combine(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Relate findings to each other, so that no remedy starts a member that is known to fail again."""
-    linked = link_causes(dict.fromkeys(_without_planned(state, results)))
+    """Relate findings to each other, and withhold the remedies that could destroy data."""
+    return withhold_unsafe(state, _relate(state, results))
+
+
+def _relate(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, ...]:
+    """Link consequences to their causes, so that no remedy starts a member that is known to fail again."""
+    linked = link_causes(mounts.subordinate(state, dict.fromkeys(_without_planned(state, results))))
     if state.data_loss is not None:
         return tuple(data_loss.subordinate(linked))
     linked = certificates.link_kubeadm_expiry(state, linked)
@@ -58,7 +65,9 @@ def combine(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, .
 
     def avoid_broken(finding: Finding) -> Finding:
         if finding.check == "quorum" and finding.severity is Severity.CRITICAL and not finding.follows:
-            return finding.offering(*availability.quorum_remedies(state, broken))
+            remedies = availability.quorum_remedies(state, broken)
+            is_unmounted = not remedies and mounts.CHECK in broken.values()
+            return finding.caused_by(mounts.CHECK) if is_unmounted else finding.offering(*remedies)
         if finding.check == "members":
             return finding.offering(*(remedy for remedy in finding.remedies if remedy.action != "start-all"))
         return finding
@@ -108,6 +117,7 @@ def _voter_count(state: ClusterState) -> Iterator[Finding]:
 
 
 _CHECKS: tuple[_Check, ...] = (
+    mounts.mounts,
     data_loss.data_loss,
     availability.leader,
     availability.quorum,

@@ -91,6 +91,10 @@ def _quorum_lost(state: ClusterState, message: str) -> Finding:
     cause = f"etcd rejects writes until enough of {names(silent)} respond again."
     if len(started) < len(silent):
         cause += " A voter that was added but never started counts too, and removing it needs a quorum."
+    if unseen := [row for row in started if row.node is not None and row.node.run_state is RunState.UNKNOWN]:
+        cause += (
+            f" Recover the quorum only if etcd is lost for good on {names(unseen)}, which was not checked."
+        )
     manual = (
         f"start {names(started or silent)}. If too few can return, stop all members, back up the data "
         "directory of the member with the highest raft index, and start it once with --force-new-cluster"
@@ -216,7 +220,8 @@ def _inspect(row: EndpointRow) -> str:
     text = f"check the machine, the etcd process and the log of {names([row])}"
     if row.member is None:
         return text
-    return f"{text}. If it is gone for good: etcdctl member remove {row.member.hex_id}"
+    remove = f"etcdctl member remove {row.member.hex_id}"
+    return f"{text}. If it is gone for good and the others have a quorum: {remove}"
 
 
 def learners(state: ClusterState) -> Iterator[Finding]:

@@ -164,7 +164,10 @@ def replace_manually(row: EndpointRow) -> str:
         steps.append("remove its member if `etcdctl member list` has one")
     add = sanitize(shlex.join(["etcdctl", "member", "add", name, f"--peer-urls={urls}"]))
     steps += "move its data directory away", f"run `{add}`" if name and urls else "add it as a new member"
-    return f"{', '.join(steps)}, and start it with the printed settings (--initial-cluster-state=existing)"
+    return (
+        f"{', '.join(steps)}, and start it with the printed settings (--initial-cluster-state=existing). "
+        "Do this only if its data disk is mounted, and the other members have a quorum and your keys"
+    )
 
 
 def lag(state: ClusterState) -> Iterator[Finding]:

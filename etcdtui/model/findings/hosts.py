@@ -9,7 +9,9 @@ from urllib.parse import urlsplit
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import ok, problem, warning
+from etcdtui.model.findings.mounts import hides_etcd
 from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.mounts import MissingMount
 from etcdtui.model.text import sanitize
 
 CHECK = "drift"
@@ -25,6 +27,8 @@ class HostFacts(NamedTuple):
     needs_password: bool
     lost_file: str = ""
     """The configuration file in its start command, if that file is missing or empty."""
+    unmounted: Sequence[MissingMount] = ()
+    """For a host without etcd, the missing mounts where etcd's files usually are."""
 
 
 def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
@@ -43,15 +47,21 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
 
 def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     """Yield the members that are down and whose host has no etcd service."""
-    for path in () if state.rows else sorted({host.lost_file for host in hosts} - {""}):
+    for own in () if state.rows else hosts:
+        if own.unmounted:
+            yield hides_etcd(own.name, own.unmounted, "")
+    for path in () if state.rows else sorted({host.lost_file for host in hosts if not host.unmounted} - {""}):
         yield _lost_file(", ".join(host.name for host in hosts if host.lost_file == path), path)
     for row in state.rows:
         if row.member is None or row.reading.answered:
             continue
         names = {urlsplit(url).hostname for url in (*row.member.peer_urls, *row.member.client_urls)}
         host = next((host for host in hosts if {host.address.lower(), host.name.lower()} & names), None)
-        if (own := host or next((own for own in hosts if own.name == row.name), None)) and own.lost_file:
-            yield _lost_file(own.name, own.lost_file, row.key)
+        named = host or next((own for own in hosts if own.name == row.name), None)
+        if named and named.unmounted:
+            yield hides_etcd(named.name, named.unmounted, row.key)
+        elif named and named.lost_file:
+            yield _lost_file(named.name, named.lost_file, row.key)
         elif host is not None and not host.has_etcd:
             label = f"member {sanitize(row.member.label)} ({row.member.hex_id})"
             yield warning(

@@ -70,7 +70,7 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
         if startup.recognize(log.startup_error):
             yield from startup.explain(state, row, log.startup_error)
         else:
-            yield startup.unknown_failure(row, log.startup_error)
+            yield startup.unknown_failure(state, row, log.startup_error)
     matches: dict[_Symptom, list[str]] = {}
     for logged_at, line in log.recent:
         symptom = next((symptom for symptom in _SYMPTOMS if re.search(symptom.pattern, line)), None)

@@ -30,6 +30,10 @@ class Rule:
 
 
 RULES = (
+    Rule("mounts",
+         "a data or WAL directory is below a mount of fstab or systemd that is not mounted",
+         "The disk failed to mount at boot, or was unmounted. The data is probably still on it.",
+         "op-guide/hardware/"),
     Rule("data loss",
          "the cluster lacks writes that one node still has, or that it held before",
          "The data directories of a quorum were deleted or replaced, or are not mounted.",

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.findings.base import critical, names, warning
 from etcdtui.model.findings.consistency import replace_manually
+from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
@@ -31,7 +32,7 @@ class Failure:
 
 
 _REPLACE = ""
-_QUORUM_FIRST = "once the cluster has a quorum again, "
+_DATA_IS_GONE = ("lost data", "damaged data")
 _CORRECT = "correct the setting, then start the member"
 
 FAILURES = (
@@ -135,25 +136,31 @@ def explain(state: ClusterState, row: EndpointRow, message: str) -> Iterator[Fin
         return
     if failure.is_in_facts and _facts_are_complete(state, row):
         return
+    if failure.check == "lost data" and storage_of(state, row).has_data:
+        # The disk was mounted, or the directory was moved back, after etcd had logged this.
+        return
     is_retired = state.members_known and row.member is None and row.node and row.node.run_state.has_ended
-    if is_retired and failure.check in ("damaged data", "lost data"):
+    if is_retired and failure.check in _DATA_IS_GONE:
         # The message is about data that no member uses any more, for example after a recovery.
         return
     match = re.search(failure.pattern, message)
-    text = f"{names([row])}: {failure.meaning} ({_quote(message, match.start() if match else 0)})"
-    first = "" if quorum_status(state).has_quorum or len(state.nodes) < 2 else _QUORUM_FIRST
+    is_unclear = failure.check == "cluster ID" and not quorum_status(state).has_quorum
+    # Both sides log a mismatch, and without a quorum either of them may have the data.
+    meaning = "it and a peer have different cluster IDs" if is_unclear else failure.meaning
+    text = f"{names([row])}: {meaning} ({_quote(message, match.start() if match else 0)})"
     yield critical(
         failure.check,
         text,
         *_remedies(state, row, failure),
         row=row.key,
-        manual=failure.manual or first + replace_manually(row),
+        manual=failure.manual or replace_manually(row),
     )
 
 
-def unknown_failure(row: EndpointRow, message: str) -> Finding:
+def unknown_failure(state: ClusterState, row: EndpointRow, message: str) -> Finding:
     """Return the finding for a fatal error at startup that is not in `FAILURES`."""
-    if _NO_PEER_TO_JOIN in message and row.member is not None and row.member.started:
+    has_run = row.member is not None and row.member.started
+    if _NO_PEER_TO_JOIN in message and has_run and not storage_of(state, row).has_data:
         text = f"{names([row])} has lost its data: it has run before, but now tries to join as a new member"
         cause = "Its data directory is empty, or its volume was replaced or is not mounted."
         remedy, manual = Remedy("replace-member", row.key), replace_manually(row)
@@ -194,8 +201,9 @@ def _facts_are_complete(state: ClusterState, row: EndpointRow) -> bool:
 def _only_survivor(state: ClusterState) -> str:
     """Return the only node that may have usable data, if no endpoint has returned the member list."""
     known = {row.node.name: recognize(reported_reason(row)) for row in state.rows if row.node is not None}
-    gone = ("lost data", "damaged data")
-    usable = [name for name, failure in known.items() if failure is None or failure.check not in gone]
+    usable = [
+        name for name, failure in known.items() if failure is None or failure.check not in _DATA_IS_GONE
+    ]
     is_lost = not state.members_known and state.leader_id is None
     return usable[0] if is_lost and len(usable) == 1 < len(known) else ""
 
@@ -210,5 +218,6 @@ def _remedies(state: ClusterState, row: EndpointRow, failure: Failure) -> Iterat
             yield Remedy("recover-quorum", options=(("node", survivor),), override=True)
         if failure.check == "damaged data" and not quorum_status(state).has_quorum:
             yield Remedy("salvage", row.key)
-        if len(state.nodes) == 1 and not quorum_status(state).has_quorum:
+        # A member that was removed, or that meets another cluster, has peers which still have the data.
+        if len(state.nodes) == 1 and failure.check in _DATA_IS_GONE and not quorum_status(state).has_quorum:
             yield Remedy("restore")

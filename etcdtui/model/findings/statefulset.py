@@ -106,7 +106,8 @@ def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
             yield _warning(f"{text}: replace the member", "replace-member", name)
         elif is_silent and not workload.failures.get(name):
             text += ": its start script hides etcd's errors; if the settings are correct, replace the member"
-            yield _warning(text, "replace-member", name)
+            # The cause is not confirmed, and a replacement deletes the PVC.
+            yield _warning(text)
         else:
             yield _warning(f"{text}: {'expand its PVC' if DISK_FULL_MESSAGE in why else 'check its log'}")
 

@@ -75,7 +75,7 @@ def _corrupt(state: ClusterState, text: str, member_ids: list[int]) -> Finding:
     if state.revision_gaps:
         return critical("alarms", text, follows="data")
     if len(rows) == 1:
-        manual = f"{replace_manually(rows[0])}. Then: {disarm}"
+        manual = f"{replace_manually(rows[0])}, as `etcdtui diagnose --data` shows. Then: {disarm}"
         return critical("alarms", text, replace_diverged(rows[0]), cause=cause, manual=manual)
     if not _were_removed(state, member_ids):
         manual = f"find the member with `etcdtui diagnose --data` and replace it. Then: {disarm}"

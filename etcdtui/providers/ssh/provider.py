@@ -422,7 +422,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.model.findings.hosts import drift
         from etcdtui.providers.ssh.host.drift import host_facts
 
-        return tuple(drift([host_facts(host) for host in self.hosts().values()], state))
+        lacks_host = not state.rows or any(not row.node and not row.reading.answered for row in state.rows)
+        return tuple(
+            drift([host_facts(host, is_suspect=lacks_host) for host in self.hosts().values()], state)
+        )
 
     def _node(self, host: EtcdHost, *, late: bool) -> Node:
         node = replace(host.latest, unreachable=host.connection.status is Status.LOST)

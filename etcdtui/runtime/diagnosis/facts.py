@@ -14,9 +14,12 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.facts import ClusterFacts, Role
 from etcdtui.model.findings.settings import uncompacted_history
+from etcdtui.model.mounts import NodeStorage
 from etcdtui.providers.base import Credentialed, Provider
 from etcdtui.providers.facts import HANDSHAKE_TIMEOUT, read_facts
+from etcdtui.runtime.diagnosis.storage import read_storage
 from etcdtui.runtime.worker import Worker
+from etcdtui.shared_threads import spawn
 
 FIRST_READ_DELAY = 2.0
 HANDSHAKE_INTERVAL = 30.0
@@ -73,13 +76,17 @@ class FactsWatcher:
         self._read_at = self._checked_at = time.monotonic()
         self._read_state = _state_of(state)
         self._reload_credentials()
+        storage: dict[str, NodeStorage] = {}
+        reading = spawn(lambda: storage.update(read_storage(self._provider, state)), "storage")
         facts, now = read_facts(self._provider, state, timeout), time.time()
         if self._facts.certificates and self._facts.valid_since and _has_invalid_certificate(facts, now):
             # Our copy of a CA file on a host or in a Secret is outdated after a CA rotation.
             self._reload_credentials(force=True)
             facts, now = read_facts(self._provider, state, timeout), time.time()
         valid_since = None if _has_invalid_certificate(facts, now) else self._facts.valid_since or now
-        self._facts = replace(facts, valid_since=valid_since, kubernetes_compacts=self._is_kubernetes(state))
+        reading.join()
+        compacts = self._is_kubernetes(state)
+        self._facts = replace(facts, valid_since=valid_since, kubernetes_compacts=compacts, storage=storage)
         self._publish(self._facts.condensed(now))
         return self._facts
 
@@ -91,6 +98,7 @@ class FactsWatcher:
             or _state_of(state) != self._read_state
             or _has_invalid_certificate(facts, time.time())
             or any(settings.problems for settings in facts.settings.values())
+            or any(own.missing() or own.unchecked or own.has_data is False for own in facts.storage.values())
             or self._credential_stamp() != self._credential_files
             or self._serves_another_certificate(state)
         ):

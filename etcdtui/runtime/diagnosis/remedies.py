@@ -9,9 +9,10 @@ from dataclasses import replace
 from functools import partial
 
 from etcdtui.config.profiles import Snapshots
-from etcdtui.errors import EtcdtuiError, GuardRefused, NotOffered, UsageError
+from etcdtui.errors import EtcdtuiError, GuardRefused, ManagedElsewhere, NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings as polled_findings
+from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine import guards
@@ -28,6 +29,11 @@ PLANNING_TIMEOUT = 30.0
 """Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""
 RETRY_INTERVAL = 10.0
 """Seconds until a console plans a refused remedy again although the cluster looks the same."""
+_DATA_GUARDS = frozenset({"data-is-newer", "data-is-older", "keeps-data", "only-copy"})
+
+
+class _DataAtRisk(GuardRefused):
+    """A guard has refused a remedy to protect data. Its manual equivalent would destroy the same data."""
 
 
 class RemedyPlanner:
@@ -63,18 +69,22 @@ class RemedyPlanner:
         with without_trials():
             plan = plan_within_reach(action, replace(request, options=values(action, options)))
         refusals = [verdict for verdict in guards.review(plan, state) if not verdict.ok]
-        for verdict in refusals:
-            if not (remedy.override and verdict.overridable):
-                raise GuardRefused(verdict.reason)
+        final = [verdict for verdict in refusals if not (remedy.override and verdict.overridable)]
+        for verdict in final:
+            if verdict.loses_data or verdict.check.name in _DATA_GUARDS:
+                raise _DataAtRisk(verdict.reason)
+        if final:
+            raise GuardRefused(final[0].reason)
         return Remedy(action.id, row.key if row else "", tuple(options.items()), bool(refusals))
 
     def choose_all(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """Leave each finding its first candidate that can be planned within `PLANNING_TIMEOUT`, or none."""
-        findings, late = tuple(findings), f"not planned within {PLANNING_TIMEOUT:g} s"
+        findings = withhold_unsafe(self._request.state, findings)
+        late = EtcdtuiError(f"not planned within {PLANNING_TIMEOUT:g} s")
         # Many findings can share their remedies, such as those of certificates that expire together.
         groups = {finding.remedies for finding in findings if finding.remedies}
         chosen: dict[tuple[Remedy, ...], Remedy] = {}
-        reasons: dict[Remedy, str] = {}
+        reasons: dict[Remedy, Exception] = {}
 
         def choose(candidates: tuple[Remedy, ...]) -> None:
             if remedy := self.first_possible(candidates, reasons):
@@ -84,23 +94,34 @@ class RemedyPlanner:
             if remedy := chosen.get(finding.remedies):
                 return finding.offering(remedy)
             refusals = (_refusal(candidate, reasons.get(candidate, late)) for candidate in finding.remedies)
-            return replace(finding.offering(), refusals=tuple(refusals))
+            instead = (_instead(best, reasons.get(best, late)) for best in finding.remedies[:1])
+            manual = next(instead, "") or finding.manual
+            return replace(finding.offering(), refusals=tuple(refusals), manual=manual)
 
         run_all((partial(choose, candidates) for candidates in groups), "remedies", PLANNING_TIMEOUT)
         return tuple(map(result, findings))
 
-    def first_possible(self, candidates: Iterable[Remedy], refused: dict[Remedy, str]) -> Remedy | None:
+    def first_possible(self, candidates: Iterable[Remedy], refused: dict[Remedy, Exception]) -> Remedy | None:
         """Return the first candidate that can be planned. Those before it are added to `refused`."""
         for candidate in candidates:
             try:
                 return self.plan(candidate)
             except (EtcdtuiError, OSError) as error:
-                refused[candidate] = str(error)
+                refused[candidate] = error
         return None
 
 
-def _refusal(remedy: Remedy, reason: str) -> str:
-    return f"{remedy.action.removesuffix('-node')} is not possible: {sanitize(reason, 300)}"
+def _refusal(remedy: Remedy, error: Exception) -> str:
+    return f"{remedy.action.removesuffix('-node')} is not possible: {sanitize(str(error), 1000)}"
+
+
+def _instead(remedy: Remedy, error: Exception) -> str:
+    """Return the advice that replaces the manual equivalent of a refused remedy. Empty if that is safe."""
+    if isinstance(error, ManagedElsewhere) and error.is_distribution and remedy.action in PRECONDITIONS:
+        return error.hint
+    return (
+        _refusal(remedy, error) if isinstance(error, _DataAtRisk) and remedy.action in PRECONDITIONS else ""
+    )
 
 
 def _without_helper_pods(provider: Provider) -> Provider:
@@ -149,7 +170,7 @@ class RemedyWatcher:
             self._worker.wake(again=True)
 
     def _plan(self) -> None:
-        state, reasons = self._state, dict[Remedy, str]()
+        state, reasons = self._state, dict[Remedy, Exception]()
         planner = self._planner(state)
         for candidates in _candidates(state):
             planner.first_possible(candidates, reasons)

@@ -22,6 +22,7 @@ from etcdtui.model.findings import (
     consistency,
     data_loss,
     environment,
+    mounts,
     startup,
     stuck,
 )
@@ -186,7 +187,7 @@ def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
 def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     """Check that a stopped node still has its data. Skipped in Kubernetes, where that needs a pod."""
     node, stranger = row.node, state.members_known and row.member is None
-    if node is None or stranger or not node.run_state.has_ended:
+    if node is None or stranger or not node.run_state.has_ended or mounts.missing_on(state, row):
         return
     if isinstance(session.provider, Orchestrated):
         yield from data_loss.unread_volume(state, row)
@@ -198,8 +199,9 @@ def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterab
             raise
         yield from startup.explain(state, row, error.message)
         return
-    if check.problem:
-        has_files = check.held is not None and not check.held.empty
+    has_files = check.held is not None and not check.held.empty
+    # Intact data that cannot start at all is held back by a setting, which has its own check.
+    if check.problem and (check.overridable or not has_files):
         yield data_loss.lost_data(state, row, check.problem, check.hint, has_files)
 
 

@@ -169,7 +169,7 @@ def test_api_server_and_failed_read_follow_a_blocked_peer_port(leader):
 
 def test_unknown_startup_error_does_not_hide_the_remedy_for_a_pod():
     case = incident(RunState.FAILED)
-    error = startup.unknown_failure(case.rows[2], "member not found")
+    error = startup.unknown_failure(case.state, case.rows[2], "member not found")
     drift = warning("drift", "n3 keeps failing", Remedy("replace-member", "n3"))
     first, *others = problems(replace(case, findings=[*case.findings, error, drift]))
     assert first.remedy == "replace-member"

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 
 from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.events import Severity
+from etcdtui.model.findings import mounts
 from etcdtui.model.findings.causes import files, network, odd_one, settings
 from etcdtui.model.findings.causes.folding import explanation, fold, lacks_quorum
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
@@ -57,6 +59,9 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
             if finding and (is_vague or finding.check not in ("startup", "settings", "drift")):
                 known[row.name] = finding
 
+    for finding in incident.problems(mounts.CHECK):
+        if finding.severity is Severity.CRITICAL:
+            known |= {row.name: finding for row in incident.rows if mounts.is_cut_off(incident.state, row)}
     if incident.state.data_loss is not None:
         # All other advice would take the side of the members that have lost the data.
         run([settings.moved_data])
@@ -64,7 +69,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     running = list(filter(is_running, incident.rows))
     for finding in incident.problems("peer URLs"):
         if any(remedy.action == "change-address" for remedy in finding.remedies):
-            known |= {row.name: finding for row in incident.rows if incident.has_moved(row)}
+            known = {row.name: finding for row in incident.rows if incident.has_moved(row)} | known
     run(_PROVEN)
     causes += odd_one.other_clocks(incident)
     accept(is_vague=False)

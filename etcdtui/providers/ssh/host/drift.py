@@ -7,15 +7,19 @@ from etcdtui.model.membership import hardening_changes
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.mounts import host_storage
 from etcdtui.providers.ssh.host.supervision import Action
 
 
-def host_facts(host: EtcdHost) -> HostFacts:
+def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
+    """With `is_suspect`, the mounts of a host without etcd are read. Raises ProviderError then."""
     address, needs_password = host.connection.hop.host, host.shell.root is Root.PASSWORD
     has_etcd, config_file = not host.available, parse_flags(host.etcd.argv).get("config-file", "")
     lost_file = "" if has_etcd or host.etcd.settings else config_file
+    unmounted = host_storage(host).missing() if is_suspect and not has_etcd else ()
+    starts_empty = _starts_empty(host)
     return HostFacts(
-        host.name, address, has_etcd, host.mismatches, _starts_empty(host), needs_password, lost_file
+        host.name, address, has_etcd, host.mismatches, starts_empty, needs_password, lost_file, unmounted
     )
 
 

@@ -1,0 +1,94 @@
+"""Reports data disks that are not mounted. Their members look as if they had lost their data."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.findings.base import critical, names, not_checked, warning
+from etcdtui.model.health import Finding
+from etcdtui.model.mounts import MissingMount, NodeStorage, describe_missing, mount_step
+from etcdtui.model.quorum import quorum_status, runs
+from etcdtui.model.text import sanitize
+
+CHECK = "mounts"
+_KEEP = (
+    "The data is probably intact on that disk. If the disk is gone for good, mount a new one there or remove "
+    "the entry, then diagnose again."
+)
+_START = "then run `etcdtui start-all PROFILE`"
+
+
+def storage_of(state: ClusterState, row: EndpointRow) -> NodeStorage:
+    known = state.facts.storage if state.facts and row.node else {}
+    return known.get(row.node.name if row.node else "", NodeStorage())
+
+
+def missing_on(state: ClusterState, row: EndpointRow) -> tuple[MissingMount, ...]:
+    return storage_of(state, row).missing(is_data_lost=state.data_loss is not None)
+
+
+def is_cut_off(state: ClusterState, row: EndpointRow) -> bool:
+    """Return whether a missing mount explains why a member is down, or why the cluster has lost its data."""
+    return bool(missing_on(state, row)) and (not row.reading.answered or state.data_loss is not None)
+
+
+def mounts(state: ClusterState) -> Iterator[Finding]:
+    """Yield one finding for the members that a missing mount breaks, and one for each that serves."""
+    rows = [row for row in state.rows if row.activity is None]
+    if broken := [row for row in rows if is_cut_off(state, row)]:
+        yield _broken(state, broken)
+    for row in rows:
+        name, missing = names([row]), missing_on(state, row)
+        if reason := storage_of(state, row).unchecked:
+            yield not_checked(CHECK, reason, row.key)
+        elif missing and row not in broken:
+            yield warning(
+                CHECK,
+                describe_missing(name, missing),
+                row=row.key,
+                cause="The member runs on the disk below the mount point. Mounting will hide that data.",
+                manual=f"stop {name} and copy its data directory to another place; "
+                f"{mount_step(name, missing)}; start it with the data directory that has your keys. "
+                f"If the disk is no longer used, only remove it from {sanitize(missing[0].declared_in, 200)}",
+            )
+
+
+def _broken(state: ClusterState, rows: Sequence[EndpointRow]) -> Finding:
+    groups: dict[tuple[MissingMount, ...], list[EndpointRow]] = {}
+    for row in rows:
+        groups.setdefault(missing_on(state, row), []).append(row)
+    return critical(
+        CHECK,
+        "; ".join(describe_missing(names(own), missing) for missing, own in groups.items()),
+        row=rows[0].key if len(rows) == 1 else "",
+        cause=_KEEP,
+        manual="; ".join(_steps(state, groups)),
+    )
+
+
+def _steps(
+    state: ClusterState, groups: Mapping[tuple[MissingMount, ...], list[EndpointRow]]
+) -> Iterator[str]:
+    # A running etcd would write some of its files to each disk.
+    if running := [row for rows in groups.values() for row in rows if runs(row)]:
+        stop_all = sanitize(f"run `etcdtui stop-all --override={shlex.quote(state.name)} PROFILE`")
+        is_serving = quorum_status(state).has_quorum and state.data_loss is None
+        yield f"stop etcd on {names(running)}" if is_serving else stop_all
+    yield from (mount_step(names(rows), missing) for missing, rows in groups.items())
+    yield _START
+
+
+def hides_etcd(host: str, missing: Sequence[MissingMount], row: str) -> Finding:
+    """Report a host that seems to have no etcd, because its files are on the missing disk too."""
+    manual = f"{mount_step(host, missing)}; {_START}"
+    return critical(CHECK, describe_missing(host, missing), row=row, cause=_KEEP, manual=manual)
+
+
+def subordinate(state: ClusterState, findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Mark the problems of the members that a missing mount breaks as its consequences."""
+    keys = {row.key for row in state.rows if row.activity is None and is_cut_off(state, row)}
+    for finding in findings:
+        is_caused = finding.is_problem and finding.row in keys and finding.check not in (CHECK, "quorum")
+        yield finding.caused_by(CHECK) if is_caused else finding
