@@ -106,8 +106,7 @@ def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
             yield _warning(f"{text}: replace the member", "replace-member", name)
         elif is_silent and not workload.failures.get(name):
             text += ": its start script hides etcd's errors; if the settings are correct, replace the member"
-            # The cause is not confirmed, and a replacement deletes the PVC.
-            yield _warning(text)
+            yield _warning(text, "replace-member", name)
         else:
             yield _warning(f"{text}: {'expand its PVC' if DISK_FULL_MESSAGE in why else 'check its log'}")
 
