@@ -20,7 +20,7 @@ UNKNOWN = 4
 NO_QUORUM = 5
 """The cluster has no quorum, or no endpoint responds."""
 WARNINGS = 6
-"""`diagnose` found warnings but no critical problems."""
+"""`diagnose` found only warnings, or a plan has finished but a client of the cluster does not work."""
 CRASHED = 70
 """Internal error; EX_SOFTWARE of sysexits.h."""
 DEADLINE = 124

@@ -37,6 +37,7 @@ from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.review import leading_warnings, summary
 from etcdtui.ops.engine.runner import Progress
 from etcdtui.ops.registry import follow_up
+from etcdtui.ops.summary import way_back
 from etcdtui.runtime.session import Session
 
 if TYPE_CHECKING:
@@ -200,8 +201,9 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
     if result.outcome is Outcome.DONE and plan.steps and not result.steps_done:
         raise AlreadyDone(result.message)
     report = dataclasses.replace(result.summary, next_steps=_for_target(args, result.summary.next_steps))
-    result = dataclasses.replace(result, next_steps=_for_target(args, result.next_steps), summary=report)
-    if result.can_resume and isinstance(display, PlanLines):
+    tasks = (*way_back(result), *(own.fix for own in (*result.broken, *result.remaining)), *result.next_steps)
+    result = dataclasses.replace(result, next_steps=_for_target(args, tasks), summary=report)
+    if result.can_resume and not result.broken and isinstance(display, PlanLines):
         result = _with_resume_command(args, result)
     if args.output == "json":
         print_outcome(
@@ -222,7 +224,7 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
             display.summarize(result)
     if result.outcome is Outcome.CANCELLED and stop.number:
         return exit_codes.after_signal(stop.number)
-    return exit_codes.OF_OUTCOME[result.outcome]
+    return result.exit_code
 
 
 def _print_failure(result: Result, *, is_brief: bool) -> None:
@@ -232,7 +234,7 @@ def _print_failure(result: Result, *, is_brief: bool) -> None:
         message = re.sub(r"; (done before|to undo): [^;]*", "", message)
     print_error(f"{result.outcome.value}: {sanitize(message)}{_hint(result)}")
     # The message already has the command that resumes the plan.
-    for task in () if is_brief else result.next_steps[result.can_resume :]:
+    for task in () if is_brief else result.next_steps[result.can_resume and not result.broken :]:
         print_error(task if task.startswith("warning: ") else f"next: {task}")
 
 
@@ -378,7 +380,7 @@ def _reply(args: argparse.Namespace, given: dict[str, Any], stop: Stop, session:
             exit_codes.REFUSED if refused else 0, text, {"steps": [step.title for step in plan.steps]}
         )
     result = session.execute(plan, cancel=stop)
-    code = exit_codes.OF_OUTCOME[result.outcome]
+    code = result.exit_code
     details = {"outcome": result.outcome.value, "steps": len(plan.steps), "steps_done": result.steps_done}
     text = "done" if result.outcome is Outcome.DONE else result.outcome.value
     tasks = _for_target(args, result.summary.next_steps, session.profile)

@@ -83,6 +83,15 @@ class EtcdReader(Protocol):
     def snapshot(self, timeout: float) -> Iterator[bytes]:
         """Call Maintenance.Snapshot; yield the database in chunks, followed by its SHA-256."""
 
+    def auth_is_on(self, timeout: float) -> bool:
+        """Return whether authentication is enabled."""
+
+    def user_names(self, timeout: float) -> tuple[str, ...]:
+        """Call Auth.UserList."""
+
+    def user_roles(self, name: str, timeout: float) -> tuple[str, ...]:
+        """Call Auth.UserGet; return the roles of the user."""
+
     def metrics(self, timeout: float) -> MetricsResponse:
         """Read `/metrics`. Raises Refused if the endpoint does not serve metrics."""
 
@@ -160,26 +169,17 @@ class EtcdWriter(EtcdReader, Protocol):
     def downgrade(self, action: str, version: str, timeout: float) -> str:
         """Call Maintenance.Downgrade (3.5+) to validate, enable or cancel; return its version."""
 
-    def auth_is_on(self, timeout: float) -> bool:
-        """Return whether authentication is enabled."""
-
     def auth_enable(self, timeout: float) -> None:
         """Call Auth.AuthEnable; raises Refused unless the user root has the role root."""
 
     def auth_disable(self, timeout: float) -> None:
         """Call Auth.AuthDisable."""
 
-    def user_names(self, timeout: float) -> tuple[str, ...]:
-        """Call Auth.UserList."""
-
     def user_add(self, user: Credentials, timeout: float) -> None:
-        """Call Auth.UserAdd."""
+        """Call Auth.UserAdd. A user with an empty password can log in only with a certificate."""
 
     def user_password(self, user: Credentials, timeout: float) -> None:
         """Call Auth.UserChangePassword."""
-
-    def user_roles(self, name: str, timeout: float) -> tuple[str, ...]:
-        """Call Auth.UserGet; return the roles of the user."""
 
     def user_grant(self, name: str, role: str, timeout: float) -> None:
         """Call Auth.UserGrantRole."""
@@ -216,7 +216,7 @@ VERBATIM_READS, VERBATIM_CHANGES = ("ask", "follow"), ("change", "keep_alive")
 READ_CALLS: tuple[str, ...] = (
     "target", "status", "member_list", "alarms", "get", "read_range", "watch", "lease_ttl",
     "hash_kv", "snapshot", "metrics", "v2_keys", "v2_values", "certificate", "on_disconnect", "close",
-    "http_request",
+    "http_request", "auth_is_on", "user_names", "user_roles",
 )  # fmt: skip
 """The attributes that a read-only console can access."""
 WRITE_CALLS = tuple(name for name in dir(EtcdWriter) if name[0] != "_" and name not in READ_CALLS)

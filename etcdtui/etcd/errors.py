@@ -52,6 +52,12 @@ _EXPLANATIONS: tuple[Explanation, ...] = (
         NotPermitted,
     ),
     Explanation(
+        "user name not found",
+        "the user does not exist; without a password, it is the common name of the client certificate",
+        "use root or a user whose role allows it",
+        NotPermitted,
+    ),
+    Explanation(
         "invalid auth token",
         "the token has expired or the member that issued it was restarted",
         "try again; a new token is fetched",
@@ -374,6 +380,12 @@ _TRANSIENT_ERRORS = (
     "etcdserver: server stopped",
     "etcdserver: request timed out",
 )
+
+
+def blocking_alarm(error: EtcdError) -> str:
+    """Return the type of the alarm because of which etcd has rejected a request; empty for other errors."""
+    messages = {"NOSPACE": "mvcc: database space exceeded", "CORRUPT": "etcdserver: corrupt cluster"}
+    return next((alarm for alarm, message in messages.items() if message in error.details), "")
 
 
 def is_transient(error: EtcdError) -> bool:

@@ -34,8 +34,12 @@ class Dependent:
     can_restart: bool = False
     needs_repair: bool = False
     """Whether waiting cannot make it ready, for example because its certificate has expired."""
+    repair: str = ""
+    """An instruction for the operator, if the provider knows the cause. Untrusted."""
     is_disconnected: bool = False
     """Whether it is running and reports that it cannot reach etcd."""
+    was_denied: bool = False
+    """Whether it is not ready, and its log ends with requests that etcd's authentication has rejected."""
     files: tuple[str, ...] = ()
     """Paths of the TLS files with which it connects to etcd."""
     endpoints: tuple[str, ...] = ()

@@ -16,12 +16,12 @@ from etcdtui.model.settings.effective import listen_addresses
 from etcdtui.model.text import sanitize
 from etcdtui.ops import settings as settings_actions
 from etcdtui.ops.certs.actions import CA_KEY_FIELD
-from etcdtui.ops.dependents import read_dependents
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import AFTERWARDS, Args, Check, Plan, Step, wait_step
+from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.peer_urls import plan_update_peer_urls

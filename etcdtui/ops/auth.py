@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Callable
 from dataclasses import replace
 
 from etcdtui.errors import (
     DeadlineExceeded,
+    EtcdtuiError,
     NotOffered,
     NotPermitted,
     OutcomeUnknown,
@@ -16,9 +18,12 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.errors import is_transient
+from etcdtui.model.client_access import ROOT as ROOT
+from etcdtui.model.client_access import can_log_in
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops import lockout
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Changed, Context, Lock, executor
@@ -27,8 +32,6 @@ from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.providers.base import Authenticated, Provider
 
-ROOT = "root"
-"""Name of etcd's superuser and of its role."""
 ACCESS = ("readwrite", "read", "write")
 SETTLE_TIMEOUT = 60.0
 
@@ -80,7 +83,7 @@ def disable_step(secret_id: str) -> Step:
 _DISABLE = Step("auth.disable", {"own": False}, "disable authentication", "Auth.AuthDisable()")
 
 
-def _switch_step(step: Step, undo: Step) -> Step:
+def _switch_step(step: Step, undo: Step | None = None) -> Step:
     guards, healthy = (Check("voters-decide"),), Check("cluster-healthy")
     return replace(step, guards=guards, verify=healthy, verify_timeout=SETTLE_TIMEOUT, undo=undo, again=True)
 
@@ -215,7 +218,28 @@ def plan_auth_enable(request: Request) -> Plan:
         "this console logs in as root; set the user in the profile for the next launch",
     )
     title = f"enable authentication on {sanitize(request.state.name)}"
-    return make_plan(request, AUTH_ENABLE.id, title, tuple(steps), consequences, ())
+    return _guarded(request, make_plan(request, AUTH_ENABLE.id, title, tuple(steps), consequences, ()), name)
+
+
+def _guarded(request: Request, plan: Plan, new_user: str) -> Plan:
+    """Raise GuardRefused unless Kubernetes keeps its access."""
+    clients, api = lockout.kubernetes_clients(request), lockout.leader_reader(request)
+    if not clients or api is None:
+        return plan
+    # With authentication enabled, the plan changes nothing for the clients, and only root could list users.
+    if api.auth_is_on(CALL_TIMEOUT):
+        return plan
+    users = {**({new_user: (new_user,)} if new_user else {}), **lockout.read_users(api), ROOT: (ROOT,)}
+    if not clients[0].node:
+        # The new user has a password, so it is meant for another client.
+        users.pop(new_user, None)
+    create = (
+        "`etcdtui user add CN --no-password` and `etcdtui user grant-role CN root`, with that common name"
+    )
+    hint = f"first run {'`etcdtui allow-api-servers`' if clients[0].node else create}"
+    settings = lockout.settings_for(request.provider, request.state, clients[0])
+    hint = hint if can_log_in(clients[0], settings) else "leave authentication disabled"
+    return lockout.guarded(plan, lockout.auth_lockouts(request, clients, users), hint)
 
 
 def _first_user(request: Request, name: str) -> Step:
@@ -262,7 +286,8 @@ AUTH_ENABLE = Action(
 def plan_auth_disable(request: Request) -> Plan:
     """Plan to disable authentication. Undo enables it again using the root password."""
     user = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
-    if user is None or user.user != ROOT:
+    is_root = user is not None and user.user == ROOT
+    if not is_root and not _has_root_role(request):
         who = f"is logged in as {sanitize(user.user)}" if user else "is not logged in"
         text = f"only root can disable authentication, and this console {who}"
         raise UsageError(text, "set the user root in the profile, or use --user root")
@@ -271,8 +296,20 @@ def plan_auth_disable(request: Request) -> Plan:
         "every client that can reach etcd will have full access",
         "users, roles and passwords are kept",
     )
-    steps = (disable_step(executors.put_secret(user.password)),)
+    # Enabling it again needs root's password.
+    steps = (
+        disable_step(executors.put_secret(user.password)) if user and is_root else _switch_step(_DISABLE),
+    )
     return make_plan(request, AUTH_DISABLE.id, title, steps, consequences, (), dangerous=True)
+
+
+def _has_root_role(request: Request) -> bool:
+    """Return whether authentication is enabled, and admits this console as another user with that role."""
+    if (leader := request.state.leader_row) is None:
+        return False
+    with contextlib.suppress(EtcdtuiError), contextlib.closing(request.provider.dial(leader.endpoint)) as api:
+        return api.auth_is_on(CALL_TIMEOUT) and ROOT in api.user_names(CALL_TIMEOUT)
+    return False
 
 
 AUTH_DISABLE = Action(

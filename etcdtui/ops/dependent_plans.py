@@ -9,8 +9,10 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.dependents import Dependent, Readiness
 from etcdtui.model.text import sanitize
 from etcdtui.ops import reconfigure
-from etcdtui.ops.dependents import RESET, RESTART, WAIT, labels, read_dependents, reset_step, wait_step
+from etcdtui.ops.dependents import RESET, RESTART, WAIT, labels, reset_step, wait_step
+from etcdtui.ops.engine.closing import lost_dependents
 from etcdtui.ops.engine.plan import AFTERWARDS, Plan, Step
+from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.reconfigure import Restart
 from etcdtui.ops.recovery.actions import WATCHER_NOTES
 from etcdtui.ops.recovery.checks import NEW_CLUSTER
@@ -49,7 +51,7 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
         lines = [line for line in plan.consequences if not line.startswith(WATCHER_NOTES)]
         lines += [AFTERWARDS + line for line in _after_rebuild(plan, provider, state, dependents)]
     else:
-        lines = [*_outage_warnings(plan, dependents), *plan.consequences]
+        lines = [*_outage_warnings(plan, state, dependents), *plan.consequences]
         lines += [
             f"before this plan, {d.sentence()}"
             for d in dependents
@@ -132,7 +134,7 @@ def _with_waits(
         if is_founded and not done and any(d.is_pod for d in pending):
             # A start script can run etcd briefly before the real start, which would fail the next checks.
             waits[index + 1], pending = pending, set()
-        if step.verb == "alarm.disarm":
+        if step.verb in ("alarm.disarm", "alarm.clear"):
             pending |= {d for d in dependents if d.is_pod} - down
     if pending:
         waits[len(plan.steps)] = pending
@@ -158,8 +160,8 @@ def _with_reset(
     return _insert(plan, max(0, start - len(done)), reset_step(provider, restartable))
 
 
-def _outage_warnings(plan: Plan, dependents: Sequence[Dependent]) -> Iterator[str]:
-    """Warn if the plan interrupts the last working one of several dependents."""
+def _outage_warnings(plan: Plan, state: ClusterState, dependents: Sequence[Dependent]) -> Iterator[str]:
+    """Warn if the plan interrupts the last working one of several dependents, or leaves one without etcd."""
     working = [
         dependent
         for dependent in dependents
@@ -168,6 +170,8 @@ def _outage_warnings(plan: Plan, dependents: Sequence[Dependent]) -> Iterator[st
     is_last = len(dependents) > len(working) == 1 and not working[0].is_new
     if is_last and any(_stops(s) and _affected(s, working) for s in plan.steps):
         yield f"warning: only {working[0].label} is ready, and this plan interrupts it"
+    elif lost := lost_dependents(plan.steps, state, (d for d in working if not d.is_pod)):
+        yield f"warning: {labels(lost)} has no other etcd endpoint and stops working"
     only = dependents[0]
     if len(dependents) == 1 and only.is_pod and any(_stops(s) and _starts(s) for s in plan.steps):
         yield f"the Service has no ready pod for up to {only.probe_time:g} s after {only.label} restarts"

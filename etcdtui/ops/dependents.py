@@ -11,6 +11,7 @@ from etcdtui.errors import EtcdtuiError, NodeError, NotOffered, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.dependents import Dependent, Readiness, label_of
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.closing import STABLE_PERIOD
 from etcdtui.ops.engine.executors import Changed, Context, Lock, executor, raise_if_cancelled, report_progress
 from etcdtui.ops.engine.plan import NEXT_STEPS, Args, Step
 from etcdtui.ops.engine.verifications import running_voters
@@ -20,8 +21,6 @@ from etcdtui.providers.capabilities import ControlsDependents, HasDependents
 WAIT, RESTART, RESET = "dependents.wait", "dependents.restart", "dependents.reset"
 
 CHECK_INTERVAL = 0.5
-STABLE_PERIOD = 2.5
-"""Seconds that a dependent must stay ready. Its first answer may be cached from before etcd's restart."""
 IDLE_TIMEOUT = 180.0
 """Seconds without progress after which a dependent that must become ready fails the plan."""
 BROKEN_IDLE_TIMEOUT = 60.0
@@ -36,21 +35,6 @@ START_GRACE = 12.0
 """Seconds that a start or restart gets to show an effect."""
 MAX_STARTS = 2
 """Limits the starts and restarts of a dependent during one wait."""
-
-
-def read_dependents(provider: Provider, nodes: Iterable[str]) -> tuple[Dependent, ...]:
-    """Check the dependents of several nodes in parallel, omitting the nodes that cannot be reached."""
-    if not isinstance(provider, HasDependents):
-        return ()
-
-    def read(node: str) -> tuple[Dependent, ...]:
-        try:
-            return provider.dependents(node)
-        except ProviderError:
-            return ()
-
-    with ThreadPoolExecutor() as pool:
-        return tuple(dependent for of_node in pool.map(read, nodes) for dependent in of_node)
 
 
 def labels(dependents: Iterable[Dependent]) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.model.health import Remedy
-from etcdtui.ops import addresses, auth, bootstrap, harden, keys, nodes, settings, start_all
+from etcdtui.ops import addresses, api_access, auth, bootstrap, harden, keys, nodes, settings, start_all
 from etcdtui.ops.backups import actions as backup_actions
 from etcdtui.ops.certs import actions as certs_actions
 from etcdtui.ops.engine.action import Action, Request, Scope
@@ -57,6 +57,7 @@ ACTIONS: tuple[Action, ...] = (
     recovery_actions.RESTORE,
     recovery_actions.RECOVER_QUORUM,
     salvage.SALVAGE,
+    api_access.ALLOW_API_SERVERS,
 )
 """All actions, in menu order."""
 

@@ -15,7 +15,6 @@ from etcdtui.config.profiles import Profile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, NodeError, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import last_run
-from etcdtui.model import metrics
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.settings import values
@@ -24,12 +23,14 @@ from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
 from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.versions import parse_version
+from etcdtui.ops import lockout
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Lock, executor
+from etcdtui.ops.engine.executors import Context, Lock, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
+from etcdtui.ops.maintenance.executors import running_quota
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps, verifier
 from etcdtui.ops.recovery.v2_keys import existing_keys
 from etcdtui.ops.restart_check import check_restart
@@ -60,17 +61,6 @@ def split_words(text: str) -> list[str]:
 
 
 # -- running values ------------------------------------------------------------------------
-
-
-def running_quota(row: EndpointRow, reader: Callable[[str], EtcdReader] | None) -> int | None:
-    """Return the quota that a member enforces now, from its status or its metrics."""
-    status = row.reading.status if row.reading.answered else None
-    if status is None or status.db_size_quota or reader is None:
-        return status.db_size_quota if status else None
-    with contextlib.suppress(EtcdtuiError, ValueError):
-        scrape = metrics.parse(reader(row.endpoint).metrics(CALL_TIMEOUT).metrics, 0.0)
-        return round(scrape.value("etcd_server_quota_backend_bytes") or 0) or None
-    return None
 
 
 def _logged_values(provider: Provider, node: str) -> dict[str, str]:
@@ -157,6 +147,7 @@ def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
         # A flag that etcd does not know can be removed: it may be why a member does not start.
         values.check_name(name, {known for own in current.values() for known in own.values})
     v2_warnings = _check_v2_keys(request, current.values(), changes)
+    lockout.require_gateway(request, changes)
     edits: dict[str, tuple[FileEdit, ...]] = {}
     for row, node in rolling.pairs:
         _validate(state, row, current[node.name], changes)
@@ -196,7 +187,8 @@ def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
     )
     steps = (*change_steps(request, node_changes, Restart.ROLLING), *alarm_steps, *profile_steps)
     rows = tuple(row for row, _ in rolling.pairs)
-    return make_plan(request, action, title, steps, consequences, rows, dangerous=rolling.transferee is None)
+    plan = make_plan(request, action, title, steps, consequences, rows, dangerous=rolling.transferee is None)
+    return lockout.guarded(plan, lockout.settings_lockouts(request, current, changes), "choose another value")
 
 
 def _require_all_nodes(state: ClusterState) -> None:

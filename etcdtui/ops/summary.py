@@ -26,6 +26,7 @@ _PAST = {
     "restart": "restarted", "restore": "restored", "salvage": "salvaged", "save": "saved", "set": "set",
     "shrink": "shrank", "start": "started", "stay": "stayed", "stop": "stopped", "tear": "tore",
     "trust": "trusted", "unharden": "unhardened", "unset": "unset", "upgrade": "upgraded", "write": "wrote",
+    "give": "gave",
 }  # fmt: skip
 """The past tense of the verbs that start the titles of plans."""
 _VERB = rf"({'|'.join(_PAST)})(?= )"
@@ -55,7 +56,12 @@ def summarize(result: Result, before: ClusterState, after: ClusterState) -> Summ
     if is_done and not plan.undoes:
         named = _commands(tasks)
         tasks[:0] = [task for task in _planned_tasks(result, before, after) if not named & _commands([task])]
-    if result.can_resume:
+    warnings += [condition.problem for condition in result.remaining]
+    fixes = [condition.fix for condition in (*result.broken, *result.remaining)]
+    tasks = [*way_back(result), *fixes, *tasks] if result.broken else [*way_back(result), *tasks, *fixes]
+    if result.broken and result.can_resume:
+        tasks.append(f"once it is fixed, run `etcdtui resume {plan.id}` to check again")
+    elif result.can_resume:
         tasks.insert(0, f"to finish, run `etcdtui resume {plan.id}`")
     elif result.rollback == UNDO_FAILED:
         tasks.insert(0, "fix the cause, then continue the interrupted plan: `etcdtui plans`")
@@ -68,6 +74,11 @@ def summarize(result: Result, before: ClusterState, after: ClusterState) -> Summ
         _clean(warnings),
         _clean(_COMMAND.sub(r"`\1 PROFILE\2`", task) for task in tasks),
     )
+
+
+def way_back(result: Result) -> tuple[str, ...]:
+    """Return the task that undoes a plan that has broken the cluster's service, if it can be undone."""
+    return (f"to go back, run `etcdtui undo {result.plan.id} PROFILE`",) if result.offers_undo else ()
 
 
 def _clean(lines: Iterable[str]) -> tuple[str, ...]:
@@ -120,6 +131,8 @@ def _interruption(result: Result) -> str:
     """Describe how far a plan got. `Result.message` has the cause."""
     title, total = f'"{_title(result.plan)}"', len(result.plan.steps)
     step = f"step {result.steps_done + 1} of {total}"
+    if result.broken:
+        return f"Failed: after {title}, {result.message}"
     if result.outcome is Outcome.REFUSED:
         return f"Refused {title}: nothing was changed"
     if result.outcome is Outcome.CANCELLED:

@@ -17,7 +17,9 @@ from etcdtui.providers.base import HasNodes, Provider, StartStop
 from etcdtui.providers.node_files import FileEdit, HasNodeFiles
 
 if TYPE_CHECKING:
+    from etcdtui.etcd.api import EtcdWriter
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
+    from etcdtui.model.client_access import ApiClient
     from etcdtui.model.dependents import Dependent
     from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
     from etcdtui.providers.sole_member import SoleMember
@@ -302,6 +304,20 @@ class HasDependents(Protocol):
 
     def dependents(self, node: str) -> tuple[Dependent, ...]:
         """Find the dependents of a node and check their readiness now."""
+
+
+@runtime_checkable
+class HasApiClients(Protocol):
+    """A provider that can read how the Kubernetes API server on a node connects to etcd."""
+
+    def api_client(self, node: str) -> ApiClient | None:
+        """Return None if the node has no API server of this cluster. Reads no private key."""
+
+
+@runtime_checkable
+class DialsWithCertificate(Protocol):
+    def dial_as(self, url: str, cert: bytes, key: bytes) -> EtcdWriter:
+        """Return a client for an endpoint that presents another certificate, and sends no password."""
 
 
 @runtime_checkable

@@ -72,6 +72,15 @@ class SnapshotEndpoint:
     def snapshot(self, _timeout: float) -> Iterator[bytes]:
         raise Refused("this is already a snapshot")
 
+    def auth_is_on(self, _timeout: float) -> bool:
+        return False
+
+    def user_names(self, _timeout: float) -> tuple[str, ...]:
+        return ()
+
+    def user_roles(self, _name: str, _timeout: float) -> tuple[str, ...]:
+        return ()
+
     def metrics(self, _timeout: float) -> MetricsResponse:
         raise Refused("a snapshot file has no metrics")
 

@@ -49,6 +49,7 @@ _SEVERITY = {
 
 
 _AUXILIARY = {
+    "alarm.clear",
     "restore.rehearse",
     "restore.stage",
     "node.require-data",
@@ -262,7 +263,8 @@ class ActionService:
         overridden = " (safety check overridden)" if override or accept_data_loss else ""
         session.note(Severity.OK, f"{plan.title}: started{overridden}", plan=plan.id)
         result = self._run(plan, override, progress, cancel, accept_data_loss=accept_data_loss)
-        if result.outcome is Outcome.DONE and self._gives_up_data(plan, accepted=accept_data_loss):
+        has_run = result.outcome is Outcome.DONE or bool(result.broken)
+        if has_run and self._gives_up_data(plan, accepted=accept_data_loss):
             session.accept_data()
         if result.outcome is Outcome.FAILED and result.steps_done < plan.undone_before:
             result = self._undo_failed(plan, result, progress)
@@ -279,7 +281,7 @@ class ActionService:
             # A refused plan may be run again with an override.
             snapshot_copies.release_copies(plan, self.store)
         if result.outcome not in (Outcome.DONE, Outcome.REFUSED):
-            result = replace(result, can_resume=self._can_resume(plan))
+            result = self._with_ways_out(result)
         # The runner has just polled the cluster, unless a step has ended without an answer.
         after = session.fresh() if result.outcome is Outcome.UNKNOWN else session.state()
         session.refresh_now()
@@ -291,11 +293,16 @@ class ActionService:
         session.note(_SEVERITY.get(result.outcome, Severity.CRITICAL), text, plan=plan.id)
         return replace(result, summary=summary)
 
-    def _can_resume(self, plan: Plan) -> bool:
-        state = self._session.state()
-        with contextlib.suppress(EtcdtuiError):
-            return any(own.id == plan.id and resume.can_finish(own, state) for own in self.interrupted())
-        return False
+    def _with_ways_out(self, result: Result) -> Result:
+        """Record in the result of an unfinished plan whether to offer resuming and undoing it."""
+        state, steps = self._session.state(), result.plan.steps
+        failed_wait = [step.verb for step in steps[result.steps_done :][:1]] == [dependents.WAIT]
+        has_broken = bool(result.broken) or (failed_wait and result.outcome is Outcome.FAILED)
+        with contextlib.suppress(EtcdtuiError, StopIteration):
+            own = next(own for own in self.interrupted() if own.id == result.plan.id)
+            offers_undo = has_broken and not result.plan.undoes and resume.can_undo(own, state)
+            return replace(result, can_resume=resume.can_finish(own, state), offers_undo=offers_undo)
+        return result
 
     def _gives_up_data(self, plan: Plan, *, accepted: bool) -> bool:
         """Return whether the cluster's earlier data no longer counts after this plan."""

@@ -13,7 +13,8 @@ from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, TYPES, is_per_member, is_same
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import minor_version
-from etcdtui.ops.settings import read_settings, running_quota
+from etcdtui.ops.maintenance.executors import running_quota
+from etcdtui.ops.settings import read_settings
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.facts import read_facts

@@ -18,10 +18,11 @@ TONES = {
 def result_lines(result: Result, target: str) -> list[Line]:
     """Return the outcome, the cause of a failure, warnings, the operator's tasks, and paths and figures."""
     summary = result.summary
-    lines: list[Line] = [(Span(summary.sentence(), "strong"),)] if summary.changed else []
-    if result.outcome is not Outcome.DONE or not summary.changed:
+    tone = "bad" if result.broken else "strong"
+    lines: list[Line] = [(Span(summary.sentence(), tone),)] if summary.changed else []
+    if (result.outcome is not Outcome.DONE and not result.broken) or not summary.changed:
         lines.append((Span(sanitize(result.message), TONES[result.outcome]),))
-    if result.can_resume:
+    if result.can_resume and not result.broken:
         lines.insert(0, (Span("Press r to review and resume the remaining steps.", "warn"),))
     lines += [(Span(f"▲ warning: {text}", "warn"),) for text in summary.warnings]
     tasks = summary.next_steps if summary.changed else result.next_steps

@@ -24,7 +24,7 @@ from etcdtui.errors import Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import HashKv, KeyValue
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState
-from etcdtui.ops.engine import lock, plan_log, runner
+from etcdtui.ops.engine import closing, lock, plan_log, runner
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.members import executors as membership
@@ -403,7 +403,7 @@ TTL = 15
 @pytest.fixture
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     made = Clock()
-    for module in (runner, plan_log, lock, membership):
+    for module in (runner, closing, plan_log, lock, membership):
         monkeypatch.setattr(module, "time", made)
         monkeypatch.setattr(module, "threading", made, raising=False)
     monkeypatch.setattr(lock, "boottime", made.boottime)

@@ -3,20 +3,26 @@
 from __future__ import annotations
 
 import argparse
+import contextlib
 import getpass
 import sys
 from collections.abc import Callable
-from typing import Any
+from typing import Any, cast
 
 from etcdtui.cli.etcdctl import deletion
-from etcdtui.cli.etcdctl.cluster import Cluster, opened
+from etcdtui.cli.etcdctl.cluster import Cluster, explained, opened
 from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import LineError, expect, pick
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, show, show_done, write
+from etcdtui.errors import NotPermitted, Refused
+from etcdtui.etcd.api import EtcdReader, Verbatim
+from etcdtui.etcd.kubernetes import holds_kubernetes
 from etcdtui.etcd.values import prefix_end
 from etcdtui.exit_codes import REFUSED
+from etcdtui.model.kubernetes.keys import ROOTS
 
 Verb = Callable[[Cluster, argparse.Namespace, list[str]], None]
+ROOT = "root"
 _ACCESS = {"read": 0, "write": 1, "readwrite": 2}
 """authpb.Permission.Type."""
 
@@ -66,6 +72,32 @@ def _status(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> Non
     answer = cluster.ask("AuthStatus")
     enabled, revision = truth(answer.enabled), answer.authRevision
     show(args, answer, lambda: [f"Authentication Status: {enabled}", f"AuthRevision: {revision}"])
+
+
+def _keep_kubernetes(cluster: Cluster, args: argparse.Namespace, user: str = "", role: str = "") -> None:
+    """Refuse to take away a user or a role that gives access to the keys of Kubernetes."""
+    name, timeout = cluster.provider.name, cluster.timeout
+
+    def covers(api: Verbatim, own: str) -> bool:
+        permissions = () if own == ROOT else api.ask("AuthRoleGet", timeout, role=own).perm
+        writable = (granted for granted in permissions if granted.permType != _ACCESS["read"])
+        return own == ROOT or any(_covers_root(granted.key, granted.range_end) for granted in writable)
+
+    def is_needed(api: Verbatim) -> bool:
+        reader = cast(EtcdReader, api)
+        if not (reader.auth_is_on(timeout) and holds_kubernetes(reader, timeout)):
+            return False
+        roles = reader.user_roles(user, timeout) if user else (role,)
+        return any(covers(api, own) for own in roles if role in ("", own))
+
+    # If etcd rejects a request, the change itself reports the reason as etcdctl does.
+    with explained(), contextlib.suppress(NotPermitted, Refused):
+        if args.override != name and user != ROOT and cluster.first(is_needed):
+            raise LineError(f"this may lock Kubernetes out; override with --override={name}", REFUSED)
+
+
+def _covers_root(key: bytes, end: bytes) -> bool:
+    return any(key <= root and (end == b"\0" or end > root) for root in ROOTS)
 
 
 # -- user ----------------------------------------------------------------------------------
@@ -126,6 +158,7 @@ def _new_password(args: argparse.Namespace, name: str) -> str:
 
 def _user_delete(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "user delete command requires user name as its argument")
+    _keep_kubernetes(cluster, args, user=words[0])
     answer = cluster.change("AuthUserDelete", f"UserDelete {words[0]}", name=words[0])
     show_done(args, answer, f"User {words[0]} deleted")
 
@@ -149,6 +182,7 @@ def _grant_role(cluster: Cluster, args: argparse.Namespace, words: list[str]) ->
 def _revoke_role(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 2, "user revoke-role requires user name and role name as its argument")
     name, role_name = words
+    _keep_kubernetes(cluster, args, name, role_name)
     description = f"UserRevokeRole {name} {role_name}"
     answer = cluster.change("AuthUserRevokeRole", description, name=name, role=role_name)
     show_done(args, answer, f"Role {role_name} is revoked from user {name}")
@@ -224,6 +258,7 @@ def _role_add(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> N
 
 def _role_delete(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "role delete command requires role name as its argument")
+    _keep_kubernetes(cluster, args, role=words[0])
     answer = cluster.change("AuthRoleDelete", f"RoleDelete {words[0]}", role=words[0])
     show_done(args, answer, f"Role {words[0]} deleted")
 
@@ -262,6 +297,8 @@ def _revoke_permission(cluster: Cluster, args: argparse.Namespace, words: list[s
         raise LineError(text)
     name, shown = words[:2]
     key, end = _range(args, words[1:])
+    if _covers_root(key, end):
+        _keep_kubernetes(cluster, args, role=name)
     description = f"RoleRevokePermission {name} {shown}"
     answer = cluster.change("AuthRoleRevokePermission", description, role=name, key=key, range_end=end)
     where = f"key {shown}"

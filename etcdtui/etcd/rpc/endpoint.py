@@ -321,7 +321,8 @@ class Endpoint:
         return tuple(self.ask("AuthUserList", timeout).users)
 
     def user_add(self, user: Credentials, timeout: float) -> None:
-        self.change("AuthUserAdd", timeout, name=user.user, password=user.password)
+        options = None if user.password else {"no_password": True}
+        self.change("AuthUserAdd", timeout, name=user.user, password=user.password, options=options)
 
     def user_password(self, user: Credentials, timeout: float) -> None:
         self.change("AuthUserChangePassword", timeout, name=user.user, password=user.password)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import struct
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -156,14 +157,21 @@ def read_database(file: File) -> Database:
     )
 
 
-def read_file(path: Path) -> Database:
-    """Return the metadata of a snapshot or database file. Raises OSError or one of `DAMAGED`."""
+@contextmanager
+def local_file(path: Path) -> Iterator[File]:
+    """Open a file on this machine. Raises OSError."""
     with path.open("rb") as stream:
 
         def read(parts: Parts) -> Sequence[bytes]:
             return [stream.read(count * BLOCK) for first, count in parts if stream.seek(first * BLOCK) >= 0]
 
-        return read_database(File(read, path.name, path.stat().st_size))
+        yield File(read, path.name, path.stat().st_size)
+
+
+def read_file(path: Path) -> Database:
+    """Return the metadata of a snapshot or database file. Raises OSError or one of `DAMAGED`."""
+    with local_file(path) as file:
+        return read_database(file)
 
 
 def key_value_fields(record: bytes) -> dict[int, Any]:

@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
+from etcdtui.model.client_access import ApiClient, Obstacle
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.dependents import Dependent, Readiness
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import Role
 from etcdtui.model.findings import certificates
 from etcdtui.model.findings.base import critical, not_checked, ok
-from etcdtui.model.health import Finding
+from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import sanitize
 
-CHECK = "API server"
+CHECK, ACCESS = "API server", "client access"
 _LOG = "its log (with kubeadm: /var/log/pods/kube-system_kube-apiserver-*)"
 _CHECK_FLAGS = "check its --etcd-* flags"
+_ALLOW = Remedy("allow-api-servers", override=True)
 _CLUSTER_CAUSES = ("data loss", "alarms", "quorum")
 
 
@@ -24,9 +27,12 @@ def readiness(row: EndpointRow, server: Dependent) -> Finding:
         return ok(CHECK, server.sentence())
     if server.readiness is Readiness.UNKNOWN:
         return not_checked(CHECK, server.sentence(), row.key)
-    return critical(
-        CHECK, server.sentence(), row=row.key, manual=f"on {sanitize(server.node)}, {_instruction(server)}"
-    )
+    return critical(CHECK, server.sentence(), row=row.key, manual=instruction(server))
+
+
+def instruction(server: Dependent) -> str:
+    """Return the manual fix for an API server that is not ready although its etcd runs."""
+    return f"on {sanitize(server.node)}, {sanitize(server.repair, 400) or _instruction(server)}"
 
 
 def _instruction(server: Dependent) -> str:
@@ -36,11 +42,30 @@ def _instruction(server: Dependent) -> str:
             "`systemctl restart kubelet` then starts it without a back-off"
         )
     restart = f"restart it (pid {server.run})"
-    if server.needs_repair:
-        return f"renew its certificate, then {restart}"
     if server.is_disconnected:
         return f"{_CHECK_FLAGS}, then {restart}: it reads etcd's CA file only at startup"
     return f"read {_LOG}. Unless it is still starting, {restart}"
+
+
+def rejected_by_settings(row: EndpointRow, client: ApiClient, obstacle: Obstacle) -> Finding:
+    """Report a setting of a member that keeps its API server from connecting."""
+    edits = (f"set {name}={value}" if value else f"remove {name}" for name, value in obstacle.changes.items())
+    manual = f"{', '.join(edits)}, and restart etcd" if obstacle.changes else "correct its --etcd-* flags"
+    return critical(
+        ACCESS, f"etcd rejects {client.label}: {obstacle.reason}", *([_ALLOW] if obstacle.changes else []),
+        row=row.key, manual=sanitize(f"on {client.node}, {manual}", 600),
+    )  # fmt: skip
+
+
+def rejected_by_auth(row: str, client: ApiClient, obstacle: Obstacle, *, can_log_in: bool) -> Finding:
+    """Report authentication that rejects an API server. With `can_log_in`, it only lacks a user."""
+    verb = "rejects" if obstacle.is_certain else "likely rejects"
+    message = f"authentication is enabled, and {verb} {client.label}: {obstacle.reason}"
+    if can_log_in:
+        manual = "with root's password in FILE, run `etcdtui allow-api-servers --password-file FILE PROFILE`"
+        return critical(ACCESS, message, _ALLOW, row=row, manual=manual)
+    manual = "log in as root with `user` in the profile, then run `etcdtui auth-disable PROFILE`"
+    return critical(ACCESS, message, Remedy("auth-disable"), row=row, manual=manual)
 
 
 def is_disconnected(finding: Finding) -> bool:
@@ -53,6 +78,8 @@ def with_cause(state: ClusterState, finding: Finding, others: Sequence[Finding])
     row = state.row_by_key(finding.row)
     if row is None or not finding.is_problem:
         return finding
+    if cause := next((other for other in others if other.check == ACCESS and other.row == row.key), None):
+        return replace(finding.caused_by(ACCESS), root=cause.message)
     if any(
         fact.role in (Role.API_CLIENT, Role.SERVER) or fact.file.endswith("/apiserver.crt")
         for fact in certificates.invalid_on(state, row)

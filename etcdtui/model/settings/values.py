@@ -98,6 +98,10 @@ _WORKING_RANGES = {
     "bcrypt-cost": ("4", "etcd ignores it", "14", "each login takes seconds of CPU time"),
 }  # fmt: skip
 """The lowest and the highest value that work well, each with the consequence of passing it."""
+_LOCKED_OUT_CLIENTS: dict[tuple[str, str | None], str] = {
+    ("tls-min-version", "TLS1.3"): "clients without TLS 1.3, such as etcdctl before 3.5.8",
+    ("enable-grpc-gateway", "false"): "clients of the HTTP API, such as Patroni and APISIX",
+}
 
 
 def is_setting(name: str) -> bool:
@@ -166,6 +170,11 @@ def _normalized(name: str, text: str) -> str | None:
 def _nanoseconds(duration: str) -> int:
     parts = re.findall(r"(\d*\.?\d+)(ns|us|µs|ms|s|m|h)", duration)
     return sum(round(float(number) * _NANOSECONDS[unit]) for number, unit in parts)
+
+
+def seconds_of(duration: str) -> float:
+    """Return the length of a Go duration; 0 for any other text."""
+    return _nanoseconds(duration) / _NANOSECONDS["s"]
 
 
 def is_same(name: str, first: str | None, second: str | None) -> bool:
@@ -241,8 +250,10 @@ def change_warnings(changes: Changes, db_size: int) -> Iterator[str]:
             yield f"warning: the database already uses {db_size / value:.0%} of this quota: {if_lower}"
     for name, text in changes.items():
         if name.startswith("grpc-keepalive") or name.endswith(("-check-time", RETENTION)):
-            if 0 < _nanoseconds(text or "") < _NANOSECONDS["s"]:
+            if 0 < seconds_of(text or "") < 1:
                 yield f"warning: {name}={text} is less than a second"
+        elif (name, text) in _LOCKED_OUT_CLIENTS:
+            yield f"warning: {name}={text} locks out {_LOCKED_OUT_CLIENTS[name, text]}"
         elif name in ("log-outputs", "listen-metrics-urls") and "/" in (text or ""):
             yield f"warning: not checked: whether etcd can open {text}"
 

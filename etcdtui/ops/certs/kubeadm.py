@@ -18,6 +18,7 @@ from etcdtui.ops.certs.inventory import File, tls_provider
 from etcdtui.ops.certs.renew import RECOVERY_WAIT, file_steps
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step, wait_step
+from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.reconfigure import NodeChange
 from etcdtui.providers.certs.kubeadm import ETCD_CA, KUBELET, LEAVES, KubeadmFile, KubeadmPki, kubeadm_on
 from etcdtui.providers.certs.parse import describe, load, public_pem
@@ -170,7 +171,7 @@ def _recovery_steps(request: Request, pkis: Mapping[str, KubeadmPki]) -> Iterato
     own = tls_provider(request.provider).local_tls()
     if not quorum_status(request.state).has_quorum and not (own and own.cert):
         yield wait_step("wait until etcd responds", Check("quorum"), RECOVERY_WAIT)
-    servers = dependents.read_dependents(request.provider, list(pkis))
+    servers = read_dependents(request.provider, list(pkis))
     ready = {server.node for server in servers if server.is_ready}
     for node in sorted(pkis, key=lambda node: node in ready):
         if pkis[node].pods:

@@ -9,6 +9,7 @@ from typing import Any
 from cryptography import x509
 
 from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.model.client_access import ApiClient
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.certs import neighbors
@@ -25,9 +26,11 @@ from etcdtui.ops.certs.renew import (
     read_inventory,
     verified_steps,
 )
-from etcdtui.ops.dependents import labels, read_dependents, restart_steps
+from etcdtui.ops.dependents import labels, restart_steps
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step, wait_step
+from etcdtui.ops.engine.service import read_dependents
+from etcdtui.ops.lockout import api_clients
 from etcdtui.ops.reconfigure import VERB, NodeChange, Restart, change_steps
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling.steps import order_sentences, plan_order
@@ -169,6 +172,9 @@ class _Planner:
         notes.append(f"{AFTERWARDS}restart {manual}{others}, such as Kubernetes API servers, {when}")
         return restart_steps(self.request.provider, servers)
 
+    def _api_clients(self) -> list[ApiClient]:
+        return api_clients(self.request.provider, self.request.state)
+
     def _replace_leaves(self) -> Plan:
         request, inventory = self.request, self.inventory
         if not request.options.get("clients_have_bundle"):
@@ -177,6 +183,10 @@ class _Planner:
                 f"give them {bundle_file(request.provider)}, restart clients that read it only at "
                 "startup (such as kube-apiserver), then add --clients-have-bundle",
             )
+        for client in () if self.is_offline else self._api_clients():
+            if client.trusted and not set(self.new.values()) & set(load(client.trusted)):
+                text = f"this would lock out {client.label}: its --etcd-cafile lacks the new CA"
+                raise GuardRefused(text, f"copy {bundle_file(request.provider)} there, and restart it")
         sources = {}
         for leaf in self.leaves:
             ca = self.new[self._old_ca(leaf) or self.old[0]]
@@ -217,6 +227,10 @@ class _Planner:
                 "round 3 of 3 locks out every client that still has a certificate of the old CA",
                 "give them certificates of the new CA, then add --clients-have-certs",
             )
+        for client in self._api_clients():
+            if trust_anchor(load(client.certificate)[:1], self.old):
+                text = f"this would lock out {client.label}: its --etcd-certfile is of the old CA"
+                raise GuardRefused(text, "give it a certificate of the new CA")
         notes = ["clients with a certificate of the old CA are rejected from now on"]
         others = [ca for ca in self.inventory.certificates(*self.inventory.member_cas) if ca not in self.old]
         notes += (

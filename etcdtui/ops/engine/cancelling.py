@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Plan, Step
 
-_STOPS = ("node.stop", "nodes.stop", "member.remove")
+_STOPS = ("node.stop", "nodes.stop", "node.kill", "member.remove")
 """Verbs that leave a node stopped. The etcd of a removed member exits on its own."""
 _STARTS = ("node.start", "nodes.start", "node.force-new", "node.empty")
-_ALL = ""
+ALL_NODES = ""
 """Placeholder node name for steps that apply to all nodes."""
 
 
@@ -41,21 +41,27 @@ def stopped_nodes(state: ClusterState) -> frozenset[str]:
     return frozenset(n.name for n in state.nodes if n.run_state.has_ended)
 
 
+def left_down(steps: Sequence[Step], idle: Collection[str] = ()) -> list[str]:
+    """Return the nodes that steps stop and do not start again, except for the nodes in `idle`."""
+    down: list[str] = []
+    for step in steps:
+        node = _node_of(step)
+        if step.verb in _STARTS:
+            down = [name for name in down if node not in (name, ALL_NODES)]
+        elif step.verb in _STOPS and node not in idle and node not in down:
+            down.append(node)
+    return down
+
+
 def down_after(plan: Plan, count: int, idle: Collection[str]) -> tuple[str, ...]:
     """Return the nodes that are down after the first `count` steps and that later steps start again.
 
     Args:
         idle: nodes that were already stopped before the plan.
     """
-    down: list[str] = []
-    for step in plan.steps[:count]:
-        node = _node_of(step)
-        if step.verb in _STARTS:
-            down = [name for name in down if node not in (name, _ALL)]
-        elif step.verb in _STOPS and node not in idle and node not in down:
-            down.append(node)
+    down = left_down(plan.steps[:count], idle)
     started = {_node_of(step) for step in plan.steps[count:] if step.verb in _STARTS}
-    return tuple(name for name in down if started & {name, _ALL} or (started and name == _ALL))
+    return tuple(name for name in down if started & {name, ALL_NODES} or (started and name == ALL_NODES))
 
 
 def end_if_cancelled(plan: Plan, begun: int, idle: Collection[str]) -> End:
@@ -70,4 +76,4 @@ def can_end_wait(plan: Plan, index: int) -> bool:
 
 
 def _node_of(step: Step) -> str:
-    return _ALL if step.verb.startswith("nodes.") else str(step.args.get("node") or "?")
+    return ALL_NODES if step.verb.startswith("nodes.") else str(step.args.get("node") or "?")

@@ -28,8 +28,10 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Any
 
+from etcdtui import exit_codes
 from etcdtui.errors import PlanStale, UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.service import Condition
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan_migration import saved_plan
 from etcdtui.paths import read_private
@@ -84,6 +86,8 @@ NEXT_STEPS = "next_steps"
 UNDO_FAILED = "the undo failed too"
 """The `Result.rollback` of a plan whose automatic undo did not finish."""
 
+CLOSING_CHECK = "closing.check"
+"""The verb of the step that is added to a stored plan if its closing check has failed."""
 WAIT_CALL = "Maintenance.Status of every endpoint"
 """The `Step.call` of a step that only waits for its verification."""
 
@@ -239,6 +243,19 @@ class Result:
     """Describes the automatic undo after a failure; empty if there was none."""
     summary: Summary = Summary()
     """Set by `ActionService.execute`."""
+    broken: tuple[Condition, ...] = ()
+    """The conditions with which the closing check has failed the plan."""
+    remaining: tuple[Condition, ...] = ()
+    """The other problems that the closing check has found."""
+    needs_attention: bool = False
+    """See `Closing`."""
+    offers_undo: bool = False
+    """Whether the plan has broken the cluster's service, and can be undone."""
+
+    @property
+    def exit_code(self) -> int:
+        is_incomplete = self.outcome is Outcome.DONE and self.needs_attention
+        return exit_codes.WARNINGS if is_incomplete else exit_codes.OF_OUTCOME[self.outcome]
 
 
 FORMAT = 2

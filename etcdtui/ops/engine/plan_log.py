@@ -77,6 +77,7 @@ class PlanLog:
 
     def update(self, plan: Plan) -> None:
         """Store the plan again after its steps gained details, such as a member ID. Raises StoreError."""
+        self._plan = plan
         if self._file is not None:
             self._file.update(plan)
 

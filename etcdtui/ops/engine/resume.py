@@ -19,13 +19,26 @@ from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine import executors, guards
 from etcdtui.ops.engine.action import member_ids
-from etcdtui.ops.engine.plan import AFTERWARDS, WAIT_CALL, Args, Check, Plan, Step, bind_member, wait_step
+from etcdtui.ops.engine.plan import (
+    AFTERWARDS,
+    CLOSING_CHECK,
+    WAIT_CALL,
+    Args,
+    Check,
+    Plan,
+    Step,
+    bind_member,
+    wait_step,
+)
 from etcdtui.ops.engine.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
 
 _REBUILDS = ("restore", "recover-quorum", "salvage")
 _SAVES = {"snapshot.save", "backup.save"}
-_NOTHING_TO_UNDO = {"restore.rehearse", "node.require-data", "v2.save", "dependents.wait", "dependents.reset"}
+_NOTHING_TO_UNDO = {
+    "restore.rehearse", "node.require-data", "v2.save", "dependents.wait", "dependents.reset", "alarm.clear",
+    CLOSING_CHECK,
+}  # fmt: skip
 """Steps that need a lock but leave nothing to undo."""
 _NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.switch")
 """Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
@@ -333,6 +346,14 @@ def can_finish(interrupted: InterruptedPlan, state: ClusterState) -> bool:
         return False
     is_same_cluster = all(guards.evaluate(check, state).ok for check in guards.cluster_checks(rest))
     return is_same_cluster and not _FINAL_FAILURE.search(interrupted.entry.message)
+
+
+def can_undo(interrupted: InterruptedPlan, state: ClusterState) -> bool:
+    try:
+        undo_plan(interrupted, state, interrupted.id)
+    except UsageError:
+        return False
+    return True
 
 
 def _start_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:

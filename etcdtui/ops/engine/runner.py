@@ -1,6 +1,7 @@
 """Executes a plan step by step. Only one plan runs per cluster at a time.
 
 Each step is written to the audit log before it runs. A step that may have taken effect is never sent again.
+After the last step, the closing check decides whether the plan has succeeded.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
+from functools import partial
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import (
@@ -35,6 +37,7 @@ from etcdtui.ops.engine.cancelling import (
     end_if_cancelled,
     stopped_nodes,
 )
+from etcdtui.ops.engine.closing import Closing, ClosingCheck, check_step
 from etcdtui.ops.engine.data_checks import foreign_data
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
@@ -47,7 +50,17 @@ from etcdtui.ops.engine.executors import (
     reporting_to,
 )
 from etcdtui.ops.engine.lock import HeldLock, held
-from etcdtui.ops.engine.plan import AFTERWARDS, NEXT_STEPS, Check, Outcome, Plan, Result, Step, bind_member
+from etcdtui.ops.engine.plan import (
+    AFTERWARDS,
+    CLOSING_CHECK,
+    NEXT_STEPS,
+    Check,
+    Outcome,
+    Plan,
+    Result,
+    Step,
+    bind_member,
+)
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.resume import archive_task
 from etcdtui.ops.engine.split_brain import stop_foreign_nodes
@@ -208,6 +221,8 @@ class _Run:
     has_begun: bool = False
     owner_tasks: tuple[str, ...] = ()
     results: list[str] = field(default_factory=list)
+    closing_check: ClosingCheck | None = None
+    closing: Closing = field(default_factory=Closing)
 
     def __post_init__(self) -> None:
         self.state = self.context.state()
@@ -220,6 +235,7 @@ class _Run:
             self.log.write(Phase.PLAN, before=self.state)
             typed = self.override is not None
             with held(lock, self.plan, self.context, self._note_lock, overridden=typed) as self.lock:
+                self.closing_check = None if only_reads(self.plan.steps) else ClosingCheck(self.context)
                 try:
                     for index in range(len(self.plan.steps)):
                         self.index = index
@@ -243,7 +259,25 @@ class _Run:
             text = f"stopped before step {self.index + 1} of {len(self.plan.steps)}: {error}"
             text += self._completed_before()
             return Result(self.plan, Outcome.FAILED, text + self._stopped_now(text), self.index)
-        return _success(self.plan, self.results)
+        return self._result()
+
+    def _result(self) -> Result:
+        """Return the result of a plan whose steps are all done."""
+        broken, remaining, needs_attention = self.closing
+        result = _success(self.plan, self.results)
+        result = replace(result, broken=broken, remaining=remaining, needs_attention=needs_attention)
+        if not broken or self.closing_check is None:
+            return result
+        message = "; ".join(condition.problem for condition in broken)
+        steps = [step for step in self.plan.steps if step.verb != CLOSING_CHECK]
+        try:
+            # With a failed step, the plan stays in the store, so that it can be undone or checked again.
+            self.log.update(replace(self.plan, steps=(*steps, check_step(self.closing_check.required))))
+            self.log.write(Phase.BEGIN, len(steps), before=self.state)
+            self.log.write(Phase.END, len(steps), outcome=Outcome.FAILED, result=message)
+        except AuditError as error:
+            message += f"; and {error}"
+        return replace(result, outcome=Outcome.FAILED, message=message)
 
     def _end_plan(self, *, is_done: bool) -> None:
         """Let the provider revert its temporary changes. A failure does not change the plan's outcome."""
@@ -274,6 +308,8 @@ class _Run:
         self._guard(step)
         self._check_cancel(step)
         before = self.state
+        if self.closing_check is not None and not self.index:
+            self.closing_check.expect(self.plan, before)
         self.log.write(Phase.BEGIN, self.index, before=before)
         self.has_begun = True
         outcome, text = self._run_step(step)
@@ -287,6 +323,9 @@ class _Run:
             raise _PlanStopped(outcome, f"{text}; then {error}") from error
         if outcome is not Outcome.DONE:
             raise _PlanStopped(outcome, text)
+        if self.closing_check is not None and self.index == len(self.plan.steps) - 1:
+            state, report = self.state if step.verify else None, partial(self._report, StepPhase.VERIFY)
+            self.closing = self.closing_check.run(self.plan, state, report, self.cancel.is_set)
         self._report(StepPhase.DONE, text)
         return text
 

@@ -222,8 +222,9 @@ class PlanFile:
         self._write(replace(self.entry, states=tuple(states)))
 
     def update(self, plan: Plan) -> None:
-        """Replace the plan with a version that has the same steps but more details, such as member IDs."""
-        self._write(replace(self.entry, plan=plan))
+        """Replace the plan with a version that has more details, such as member IDs, or more steps."""
+        added = (StepState(),) * (len(plan.steps) - len(self.entry.states))
+        self._write(replace(self.entry, plan=plan, states=(*self.entry.states, *added)))
 
     def end(self, outcome: Outcome, message: str) -> None:
         """Record the outcome. The plan stays resumable unless it completed or no step was started."""

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import contextlib
 import time
+from collections.abc import Callable
 
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, Refused, Unreachable
-from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.cluster import ClusterState
+from etcdtui.etcd.api import EtcdReader, EtcdWriter
+from etcdtui.etcd.errors import blocking_alarm
+from etcdtui.model import metrics
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.quorum import transferee
 from etcdtui.model.space import space_of, spaces
 from etcdtui.model.text import sanitize, si_bytes
@@ -15,14 +18,13 @@ from etcdtui.model.versions import parse_version, safe_defrag
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, Lock, executor, report_progress
 from etcdtui.ops.engine.lock import candidates
 from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.engine.service import PROBE
 from etcdtui.ops.maintenance.checks import NEGLIGIBLE_FREE_BYTES, NEGLIGIBLE_FREE_PERCENT, describe_reclaimed
 
 COMPACT_TIMEOUT = 600.0
 """Timeout in seconds for a physical compaction."""
 DEFRAG_TIMEOUT = 900.0
 """Timeout in seconds for a defragmentation. etcd continues to defragment after the timeout."""
-PROBE = "/etcdtui/probe"
-"""Key for the test write. It is deleted immediately afterwards."""
 COMPACTION_IDLE_TIMEOUT = 10.0
 """Stop waiting for a member's compaction after this many seconds without progress."""
 CATCH_UP_TIMEOUT = 60.0
@@ -38,6 +40,17 @@ def voter(context: Context) -> EtcdWriter:
     if member is None:
         raise Unreachable("no voter answers", "wait for an election, or start the members that are down")
     return context.writer(member)
+
+
+def running_quota(row: EndpointRow, reader: Callable[[str], EtcdReader] | None) -> int | None:
+    """Return the quota that a member enforces now, from its status or its metrics."""
+    status = row.reading.status if row.reading.answered else None
+    if status is None or status.db_size_quota or reader is None:
+        return status.db_size_quota if status else None
+    with contextlib.suppress(EtcdtuiError, ValueError):
+        scrape = metrics.parse(reader(row.endpoint).metrics(CALL_TIMEOUT).metrics, 0.0)
+        return round(scrape.value("etcd_server_quota_backend_bytes") or 0) or None
+    return None
 
 
 # -- compacting ------------------------------------------------------------------------------
@@ -196,7 +209,7 @@ def _verify_writes(args: Args, context: Context) -> str:
     try:
         revision = api.put(key, value, CALL_TIMEOUT)
     except Refused as error:
-        if "database space exceeded" not in error.details:
+        if blocking_alarm(error) != "NOSPACE":
             raise
         text = "writes are still refused: the keys and the remaining history fill the quota"
         raise Refused(

@@ -13,8 +13,9 @@ from etcdtui.model.versions import Version, defrag_defects, parse_version
 from etcdtui.ops.engine.action import Field, Kind
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Check, Step, wait_step
+from etcdtui.ops.engine.service import PROBE
 from etcdtui.ops.maintenance.checks import about
-from etcdtui.ops.maintenance.executors import COMPACT_TIMEOUT, DEFRAG_TIMEOUT, PROBE
+from etcdtui.ops.maintenance.executors import COMPACT_TIMEOUT, DEFRAG_TIMEOUT
 from etcdtui.ops.rolling import steps
 
 SETTLE_TIMEOUT = 60.0

@@ -6,16 +6,15 @@ from dataclasses import replace
 from typing import Any
 
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.bootstrap import resized_steps
-from etcdtui.ops.dependents import read_dependents
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.guards import node_detail
 from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step
+from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.maintenance.steps import disarm_step
 from etcdtui.ops.members import scripted_pods
@@ -75,14 +74,7 @@ def _control_plane_tasks(
     if not others or (row.node and not row.node.unreachable and not own):
         return []
     tasks = provider.tasks_after_removal(others[0].node, [member.name])
-    return [
-        *(
-            f"warning: {dependent.label} has no other etcd endpoint and stops working"
-            for dependent in own
-            if dependent.endpoints and all(map(is_loopback, dependent.endpoints))
-        ),
-        *(AFTERWARDS + sanitize(task) for task in tasks),
-    ]
+    return [AFTERWARDS + sanitize(task) for task in tasks]
 
 
 def plan_membership_only(request: Request) -> Plan:

@@ -12,11 +12,13 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
-from etcdtui.errors import NodeError, UsageError
+from etcdtui.errors import GuardRefused, NodeError, UsageError
+from etcdtui.etcd.storage.admin_data import read_admin_data
+from etcdtui.model.client_access import ROOT
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
 from etcdtui.model.findings import startup
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops import nodes
+from etcdtui.ops import api_access, lockout, nodes
 from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import forget_steps, local_file
@@ -26,10 +28,12 @@ from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import steps as recovery_steps
+from etcdtui.ops.recovery.alarms import CLEAR_ALARMS, alarm_notes
 from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import ClusterRebuild, Pair
 from etcdtui.ops.recovery.v2_keys import plan_transfer
+from etcdtui.providers.base import Authenticated
 from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, offline_tools
 from etcdtui.providers.data_dir import StoredData, find_gap
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
@@ -103,6 +107,7 @@ def plan_restore(request: Request) -> Plan:
         *compare_steps(rebuild.founds, source, bump),
         *forget_steps(path),
     )
+    admin = read_admin_data(path)
     plan = make_plan(
         request,
         RESTORE.id,
@@ -111,6 +116,7 @@ def plan_restore(request: Request) -> Plan:
         (
             *recovery_steps.absent_sentences(request),
             *source.consequences,
+            *alarm_notes(admin.alarms),
             *restore_consequences(rebuild.founds, pairs),
         ),
         (),
@@ -118,7 +124,28 @@ def plan_restore(request: Request) -> Plan:
     )
     clusters = recovery_steps.held_clusters(pairs, held)
     plan = replace(plan, founds=rebuild.founds, undone_before=first_start(steps), clusters=clusters)
+    plan = plan if admin.users is None else _with_api_access(request, plan, admin.users)
     return plan_transfer(request, [node.name for _, node in pairs]).add_to(plan)
+
+
+def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan:
+    """Keep the API servers' access although the snapshot enables authentication. Raises GuardRefused."""
+    lockouts = lockout.auth_lockouts(request, lockout.kubernetes_clients(request), users)
+    if not (known := [client for client, obstacle in lockouts if client.node and obstacle.is_certain]):
+        # The snapshot may be the only copy of the data, so the operator decides.
+        possible = [(client, replace(obstacle, is_certain=False)) for client, obstacle in lockouts]
+        return lockout.guarded(plan, possible, "")
+    problem = f"the snapshot enables authentication, and has no user for {known[0].label}"
+    notes = [f"warning: {problem}"]
+    login = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
+    try:
+        grant = api_access.grant_step(request, known, notes, is_root=login is not None and login.user == ROOT)
+    except (GuardRefused, UsageError) as error:
+        hint = "choose another snapshot, or set the user root with the snapshot's password in the profile"
+        raise GuardRefused(f"{problem}: {error.message}", hint) from None
+    at = plan.steps.index(CLEAR_ALARMS)
+    steps = (*plan.steps[:at], grant, *plan.steps[at:])
+    return replace(plan, steps=steps, consequences=(*plan.consequences, *notes))
 
 
 def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
@@ -354,6 +381,7 @@ def _force_new_cluster(
         wait_step(
             f"wait until {name} serves alone", Check("alone", {"node": node.name}), SURVIVOR_START_TIMEOUT
         ),
+        CLEAR_ALARMS,
         # This step is final, because clients write to the new cluster from here on.
         replace(maintenance_steps.verify_writes_step(request.plan_id), final=True),
         *(recovery_steps.archive_step(provider, other, request.plan_id) for _, other in others),
@@ -401,7 +429,7 @@ def _recovery_plan(
 def first_start(steps: tuple[Step, ...]) -> int:
     """Return the number of steps before the new cluster starts, or before the single survivor serves."""
     alone = any(step.verb == "data.copy" for step in steps)
-    started = ("write.prove",) if alone else ("node.start", "nodes.start")
+    started = (CLEAR_ALARMS.verb,) if alone else ("node.start", "nodes.start")
     return next(i for i, step in enumerate(steps) if step.verb in started)
 
 

@@ -16,6 +16,7 @@ from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.plan import Check, Step, wait_step
+from etcdtui.ops.recovery.alarms import CLEAR_ALARMS
 from etcdtui.ops.recovery.checks import NEW_CLUSTER
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasOfflineTools, is_managed, managed
@@ -266,6 +267,7 @@ def rebuild(
         *(_restore_step(request, node, path, members, token, bump) for _, node in pairs),
         *start_steps(provider, pairs, token),
         wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, timeout),
+        CLEAR_ALARMS,
     )
     return ClusterRebuild(steps, founds)
 

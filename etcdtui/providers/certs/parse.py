@@ -58,6 +58,12 @@ def extension(certificate: x509.Certificate, kind: type[_Extension]) -> _Extensi
         return None
 
 
+def common_name_of(certificate: x509.Certificate) -> str:
+    """Return the common name that Go reads, which is the last one."""
+    names = certificate.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
+    return str(names[-1].value) if names else ""
+
+
 def alternative_names(certificate: x509.Certificate) -> list[str]:
     """Return the names that a certificate is valid for. etcd ignores the common name."""
     names = extension(certificate, x509.SubjectAlternativeName)

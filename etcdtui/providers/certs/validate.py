@@ -9,7 +9,7 @@ from dataclasses import replace
 from cryptography import x509
 from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives import serialization
-from cryptography.x509.oid import NameOID, PublicKeyAlgorithmOID
+from cryptography.x509.oid import PublicKeyAlgorithmOID
 
 from etcdtui.model.advertised import parse_ip
 from etcdtui.model.facts import CertificateFact, Problem, Role
@@ -17,7 +17,15 @@ from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import KEY_OF
 from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
-from etcdtui.providers.certs.parse import Chain, alternative_names, describe, is_named, load, trust_path
+from etcdtui.providers.certs.parse import (
+    Chain,
+    alternative_names,
+    common_name_of,
+    describe,
+    is_named,
+    load,
+    trust_path,
+)
 from etcdtui.providers.certs.rules import name_problems, path_problems, usage_problems
 from etcdtui.providers.node_config import TlsFile
 
@@ -264,8 +272,7 @@ class _Check:
             yield from self._trust(trusted, where, usage)
 
     def _allowed_by(self, verifier: MemberTls, side: str) -> Iterator[Problem]:
-        common_names = self.leaf.subject.get_attributes_for_oid(NameOID.COMMON_NAME)
-        own = str(common_names[-1].value) if common_names else ""
+        own = common_name_of(self.leaf)
         allowed = verifier.settings.get(setting := f"{side}-cert-allowed-cn")
         if allowed and own not in (allowed, *allowed.split(",")):
             rule = f"{setting} is {sanitize(allowed, 80)}"

@@ -18,6 +18,7 @@ from etcdtui.providers.ssh.connection.hop import Status
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
+    from etcdtui.model.client_access import ApiClient
     from etcdtui.model.dependents import Dependent
     from etcdtui.providers.inspection import NodeAccess
     from etcdtui.providers.node_config import NodeConfig
@@ -141,6 +142,9 @@ class NodeCapabilities:
 
     def dependents(self, node: str) -> tuple[Dependent, ...]:
         return self._control_plane(node).dependents()
+
+    def api_client(self, node: str) -> ApiClient | None:
+        return self._control_plane(node).api_client()
 
     def start_dependents(self, node: str) -> str:
         return self._control_plane(node).start()

@@ -125,9 +125,13 @@ class TunneledEndpoint:
 
     An unreachable host raises `ConnectionLost`, so that the endpoint is shown as *unknown* rather than
     *down*.
+
+    Args:
+        key_pair: a client certificate and its key, instead of the provider's certificate and user.
     """
 
-    def __init__(self, url: str, provider: Hosts) -> None:
+    def __init__(self, url: str, provider: Hosts, key_pair: tuple[bytes, bytes] | None = None) -> None:
+        self._key_pair = key_pair
         self.target = Target(url, url.split("://")[-1])
         self._provider = provider
         self._making = threading.Lock()
@@ -270,6 +274,10 @@ class TunneledEndpoint:
         url, self._dialed_host = self.target.url, host
         self._dialed_before_probe = is_tls(url) and not host.probed
         if self._provider.uses_etcdctl(host):
+            if self._key_pair:
+                raise NodeError(
+                    f"{host.name}: a temporary certificate needs port forwarding", "use a password"
+                )
             served, login = host.served_at(url), self._provider.login()
             if self._provider.uses_auto_tls(host, url):
                 return etcdctl_endpoint(served, host, HostTls(), login, SKIP_VERIFY_FLAGS), None
@@ -277,6 +285,9 @@ class TunneledEndpoint:
         from etcdtui.etcd.rpc import dial
 
         endpoint = target(host.served_at(url), self._client_tls(host, url), self._provider.login())
+        if self._key_pair and endpoint.tls:
+            tls = replace(endpoint.tls, cert=self._key_pair[0], key=self._key_pair[1])
+            endpoint = replace(endpoint, tls=tls, login=None)
         if host.connection.is_local:
             return dial(replace(endpoint, url=url)), None
         tunnel = Tunnel(self._provider.socket_path(), self._connect)

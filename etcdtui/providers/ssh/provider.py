@@ -314,9 +314,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def dial(self, url: str) -> EtcdWriter:
         """Return a client for an endpoint, tunneled through the host that serves it."""
+        return self.dial_as(url, b"", b"")
+
+    def dial_as(self, url: str, cert: bytes, key: bytes) -> EtcdWriter:
         from etcdtui.providers.ssh.endpoint import TunneledEndpoint
 
-        endpoint = TunneledEndpoint(url, self)
+        endpoint = TunneledEndpoint(url, self, (cert, key) if cert else None)
         with self._lock:
             self._endpoints.add(endpoint)
         return cast(EtcdWriter, endpoint)

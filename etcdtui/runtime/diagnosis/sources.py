@@ -13,6 +13,7 @@ from typing import NamedTuple
 from etcdtui import paths
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.dependents import Readiness
 from etcdtui.model.evidence import NodeEvidence
 from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import (
@@ -41,6 +42,7 @@ from etcdtui.runtime.alerts import failed_deliveries
 from etcdtui.runtime.diagnosis import slow_clients
 from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.diagnosis.floods import find_flood
+from etcdtui.runtime.diagnosis.lockout import explain_server, find_lockout
 from etcdtui.runtime.diagnosis.logs import last_hour, read_log
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.readings import is_proxy_list
@@ -50,7 +52,7 @@ DIAGNOSIS_TIMEOUT = 5.0
 """Default seconds for a source. A source that takes longer is reported as not checked."""
 FACTS_TIMEOUT = 15.0
 """Seconds for the settings and certificates. Most causes need them, also on an overloaded host."""
-_API_SERVER_TIMEOUT = 15.0
+_API_SERVER_TIMEOUT = 25.0
 """Longer than the readiness check's own timeout, so that an API server that hangs counts as not ready."""
 _CONNECT_TIMEOUT = 2.0
 _MEMBER_CHANGE_TIMEOUT = 1.0
@@ -261,12 +263,12 @@ def _api_servers(session: OpenCluster, state: ClusterState, row: EndpointRow) ->
     node, provider = row.node, session.provider
     if node is None or node.run_state is RunState.UNKNOWN or state.is_foreign(row):
         return
-    if isinstance(provider, HasDependents):
-        yield from (
-            api_servers.readiness(row, server)
-            for server in provider.dependents(node.name)
-            if not server.is_pod
-        )
+    for server in provider.dependents(node.name) if isinstance(provider, HasDependents) else ():
+        if server.is_pod:
+            continue
+        yield api_servers.readiness(row, server)
+        if (server.readiness is Readiness.NOT_READY or server.was_denied) and node.run_state.may_serve:
+            yield from filter(None, [explain_server(session, state, row, server)])
 
 
 def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:
@@ -297,6 +299,7 @@ SOURCES = (
     Source("stuck member", _stale_term),
     Source("membership", _member_lists, per_row=False),
     Source(api_servers.CHECK, _api_servers, timeout=_API_SERVER_TIMEOUT),
+    Source(api_servers.ACCESS, find_lockout, per_row=False, timeout=_API_SERVER_TIMEOUT),
     Source("flood", find_flood, per_row=False),
     Source("restored data", _earlier_revision, per_row=False),
 )

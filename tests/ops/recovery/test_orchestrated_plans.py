@@ -74,7 +74,7 @@ def test_survivor_database_is_saved_and_restored_on_all_nodes(tmp_path: Path) ->
     verbs = [step.verb for step in made.steps]
     assert verbs == [
         "restore.rehearse", "nodes.stop", "data.salvage", *["data.shelve"] * 3, *["node.restore"] * 3,
-        "nodes.start", "wait", "hash.compare", "write.prove",
+        "nodes.start", "wait", "alarm.clear", "hash.compare", "write.prove",
     ]  # fmt: skip
     assert made.steps[0].guards == made.steps[1].guards == (Check("quorum-gone", {}),)
     saved = made.steps[2].args["path"]

@@ -92,7 +92,7 @@ def test_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, versio
 def test_interrupted_restore_can_be_undone_or_resumed(
     tmp_path: Path, version: str, cuts: tuple[int, ...]
 ) -> None:
-    """Steps: check, 3 x stop, 3 x archive, 3 x restore, 3 x start, wait, compare, count."""
+    """Steps: check, 3 x stop, 3 x archive, 3 x restore, 3 x start, wait, alarms, compare, count."""
     with cluster(tmp_path / "c", 3, version) as provider:
         with console(provider, tmp_path) as session:
             old = ready(session).cluster_id
@@ -228,7 +228,8 @@ def test_cluster_is_recovered_from_its_survivor(tmp_path: Path, version: str) ->
         # The other nodes' data is not archived until the survivor is serving.
         assert [(step.verb, step.args.get("node")) for step in plan.steps] == [
             ("node.stop", "n1"), ("data.shelve", "n1"), ("data.copy", "n1"), ("node.start", "n1"),
-            ("wait", None), ("write.prove", None), ("data.shelve", "n2"), ("data.shelve", "n3"),
+            ("wait", None), ("alarm.clear", None), ("write.prove", None),
+            ("data.shelve", "n2"), ("data.shelve", "n3"),
         ]  # fmt: skip
         # The others are empty, so there is no advice to start them that would need an override.
         result = session.execute(plan)
@@ -446,7 +447,7 @@ def test_recovery_can_be_undone_only_until_clients_may_write(tmp_path: Path) -> 
             assert value(provider, "n3") == "blue"
             lose_two(provider, tmp_path / "c", data=False)
             wait_until(lambda: len(later.fresh(3).answers) == 1, "two are gone")
-            cut_off(later, prepare(later, "recover-quorum", options={"node": "n1"}), 6, NAME)
+            cut_off(later, prepare(later, "recover-quorum", options={"node": "n1"}), 7, NAME)
         with console(provider, tmp_path) as last:
             wait_until(lambda: bool(last.changes.interrupted()), "it is recognized")
             (left,) = last.changes.interrupted()

@@ -331,8 +331,9 @@ def test_cluster_is_rebuilt_from_a_snapshot() -> None:
     made = steps.rebuild(request, steps.pairs_of(request), Path("saved.db"), "token", 5)
     assert [step.verb for step in made.steps] == [
         *["node.stop"] * 2, *["data.shelve"] * 2, *["node.restore"] * 2, *["node.start"] * 2, "wait",
+        "alarm.clear",
     ]  # fmt: skip
-    wait = made.steps[-1].verify
+    wait = made.steps[-2].verify
     assert wait is not None and wait.args == {"cluster_id": made.founds, "members": 2}
     restored = made.steps[4]
     assert restored.args["initial_cluster"] == {"n1": peer(1), "n2": peer(2)}

@@ -8,19 +8,23 @@ import shlex
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from urllib.parse import urlsplit
+from urllib.parse import urljoin, urlsplit
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.advertised import is_loopback, parse_ip
 from etcdtui.model.bootstrap import CLIENT_PORT
+from etcdtui.model.client_access import ApiClient
 from etcdtui.model.dependents import Dependent, Readiness
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.config_file import load
 from etcdtui.polling import wait_until
+from etcdtui.providers.certs.parse import alternative_names, common_name_of
+from etcdtui.providers.certs.parse import load as load_chain
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host import kubelet, readyz
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import MANIFEST, command_of
+from etcdtui.providers.ssh.host.node_config import host_addresses
 from etcdtui.providers.ssh.host.probe import Process, parse_probe
 
 API_SERVER = "kube-apiserver"
@@ -32,7 +36,8 @@ _PRINT_JOIN_COMMAND = (
     "--certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -n 1)"
 )
 _KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
-# Prints the processes in the format of the probe. The last error and the manifests follow, each after a NUL.
+# Prints the processes in the format of the probe. Then follow, each after a NUL: the last error, etcd's
+# last denial in the log, and the manifests.
 _FIND = r"""
 for p in $(grep -lx kube-apiserver /proc/[0-9]*/comm); do
     p=${p%/comm}
@@ -43,6 +48,8 @@ done
 printf '\0'
 log=$(ls -t /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log | head -n 1)
 [ -z "$log" ] || tail -n 1 -- "$log" | sed -nE 's/^[^ ]+ stderr F ([EF][0-9]{4} [^]]*\]|Error:) //p'
+printf '\0'
+[ -z "$log" ] || tail -n 50 -- "$log" | grep -oE 'etcdserver: (permission denied|user name is empty)'
 for file in "$1"/*; do
     if [ -f "$file" ] && grep -q -e --etcd-servers -- "$file"; then printf '\0'; cat -- "$file"; fi
 done
@@ -57,6 +64,9 @@ class _ApiServer:
     unit: str = ""
     """The systemd unit that runs only the API server."""
     last_error: str = ""
+    was_denied: bool = False
+    probed_address: str = ""
+    """The address at which the kubelet probes the static pod."""
 
 
 class ControlPlane:
@@ -74,6 +84,28 @@ class ControlPlane:
         """Return the host's API server with its readiness, if it uses this cluster."""
         server = self._find()
         return () if server is None else (self._check(server),)
+
+    def api_client(self) -> ApiClient | None:
+        """Return how the host's API server connects to etcd, if it uses this cluster."""
+        if (server := self._find()) is None:
+            return None
+        flags, version = server.flags, None
+        certificate, trusted = (
+            self._read_public(flags.get(name, "")) for name in ("etcd-certfile", "etcd-cafile")
+        )
+        with contextlib.suppress(ProviderError, OutcomeUnknown):
+            url = urljoin(readyz_url(flags), "/version")
+            version = self._request(server, url).version if server.pid else None
+        client = ApiClient(self._host.name, _endpoints(flags), version=version, trusted=trusted)
+        if chain := load_chain(certificate):
+            user, names = common_name_of(chain[0]), tuple(alternative_names(chain[0]))
+            return replace(client, user=user, names=names, certificate=certificate)
+        return client if flags.get("etcd-certfile") else replace(client, user="", names=())
+
+    def _read_public(self, path: str) -> bytes:
+        """Return the certificates in a file, which may also hold a key. Empty if it cannot be read."""
+        argv = ["sed", "-n", "/-BEGIN CERTIFICATE-/,/-END CERTIFICATE-/p", path]
+        return self._host.shell.run_privileged(argv).out if path.startswith("/") else b""
 
     def start(self) -> str:
         """End the kubelet's back-off for all components, without waiting for them."""
@@ -156,18 +188,29 @@ class ControlPlane:
             output = host.shell.run_privileged(["sh", "-c", _FIND, "sh", directory]).text
         except OutcomeUnknown as error:
             raise ProviderError(error.message) from None
-        processes, last_error, *manifests = f"{output}\0".split("\0")
+        processes, last_error, denial, *manifests = f"{output}\0\0".split("\0")
         servers = [
             _ApiServer(parse_flags(p.argv), p.in_pod, p.pid, p.unit if "apiserver" in p.unit else "")
             for p in parse_probe(processes).processes
             if self._is_trusted(p)
         ]
         for text in manifests:
-            servers += [_ApiServer(flags, True, last_error=last_error.strip()) for flags in _flags_in(text)]
+            for own in _servers_in(text):
+                servers = [
+                    replace(s, probed_address=own.probed_address) if s.is_static_pod else s for s in servers
+                ]
+                servers.append(replace(own, last_error=last_error.strip()))
         # A host without a member has no settings. Its next member listens on the default port.
         listen = host.etcd.settings.get("listen-client-urls") or f"//localhost:{CLIENT_PORT}"
         urls = (*self._client_urls, *listen.split(","))
-        return next((server for server in servers if uses_etcd(server.flags, urls)), None)
+        server = next((s for s in servers if uses_etcd(s.flags, urls) or self._is_cut_off(s, urls)), None)
+        return server and replace(server, was_denied=server.is_static_pod and bool(denial.strip()))
+
+    def _is_cut_off(self, server: _ApiServer, urls: Iterable[str]) -> bool:
+        """Return whether an API server expects this etcd on loopback, where it does not listen."""
+        etcd, ca = self._host.etcd, server.flags.get("etcd-cafile")
+        is_related = etcd.manifest == MANIFEST or (ca and ca == etcd.settings.get("trusted-ca-file"))
+        return bool(is_related) and uses_etcd(server.flags, [f"//localhost:{p}" for _, p in _addresses(urls)])
 
     def _is_trusted(self, process: Process) -> bool:
         """Any account or pod can name a process kube-apiserver, and its flags name files that root reads."""
@@ -184,18 +227,44 @@ class ControlPlane:
             run=str(server.pid or ""),
             can_restart=server.is_static_pod or bool(server.unit),
             files=tuple(filter(None, map(flags.get, ("etcd-cafile", "etcd-certfile", "etcd-keyfile")))),
-            endpoints=tuple(filter(None, flags.get("etcd-servers", "").split(","))),
+            endpoints=_endpoints(flags),
         )
         if server.pid is None:
             reason = f" ({server.last_error})" if server.last_error else ""
-            return replace(dependent, detail=f"it is not running{reason}")
-        # Every authenticated user may read /readyz.
-        own = flags.get("kubelet-client-certificate", ""), flags.get("kubelet-client-key", "")
+            return replace(dependent, detail=f"it is not running{reason}", was_denied=server.was_denied)
         try:
-            response = readyz.request(self._host, url, filter(all, ((_KUBELET_CERT, _KUBELET_CERT), own)))
+            dependent = _with_response(dependent, self._request(server, url))
+            dependent = replace(dependent, was_denied=server.was_denied and not dependent.is_ready)
+            if dependent.is_ready and self._has_lost_address(server):
+                address = server.probed_address
+                detail = f"the kubelet probes it at {address}, which the host no longer has"
+                repair = f"replace {address} in kube-apiserver's manifest, certificate and kubeconfigs"
+                return replace(
+                    dependent, readiness=Readiness.NOT_READY, detail=detail, needs_repair=True, repair=repair
+                )
         except (ProviderError, OutcomeUnknown) as error:
             return replace(dependent, readiness=Readiness.UNKNOWN, detail=error.message)
-        return _with_response(dependent, response)
+        return dependent
+
+    def _request(self, server: _ApiServer, url: str) -> readyz.Response:
+        # Every authenticated user may read /readyz and /version.
+        own = server.flags.get("kubelet-client-certificate", ""), server.flags.get("kubelet-client-key", "")
+        return readyz.request(self._host, url, filter(all, ((_KUBELET_CERT, _KUBELET_CERT), own)))
+
+    def _has_lost_address(self, server: _ApiServer) -> bool:
+        """After a change of the host's address, /readyz still passes on loopback, but kubectl fails."""
+        address = parse_ip(server.probed_address)
+        if address is None or address.is_loopback:
+            return False
+        present = host_addresses(self._host)
+        if not present or address in map(parse_ip, present):
+            return False
+        # The address may be translated to this host.
+        return not self._request(server, readyz_url({**server.flags, "bind-address": str(address)})).status
+
+
+def _endpoints(flags: Mapping[str, str]) -> tuple[str, ...]:
+    return tuple(filter(None, flags.get("etcd-servers", "").split(",")))
 
 
 def _reset_command(unit: str) -> str:
@@ -207,7 +276,12 @@ def _reset_command(unit: str) -> str:
 
 def _with_response(dependent: Dependent, response: readyz.Response) -> Dependent:
     if response.expires is not None and response.expires < time.time():
-        return replace(dependent, detail="its serving certificate has expired", needs_repair=True)
+        repair = (
+            "renew that certificate and restart it; with kubeadm, run `etcdtui certs renew-kubeadm PROFILE`"
+        )
+        return replace(
+            dependent, detail="its serving certificate has expired", needs_repair=True, repair=repair
+        )
     if response.status == 200:
         return replace(dependent, readiness=Readiness.READY)
     if response.status in readyz.DENIED:
@@ -220,13 +294,14 @@ def _with_response(dependent: Dependent, response: readyz.Response) -> Dependent
     return replace(dependent, detail=detail)
 
 
-def _flags_in(manifest: str) -> Iterator[dict[str, str]]:
-    """Yield the flags of the API servers in a manifest."""
+def _servers_in(manifest: str) -> Iterator[_ApiServer]:
+    """Yield the API servers in a manifest."""
     with contextlib.suppress(ValueError, KeyError, TypeError, AttributeError):
         for container in load(manifest)["spec"]["containers"]:
             argv = command_of(container).argv
             if API_SERVER in (container.get("name"), *map(posixpath.basename, argv)):
-                yield parse_flags(("", *argv))
+                probe = (container.get("livenessProbe") or {}).get("httpGet") or {}
+                yield _ApiServer(parse_flags(("", *argv)), True, probed_address=str(probe.get("host", "")))
 
 
 def readyz_url(flags: Mapping[str, str]) -> str:

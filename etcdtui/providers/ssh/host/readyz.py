@@ -1,4 +1,4 @@
-"""Requests ``/readyz`` of a Kubernetes API server from its own host.
+"""Requests ``/readyz`` or ``/version`` of a Kubernetes API server from its own host.
 
 The server's certificate is only checked for expiry. The request has no secret, and does not leave the host.
 """
@@ -40,6 +40,8 @@ class Response(NamedTuple):
     """Names of the failed checks."""
     expires: float | None = None
     """The Unix time at which the serving certificate expires."""
+    version: tuple[int, ...] | None = None
+    """The major and minor version in the answer of ``/version``."""
 
 
 def request(host: Host, url: str, key_pairs: Iterable[KeyPair]) -> Response:
@@ -56,7 +58,9 @@ def parse_response(data: bytes, expires: float | None) -> Response:
     """Parse an HTTP response with its status line."""
     status = re.match(rb"HTTP/[\d.]+ (\d{3})\b", data)
     failed = re.findall(rb"^\[-\]([!-~]+) failed", data, re.MULTILINE)
-    return Response(int(status[1]) if status else 0, tuple(name.decode() for name in failed), expires)
+    version = re.search(rb'"gitVersion": *"v(\d{1,3})\.(\d{1,3})', data)
+    checks, numbers = tuple(name.decode() for name in failed), version and tuple(map(int, version.groups()))
+    return Response(int(status[1]) if status else 0, checks, expires, numbers)
 
 
 def _get(host: Host, url: str, key_pair: KeyPair | None) -> Response:
@@ -73,10 +77,10 @@ def _get(host: Host, url: str, key_pair: KeyPair | None) -> Response:
     except ChannelException as refusal:
         return _get_with_curl(host, url, key_pair) if refusal.code == _FORWARDING_FORBIDDEN else Response()
     with contextlib.closing(channel):
-        return _exchange(channel, context, time.monotonic() + timeout)
+        return _exchange(channel, context, parts.path, time.monotonic() + timeout)
 
 
-def _exchange(channel: Any, context: ssl.SSLContext, deadline: float) -> Response:
+def _exchange(channel: Any, context: ssl.SSLContext, path: str, deadline: float) -> Response:
     # An SSH channel is not a socket, so TLS has to run on buffers.
     incoming, outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
     tls = context.wrap_bio(incoming, outgoing)
@@ -97,7 +101,7 @@ def _exchange(channel: Any, context: ssl.SSLContext, deadline: float) -> Respons
         complete(tls.do_handshake)
         certificate = x509.load_der_x509_certificate(tls.getpeercert(binary_form=True) or b"")
         expires = certificate.not_valid_after_utc.timestamp()
-        tls.write(b"GET /readyz HTTP/1.0\r\nUser-Agent: etcdtui\r\n\r\n")
+        tls.write(f"GET {path} HTTP/1.0\r\nUser-Agent: etcdtui\r\n\r\n".encode())
         while len(data) < _MAX_RESPONSE and (part := complete(tls.read)):
             data += part
     return parse_response(data, expires)

@@ -1,0 +1,53 @@
+"""Logs in as etcd's root without its password, for an operator who has the key of the client CA.
+
+With ``client-cert-auth``, etcd takes the user from the certificate. That certificate stays in memory.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+from pathlib import Path
+
+from etcdtui.errors import GuardRefused, NodeError, os_errors
+from etcdtui.etcd.api import EtcdWriter
+from etcdtui.model.client_access import ROOT, ApiClient
+from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, tls_provider
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.executors import Context
+from etcdtui.providers.capabilities import DialsWithCertificate, HasApiClients
+from etcdtui.providers.certs.issue import common_name, reissue, sign_with
+from etcdtui.providers.certs.parse import load, trust_anchor
+from etcdtui.user_files import read_user_file
+
+_HINT = "give root's password with `etcdtui allow-api-servers --password-file FILE`"
+
+
+def find_ca_key(request: Request, client: ApiClient) -> list[str]:
+    """Return the node and path of the key that signed a client's certificate. Raises InputRefused."""
+    try:
+        inventory = Inventory(request)
+    except GuardRefused as error:
+        raise InputRefused(f"only root can create users, and {error.message}", _HINT) from None
+    ca = trust_anchor(load(client.certificate)[:1], load(client.trusted))
+    if ca is None or (key := inventory.key_of(ca, client.node)) is None:
+        raise InputRefused("only root can create users, and the key of etcd's CA was not found", _HINT)
+    return list(key)
+
+
+def dial_as_root(context: Context, node: str, ca_key: Sequence[str]) -> EtcdWriter:
+    """Connect to a node's member with a certificate for root that is otherwise like the API server's."""
+    provider, key, row = context.provider, File(*ca_key), context.state().row_of_node(node)
+    client = provider.api_client(node) if isinstance(provider, HasApiClients) else None
+    if client is None or row is None or not isinstance(provider, DialsWithCertificate):
+        raise NodeError(f"{node}: its API server was not found", "make a new plan")
+    chain = load(client.certificate)[:1]
+    if (ca := trust_anchor(chain, load(client.trusted))) is None:
+        raise NodeError(f"{node}: the certificate of its API server has changed", "make a new plan")
+    if key.node == HERE:
+        with os_errors(NodeError, str(key)):
+            sign = partial(sign_with, read_user_file(Path(key.path)))
+    else:
+        sign = partial(tls_provider(provider).sign_with, key.node, key.path)
+    pair = reissue(chain[0], ca, sign, days=1, names=client.names or (), subject=common_name(ROOT))
+    return provider.dial_as(row.endpoint, pair.cert, pair.key)

@@ -1,0 +1,138 @@
+"""Checks the service that a cluster gives its clients: quorum, writes, and each dependent."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
+from etcdtui.etcd.errors import blocking_alarm
+from etcdtui.model.cluster import ClusterState, Node
+from etcdtui.model.dependents import Dependent, Readiness
+from etcdtui.model.findings.api_servers import instruction
+from etcdtui.model.quorum import is_unknown, quorum_status, too_few_run
+from etcdtui.model.service import QUORUM, WRITES, Condition, Subject, etcd_nodes
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.executors import Context
+from etcdtui.ops.engine.lock import candidates
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import HasDependents
+
+PROBE = "/etcdtui/probe"
+"""The key of test writes."""
+_NO_SUCH_REVISION = (1 << 63) - 1
+_DIAGNOSE = "find the cause with `etcdtui diagnose PROFILE`"
+_ALARM_FIXES = {
+    "NOSPACE": "run `etcdtui free-space PROFILE`; if the keys fill the quota, raise quota-backend-bytes",
+    "CORRUPT": "find the member whose data differs with `etcdtui diagnose PROFILE`",
+}
+
+
+def read_dependents(provider: Provider, nodes: Iterable[str]) -> tuple[Dependent, ...]:
+    """Check the dependents of several nodes in parallel, omitting the nodes that cannot be reached."""
+    if not isinstance(provider, HasDependents):
+        return ()
+
+    def read(node: str) -> tuple[Dependent, ...]:
+        try:
+            return provider.dependents(node)
+        except ProviderError:
+            return ()
+
+    with ThreadPoolExecutor() as pool:
+        return tuple(dependent for of_node in pool.map(read, nodes) for dependent in of_node)
+
+
+def check_service(
+    context: Context, state: ClusterState, timeout: float, *, with_dependents: bool = True
+) -> dict[Subject, Condition]:
+    """Check everything once. Without a quorum, nothing else can work, so nothing else is checked.
+
+    Args:
+        timeout: seconds for the test write.
+    """
+    quorum = _quorum(state)
+    if quorum.works is False:
+        return {QUORUM: quorum}
+    writes = _writes(context, state, timeout)
+    conditions = [Condition(QUORUM, works=True) if writes.works else quorum, writes]
+    if with_dependents:
+        conditions += _dependents(context.provider, state)
+    return {condition.subject: condition for condition in conditions}
+
+
+def subject_of(dependent: Dependent, state: ClusterState) -> Subject:
+    """Identify a dependent. A host may be renamed after its member while a plan runs."""
+    node = state.node(dependent.node)
+    return Subject(dependent.name, (node and node.alias) or dependent.node)
+
+
+def _quorum(state: ClusterState) -> Condition:
+    status = quorum_status(state)
+    if status.has_quorum:
+        return Condition(QUORUM, works=True)
+    if status.is_uncertain or (not status.known and (state.answers or any(map(is_unknown, state.rows)))):
+        return Condition(QUORUM, None, f"the quorum could not be checked: {status.sentence()}", _DIAGNOSE)
+    fix = "start the stopped nodes with `etcdtui start-all PROFILE`" if too_few_run(state) else _DIAGNOSE
+    figures = status.count_text() if status.voters else "no member responds"
+    return Condition(
+        QUORUM, False, f"the cluster has no quorum: {figures}", fix if state.nodes else _DIAGNOSE
+    )
+
+
+def _writes(context: Context, state: ClusterState, timeout: float) -> Condition:
+    """Send a put whose condition is false. etcd checks and commits it like any write, but no key changes."""
+    if (member := next(candidates(state), None)) is None:
+        return Condition(WRITES, None, "writes could not be checked: no voter responds", _DIAGNOSE)
+    try:
+        context.writer(member).put_if(PROBE.encode(), b"probe", _NO_SUCH_REVISION, timeout)
+    except NotPermitted:
+        # The user may not write this key, so judge by what makes etcd reject the writes of everyone.
+        if alarm := next((alarm.kind for alarm in state.alarms or () if alarm.kind in _ALARM_FIXES), ""):
+            return _rejected(alarm)
+        return Condition(WRITES, _quorum(state).works, "writes could not be checked", _DIAGNOSE)
+    except EtcdtuiError as error:
+        if isinstance(error, EtcdError) and (alarm := blocking_alarm(error)):
+            return _rejected(alarm)
+        text = f"a test write failed: {sanitize(error.message, 240)}"
+        return Condition(WRITES, False, text, _DIAGNOSE, is_transient=True)
+    return Condition(WRITES, works=True)
+
+
+def _rejected(alarm: str) -> Condition:
+    text = f"the cluster rejects writes: the alarm {alarm} is active"
+    return Condition(WRITES, False, text, _ALARM_FIXES[alarm], needs_repair=True)
+
+
+def _dependents(provider: Provider, state: ClusterState) -> Iterator[Condition]:
+    for dependent in read_dependents(provider, [node.name for node in state.nodes if not node.unreachable]):
+        nodes = [node for name in etcd_nodes(dependent, state) if (node := state.node(name))]
+        lacks_etcd = all(node.run_state.has_ended or not _has_member(node, state) for node in nodes)
+        if dependent.is_pod or dependent.readiness is Readiness.UNKNOWN:
+            fix = _DIAGNOSE
+        elif lacks_etcd and nodes:
+            fix = _start_fix(nodes[0], state)
+        else:
+            fix = instruction(dependent)
+        yield Condition(
+            subject_of(dependent, state),
+            None if dependent.readiness is Readiness.UNKNOWN else dependent.is_ready,
+            dependent.sentence(),
+            fix,
+            needs_repair=dependent.needs_repair,
+            dependent=dependent,
+            lacks_etcd=lacks_etcd,
+        )
+
+
+def _has_member(node: Node, state: ClusterState) -> bool:
+    row = state.row_of_node(node.name)
+    return not state.members_known or (row is not None and row.member is not None)
+
+
+def _start_fix(node: Node, state: ClusterState) -> str:
+    # A node's name is untrusted, and the operator may paste the command into a shell.
+    if _has_member(node, state) and re.fullmatch(r"\w[\w.-]*", node.name, re.ASCII):
+        return f"start its etcd with `etcdtui start {node.name} PROFILE`"
+    return _DIAGNOSE
