@@ -31,8 +31,8 @@ class Operator(Cli):
         cli.config(f"profiles: {{prod: {{kind: ssh, hosts: [{hosts}]}}}}\n")
         return cli
 
-    def done(self, *args: str) -> str:
-        """Run a command that must succeed, and return all its output. The test's output gets timestamps."""
+    def done(self, *args: str, code: int = 0) -> str:
+        """Run a command that must exit with this code, and return its output. The log gets timestamps."""
         began, lines = time.monotonic(), []
         print("$ etcdtui", *args, flush=True)
         with subprocess.Popen(
@@ -47,5 +47,5 @@ class Operator(Cli):
             finally:
                 process.kill()
         output = "".join(lines)
-        assert process.returncode == 0 and "Traceback" not in output, "".join(lines[-5:])
+        assert process.returncode == code and "Traceback" not in output, "".join(lines[-5:])
         return output

@@ -100,7 +100,7 @@ def test_fix_of_the_diagnosis_ends_the_outage_after_one_year(cluster, cli, state
 def test_renewal_of_only_etcd_names_the_next_command(cluster, cli):
     renew_for(cluster, "1s")
     assert wait_until(lambda: "expired" in cli("certs", "prod").stdout, 30, 1)
-    assert "certs renew-kubeadm" in cli.done("certs", "renew", "prod", "--yes").splitlines()[-1]
+    assert "certs renew-kubeadm" in cli.done("certs", "renew", "prod", "--yes", code=6).splitlines()[-1]
     follow_the_only_fix(cli)
     cluster.assert_works()
 

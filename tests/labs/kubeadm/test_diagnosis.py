@@ -1,7 +1,12 @@
 """The diagnosis of static pods, whose probes run on the host with the certificates of the container."""
 
+import json
+import re
+
+from etcdtui.polling import wait_until
 from tests.labs.kubeadm.commands import sizes
 from tests.support.firewall import assert_found_and_repaired, diagnosed
+from tests.support.timeouts import scaled_timeout
 
 
 @sizes(3)
@@ -11,3 +16,30 @@ def test_control_plane_is_quiet_until_a_port_is_blocked(cluster, cli):
     addresses = {name: cluster[name].address for name in ("n1", "n2", "n3")}
     assert_found_and_repaired(cli, ["prod"], "n2", cluster["n2"].init(), addresses, "input", "drop")
     cluster.assert_works()
+
+
+@sizes(1)
+def test_mount_unit_that_did_not_start_is_named_with_commands_that_work(cluster, cli):
+    """The kubelet creates the missing host path, and etcd founds an empty cluster in it."""
+    node, unit = cluster["n1"], "[Mount]\nWhat=/srv/disk\nWhere=/var/lib/etcd\nOptions=bind\n"
+    cluster.kubectl(node, "create", "configmap", "kept")
+    cli.done("status", "prod")
+
+    def move_to_disk(root):
+        (root / "var/lib/etcd").rename(root / "srv/disk")
+        (root / "etc/systemd/system/var-lib-etcd.mount").write_text(unit)
+
+    cluster.reboot(node, move_to_disk)
+    findings = []
+
+    def is_named():
+        findings[:] = json.loads(cli("diagnose", "prod", "-o", "json").stdout)
+        return findings[0]["check"] == "mounts" and "stop-all" in findings[0]["manual"]
+
+    assert wait_until(is_named, scaled_timeout(60), 1), findings
+    assert not any(finding["fix"] for finding in findings), findings
+    stop, mount, start = re.findall("`(.*?)`", findings[0]["manual"])
+    cli.done(*stop.split()[stop.split().index("stop-all") :], "--yes")
+    node.run("sh", "-c", mount)
+    cli.done(*start.split()[start.split().index("start-all") :], "--yes")
+    assert "kept" in cluster.kubectl(node, "get", "configmaps")

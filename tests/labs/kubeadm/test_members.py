@@ -174,7 +174,9 @@ def test_printed_commands_move_the_control_plane(cluster, cli, old_address):
         network.write_text(f"{network.read_text()}Address={new}/24\n")
         node.run("systemctl", "restart", "systemd-networkd")
     with no_stray_manifests(node):
-        output = tasks(cli.done("change-address", f"{node.name}={new}", *YES))
+        # Without its old address, the API server is unusable until the printed commands have run.
+        code = 6 if old_address == "lost" else 0
+        output = tasks(cli.done("change-address", f"{node.name}={new}", *YES, code=code))
     for name, command in re.findall(r"as root on (\w+), .*`(.*)`", output):
         as_root(cluster[name], command)
     assert_serves(cluster, {"kept"}, moved, *others)

@@ -33,7 +33,7 @@ KEEP_THE_KEYS = {
     "change-address",
     "rolling-restart", "settings-set", "settings-unset", "upgrade", "downgrade", "snapshot-save", "compact",
     "defrag", "defrag-member", "free-space", "disarm-alarm", "harden", "certs-renew", "certs-renew-kubeadm",
-    "certs-rotate-ca",
+    "certs-rotate-ca", "allow-api-servers",
 }  # fmt: skip
 DELETING_COMMAND = re.compile(
     r"-uninstall\.sh|(k0s|kubeadm) reset|delete (pvc|node)\b|etcdctl member remove|data director(y|ies) away"

@@ -165,9 +165,12 @@ class ControlPlane:
         """Yield the operator's tasks; see `HasControlPlane`."""
         if lost and self._host.etcd.manifest == MANIFEST:
             # kubeadm names each member after its Kubernetes node.
-            yield f"delete the lost nodes: `kubectl delete node {shlex.join(lost)}`"
+            yield f"delete the nodes that are lost for good: `kubectl delete node {shlex.join(lost)}`"
             yield f"to replace them, run this as root on {self._host.name}: `{_PRINT_JOIN_COMMAND}`"
-            yield "then run `kubeadm reset` and the printed `kubeadm join` command on each replacement host"
+            yield (
+                "then, on each replacement host, copy /var/lib/etcd if you still need it; run `kubeadm reset`, "
+                "which deletes it, and the printed `kubeadm join` command"
+            )
 
     def _restart_kubelet(self) -> None:
         if not kubelet.restart_kubelet(self._host):
