@@ -37,6 +37,9 @@ class Explanation:
     error: type[EtcdError] = Refused
 
 
+_MOUNT_OR_REPLACE = (
+    "check that its data disk is mounted; if its data is gone and the others have a quorum, replace it"
+)
 _EXPLANATIONS: tuple[Explanation, ...] = (
     # Authentication and authorization.
     Explanation(
@@ -49,6 +52,12 @@ _EXPLANATIONS: tuple[Explanation, ...] = (
         "user name is empty",
         "authentication is enabled and no user was given",
         "specify a user and password with --user",
+        NotPermitted,
+    ),
+    Explanation(
+        "user name not found",
+        "the user does not exist; without a password, it is the common name of the client certificate",
+        "use root or a user whose role allows it",
         NotPermitted,
     ),
     Explanation(
@@ -199,22 +208,22 @@ _EXPLANATIONS: tuple[Explanation, ...] = (
     Explanation(
         "cluster ID mismatch",
         "the member belongs to another cluster: its initial members or token differ",
-        "compare --initial-cluster and --initial-cluster-token, or give it an empty data directory",
+        "compare --initial-cluster and --initial-cluster-token; both sides log this, so keep all data",
     ),
     Explanation(
         "has already been bootstrapped",
         "the member lost its data and the cluster still lists its old ID",
-        "remove the old member, add it again and start it with --initial-cluster-state existing",
+        _MOUNT_OR_REPLACE,
     ),
     Explanation(
         "permanently removed from the cluster",
         "this member was removed, and its data directory cannot be used again",
-        "move the data directory away and add it as a new member",
+        "if the others have a quorum, move the data directory away and add it as a new member",
     ),
     Explanation(
         "could not retrieve cluster information from the given URLs",
         "it has no data and no other member to join: its data was lost",
-        "replace the member: it then copies all data from the other members",
+        _MOUNT_OR_REPLACE,
     ),
     Explanation(
         "member count is unequal",
@@ -374,6 +383,12 @@ _TRANSIENT_ERRORS = (
     "etcdserver: server stopped",
     "etcdserver: request timed out",
 )
+
+
+def blocking_alarm(error: EtcdError) -> str:
+    """Return the type of the alarm because of which etcd has rejected a request; empty for other errors."""
+    messages = {"NOSPACE": "mvcc: database space exceeded", "CORRUPT": "etcdserver: corrupt cluster"}
+    return next((alarm for alarm, message in messages.items() if message in error.details), "")
 
 
 def is_transient(error: EtcdError) -> bool:

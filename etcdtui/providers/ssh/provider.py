@@ -316,9 +316,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def dial(self, url: str) -> EtcdWriter:
         """Return a client for an endpoint, tunneled through the host that serves it."""
+        return self.dial_as(url, b"", b"")
+
+    def dial_as(self, url: str, cert: bytes, key: bytes) -> EtcdWriter:
         from etcdtui.providers.ssh.endpoint import TunneledEndpoint
 
-        endpoint = TunneledEndpoint(url, self)
+        endpoint = TunneledEndpoint(url, self, (cert, key) if cert else None)
         with self._lock:
             self._endpoints.add(endpoint)
         return cast(EtcdWriter, endpoint)
@@ -424,7 +427,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.model.findings.hosts import drift
         from etcdtui.providers.ssh.host.drift import host_facts
 
-        return tuple(drift([host_facts(host) for host in self.hosts().values()], state))
+        lacks_host = not state.rows or any(not row.node and not row.reading.answered for row in state.rows)
+        return tuple(
+            drift([host_facts(host, is_suspect=lacks_host) for host in self.hosts().values()], state)
+        )
 
     def _node(self, host: EtcdHost, *, late: bool) -> Node:
         node = replace(host.latest, unreachable=host.connection.status is Status.LOST)
