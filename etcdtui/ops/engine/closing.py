@@ -111,12 +111,13 @@ class ClosingCheck:
             self._announced = {QUORUM}
             return
         dependents = [condition.dependent for condition in self._before.values() if condition.dependent]
-        self._announced = {subject_of(lost, state) for lost in lost_dependents(plan.steps, state, dependents)}
+        lost = lost_dependents(plan.steps, state, dependents)
+        self._announced = {subject_of(dependent.name, dependent.node, state) for dependent in lost}
         self.required = {subject for subject, condition in self._before.items() if condition.works}
         self.required |= {QUORUM, WRITES} if _rebuilds(plan) else set()
         for step in plan.steps:
             if step.verb == CLOSING_CHECK:
-                self.required |= {Subject(*subject) for subject in step.args["required"]}
+                self.required |= {subject_of(name, node, state) for name, node in step.args["required"]}
         self.required -= self._announced
 
     def run(

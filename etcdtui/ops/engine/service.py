@@ -62,10 +62,10 @@ def check_service(
     return {condition.subject: condition for condition in conditions}
 
 
-def subject_of(dependent: Dependent, state: ClusterState) -> Subject:
-    """Identify a dependent. A host may be renamed after its member while a plan runs."""
-    node = state.node(dependent.node)
-    return Subject(dependent.name, (node and node.alias) or dependent.node)
+def subject_of(name: str, node: str, state: ClusterState) -> Subject:
+    """Identify a dependent by its host, because a node may be renamed after its member while a plan runs."""
+    known = state.node(node)
+    return Subject(name, known.host if known else node)
 
 
 def _quorum(state: ClusterState) -> Condition:
@@ -116,7 +116,7 @@ def _dependents(provider: Provider, state: ClusterState) -> Iterator[Condition]:
         else:
             fix = instruction(dependent)
         yield Condition(
-            subject_of(dependent, state),
+            subject_of(dependent.name, dependent.node, state),
             None if dependent.readiness is Readiness.UNKNOWN else dependent.is_ready,
             dependent.sentence(),
             fix,

@@ -168,8 +168,8 @@ class ControlPlane:
             yield f"delete the nodes that are lost for good: `kubectl delete node {shlex.join(lost)}`"
             yield f"to replace them, run this as root on {self._host.name}: `{_PRINT_JOIN_COMMAND}`"
             yield (
-                "then, on each replacement host, copy /var/lib/etcd if you still need it; run `kubeadm reset`, "
-                "which deletes it, and the printed `kubeadm join` command"
+                "then, on each replacement host, copy /var/lib/etcd if you still need it; "
+                "run `kubeadm reset`, which deletes it, and the printed `kubeadm join` command"
             )
 
     def _restart_kubelet(self) -> None:
