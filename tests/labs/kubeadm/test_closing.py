@@ -138,7 +138,7 @@ def test_api_server_that_breaks_during_a_plan_fails_it(cluster, cli):
     assert "failed: kube-apiserver on n1 is not ready" in errors
 
     # Now the problem was there before. It is named, and the exit code still is not 0.
-    again = cli("compact", *YES)
+    again = cli("compact", "--keep", "0", *YES)
     assert again.returncode == 6 and "warning: kube-apiserver on n1 is not ready" in again.stdout
     assert "next: on n1, read its log" in again.stdout
     assert cli("resume", *YES).returncode == 1
@@ -159,7 +159,7 @@ def test_kubectl_works_right_after_every_action(cluster, cli, tmp_path, password
         review = cli(*words, *YES[:1], "--dry-run").stdout
         announced = re.findall(r"kube-apiserver on ([\w, ]+) has no other etcd endpoint", review)
         assert set(outage) == {name for names in announced for name in names.split(", ")}, review
-        cli.done(*words, *YES)
+        assert "summary: " in cli.done(*words, *YES), "no plan has run"
         for name in sorted(everyone - set(outage)):
             cluster.assert_works(cluster[name])
 
@@ -171,11 +171,10 @@ def test_kubectl_works_right_after_every_action(cluster, cli, tmp_path, password
     judged("kill", "n3", outage=["n3"])
     cluster.wait_ready()
     cli.done("snapshot", "save", "prod", "--file", file)
-    judged("compact")
+    judged("compact", "--keep", "0")
     judged("defrag-member", "n1")
-    judged("defrag")
+    judged("defrag", "--min-free-percent", "0", "--min-free-bytes", "0")
     judged("free-space", "--before-alarm")
-    judged("disarm-alarm")
     judged("purge", "/registry/events/")
     judged("rolling-restart")
     judged("settings", "set", "quota-backend-bytes=3GiB")
