@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import errno
+import os
 import struct
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
@@ -66,6 +68,24 @@ class File:
 MAGIC, BRANCH, LEAF, BUCKET = 0xED0CDAED, 0x01, 0x02, 1
 DAMAGED = (ValueError, IndexError, AttributeError, OverflowError, RecursionError, struct.error)
 """Errors that reading a damaged file raises."""
+MAX_DATABASE_BYTES = 256 << 30
+MAX_PAGE_BYTES = 256 << 20
+"""Limit for a page with its overflow pages. A page has at most four large values."""
+
+
+def page_length(page_size: int, overflow: int) -> int:
+    """Return the size of a page with its overflow pages. Raises ValueError above `MAX_PAGE_BYTES`."""
+    if (length := page_size * (overflow + 1)) > MAX_PAGE_BYTES:
+        raise ValueError(f"a page of the database is larger than {MAX_PAGE_BYTES >> 20} MiB")
+    return length
+
+
+def skip_holes(descriptor: int, offset: int, size: int) -> int:
+    """Return the first offset from `offset` on that is not in a hole of a sparse file; `size` if none is."""
+    try:
+        return os.lseek(descriptor, offset, os.SEEK_DATA)
+    except OSError as error:
+        return size if error.errno == errno.ENXIO else offset
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,7 +126,7 @@ class Tree:
     def _page(self, number: int) -> bytes:
         at = number * self.page_size
         (overflow,) = struct.unpack("<I", self.file.read(at + 12, 4))
-        return self.file.read(at, (overflow + 1) * self.page_size)
+        return self.file.read(at, page_length(self.page_size, overflow))
 
     def _items(self, page: bytes, last: bool, seen: set[int]) -> Iterator[tuple[bytes, bytes, int]]:
         flags, count = struct.unpack_from("<HH", page, 8)

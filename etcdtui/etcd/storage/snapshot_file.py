@@ -29,6 +29,7 @@ from etcdtui.etcd.storage.database import (
     File,
     Tree,
     key_value_fields,
+    page_length,
     read_root,
 )
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_range
@@ -290,11 +291,14 @@ def _leaves(tree: Tree, roots: Sequence[int]) -> Iterator[tuple[int, bytes]]:
         # A page is usually as large as the previous one, so one read is usually enough.
         page = read(at, last_size if at + last_size <= file_size else size)
         page_id, flags, count, overflow = _PAGE_HEADER.unpack_from(page)
-        last_size = size * (overflow + 1)
+        last_size = page_length(size, overflow)
         if page_id * size != at or at + last_size > file_size:
             raise ValueError(f"page {at // size} of the database is missing or truncated")
         if len(page) < last_size:
             page = read(at, last_size)
+        # The data of the first element follows the last element, so its offset confirms the count.
+        if struct.unpack_from("<I", page, 20 if flags & LEAF else 16)[0] != 16 * count:
+            raise ValueError(f"page {page_id} of the database has a wrong number of elements")
         seen += 1
         if flags & LEAF:
             yield at, page

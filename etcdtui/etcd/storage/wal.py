@@ -23,6 +23,7 @@ ADD_VOTER, REMOVE_MEMBER, ADD_LEARNER = 0, 1, 3
 """The types of a raft ConfChange. `ADD_VOTER` also promotes a learner."""
 RECORD_START = re.compile(rb"\x08[\x01-\x05]\x10")
 """Every record starts with its type and the tag of its checksum."""
+MAX_RECORD_BYTES = 64 << 20
 
 
 class _Frame(NamedTuple):
@@ -162,6 +163,8 @@ def _find_frame_before(file: File, offset: int) -> int:
     """Return the offset of an earlier frame that is followed by raft entries; 0 if there is none."""
     distance = CHUNK
     while offset > distance:
+        if distance > 2 * MAX_RECORD_BYTES:
+            raise ValueError(f"the WAL has no entry in {2 * MAX_RECORD_BYTES >> 20} MiB")
         for match in RECORD_START.finditer(file.read(offset - distance, distance)):
             at = offset - distance + match.start() - 8
             if at % 8 == 0 and any(frame.kind == ENTRY for frame in islice(read_frames(file, at), 8)):
@@ -213,7 +216,7 @@ def _read_lengths(file: File, at: int) -> tuple[int, int] | None:
     """Return the lengths of a frame's record and padding; None if they are invalid."""
     (head,) = struct.unpack("<Q", file.read(at, 8))
     length, padding = head & (1 << 56) - 1, head >> 56
-    if (padding and padding & ~7 != 0x80) or (length + (padding & 7)) % 8:
+    if (padding and padding & ~7 != 0x80) or (length + (padding & 7)) % 8 or length > MAX_RECORD_BYTES:
         return None
     return length, padding & 7
 

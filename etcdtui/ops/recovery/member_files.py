@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 import contextlib
-import gzip
-import lzma
-import shutil
-import tarfile
+import itertools
+import re
 import tempfile
-import zlib
 from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
@@ -16,6 +13,7 @@ from etcdtui import paths
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError, file_errors, os_errors
 from etcdtui.etcd.salvage.rescue import MemberFiles
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
+from etcdtui.etcd.storage.archive import DAMAGED_ARCHIVE, GZIP, Archive, TooLargeError
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import minor_version, version_key
 from etcdtui.ops.backups import encryption, snapshots
@@ -24,7 +22,11 @@ from etcdtui.providers.data_dir import DATABASE, DataFiles, download
 from etcdtui.providers.local.binaries import find_releases
 from etcdtui.providers.scratch_etcd import on_this_machine
 
-_ARCHIVE_ERRORS = (tarfile.TarError, EOFError, zlib.error, lzma.LZMAError, gzip.BadGzipFile)
+_MAX_FILES = 100_000
+"""Limit for the databases, WAL files and raft snapshots in an archive."""
+_ETCD_FILE = re.compile(rb"(?!\._)(.*\.)?db|[0-9a-f]{16}-[0-9a-f]{16}\.(wal|snap)")
+"""Other software has ``.wal`` and ``.snap`` files too. macOS adds a "._" file for each file."""
+_MAX_NAME_BYTES = 4096
 
 
 @contextlib.contextmanager
@@ -72,7 +74,7 @@ def copy_files(files: DataFiles, member: Path, *patterns: str) -> MemberFiles:
 def unpacked(path: Path, member: Path) -> Path:
     """Unpack a tar archive or a gzip file into an empty directory and return that; return any other path.
 
-    Raises UsageError for an archive that is damaged, ambiguous or of another kind.
+    Raises UsageError for an archive that is damaged, ambiguous, too large or of another kind.
     """
     try:
         if not path.is_file():
@@ -83,48 +85,50 @@ def unpacked(path: Path, member: Path) -> Path:
             raise UsageError(f"{path}: the file is encrypted", "decrypt it first with `age --decrypt`")
         for name in ("snap", "wal"):
             (member / name).mkdir()
-        # A database that begins with zeroed pages looks like an empty tar archive.
-        if tarfile.is_tarfile(path) and _unpack_tar(path, member):
-            return member
-        if head.startswith(b"\x1f\x8b"):
-            with gzip.open(path) as source, (member / DATABASE).open("wb") as target:
-                shutil.copyfileobj(source, target)
-            return member
-    except _ARCHIVE_ERRORS as error:
+        with contextlib.closing(Archive(path, head)) as archive:
+            if archive.is_tar():
+                _unpack_tar(path, archive, member)
+                return member
+            if head.startswith(GZIP):
+                archive.decompress(member / DATABASE)
+                return member
+    except (TooLargeError, MemoryError) as error:
+        reason, hint = str(error) or "out of memory", "unpack only etcd's data, and salvage that directory"
+        raise UsageError(f"{path}: the archive is too large: {reason}", hint) from None
+    except DAMAGED_ARCHIVE as error:
         hint = "copy it again, or unpack its readable part and salvage that directory"
-        raise UsageError(f"{path}: the archive is damaged: {sanitize(str(error))}", hint) from None
+        raise UsageError(f"{path}: the archive is damaged: {sanitize(str(error), 200)}", hint) from None
     except OSError as error:
         raise UsageError(f"{error.filename or path}: {error.strerror or error}") from None
     snapshots.refuse_compressed(path, head)
     return path
 
 
-def _unpack_tar(path: Path, member: Path) -> bool:
-    """Unpack one member's files, ignoring their paths. Return False if the archive has no entry."""
-    with tarfile.open(path) as archive:
-        entries = archive.getmembers()
-        # macOS adds a file that starts with "._" for each file.
-        files = {PurePosixPath(e.name): e for e in entries if e.isfile() and "/._" not in f"/{e.name}"}
-        wal = [name for name in files if name.suffix == ".wal"]
-        databases = [name for name in files if name.name == "db"]
-        databases = databases or [name for name in files if name.suffix == ".db" and not wal]
-        for found in (databases, list({name.parent for name in wal})):
-            if len(found) > 1:
-                names = sanitize(", ".join(sorted(map(str, found))), 200)
-                raise UsageError(
-                    f"{path}: the archive has several members: {names}", "unpack it, and name one"
-                )
-        if entries and not databases and not wal:
-            raise UsageError(
-                f"{path}: the archive has no etcd database or WAL", "unpack it, and name the file"
-            )
-        folders = {".wal": "wal", ".snap": "snap"}
-        for name, entry in files.items():
-            if (name in databases or name.suffix in folders) and (source := archive.extractfile(entry)):
-                target = member / DATABASE if name in databases else member / folders[name.suffix] / name.name
-                with target.open("wb") as stream:
-                    shutil.copyfileobj(source, stream)
-    return bool(entries)
+def _unpack_tar(path: Path, archive: Archive, member: Path) -> None:
+    """Unpack one member's files, ignoring their paths."""
+    files, numbers = dict[PurePosixPath, int](), itertools.count(1)
+    for text, offset in archive.files():
+        if len(text) <= _MAX_NAME_BYTES and _ETCD_FILE.fullmatch(text, text.rfind(b"/") + 1):
+            files[PurePosixPath(text.decode(errors="replace"))] = offset
+            if next(numbers) > _MAX_FILES:
+                raise TooLargeError(f"it has more than {_MAX_FILES:,} databases, WAL files and .snap files")
+    wal = [name for name in files if name.suffix == ".wal"]
+    databases = (
+        [name for name in files if name.match(DATABASE)]
+        or [name for name in files if name.name == "db"]
+        or [name for name in files if name.suffix == ".db" and not wal]
+    )
+    for found in (databases, list({name.parent for name in wal})):
+        if len(found) > 1:
+            names = sanitize(", ".join(sorted(map(str, found))), 200)
+            raise UsageError(f"{path}: the archive has several members: {names}", "unpack it, and name one")
+    if not databases and not wal:
+        raise UsageError(f"{path}: the archive has no etcd database or WAL", "unpack it, and name the file")
+    for name in sorted(files, key=files.__getitem__):
+        if name in databases:
+            archive.extract(files[name], member / DATABASE)
+        elif name.suffix in (".wal", ".snap"):
+            archive.extract(files[name], member / name.suffix[1:] / name.name)
 
 
 def local_etcd(version: str) -> ScratchEtcd:
