@@ -40,7 +40,7 @@ def compare(stored: Store, replayed: Store, wal: Wal, *, has_end: bool) -> Match
         if other == data or (other is None and main <= compacted):
             continue
         damaged += 1
-        if damaged <= _MAX_SEARCHES and wal.has_written(key, decode(data).get(5, b"")):
+        if damaged <= _MAX_SEARCHES and wal.find_write(key, decode(data).get(5, b"")):
             return Match.CONTRADICTS
     if damaged:
         return Match.REPAIRS

@@ -1,15 +1,19 @@
-"""Reads a bbolt file without trusting any page, and writes a new one."""
+"""Reads a bbolt file without trusting any page, and writes a new one.
+
+bbolt has no checksums, but its pages are redundant: the data of the elements follows the last element without
+a gap, and the rest of the page is zeros. So the offsets confirm the count and the sizes, and the reverse.
+"""
 
 from __future__ import annotations
 
-import contextlib
 import os
+import re
 import struct
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain, islice
 from typing import BinaryIO, NamedTuple
 
-from etcdtui.etcd.storage.database import BRANCH, BUCKET, LEAF, MAGIC, fnv
+from etcdtui.etcd.storage.database import BLOCK, BRANCH, BUCKET, LEAF, MAGIC, MAX_PAGE_BYTES, fnv, skip_holes
 
 _PAGE_SIZES = (4096, 8192, 16384, 32768, 65536)
 _META, _FREELIST = 0x04, 0x10
@@ -17,10 +21,10 @@ _HEADER = struct.Struct("<QHHI")
 """Page ID, type, number of elements, number of overflow pages."""
 _META_FIELDS = struct.Struct("<IIIIQQQQQ")
 """Magic, version, page size, flags, root page, sequence, freelist page, number of pages, transaction ID."""
-_MAX_PAGE_BYTES = 64 << 20
 _MAX_DEPTH = 16
 _MIN_ZEROS = 32
-"""An overflow page that starts with this many zeros inside a value was probably erased."""
+"""A sector of zeros is only taken as erased if a value has this many bytes in it."""
+_ZEROS = re.compile(b"\0" * BLOCK + b"+")
 
 
 class Item(NamedTuple):
@@ -30,11 +34,30 @@ class Item(NamedTuple):
     value: bytes
     flags: int = 0
     suspect: bool = False
-    """Whether the value continues on an overflow page that looks erased or reused."""
+    """Whether a part of the value looks erased, or reused for another page."""
+
+
+class _Element(NamedTuple):
+    """The offsets of a key and a value in their page."""
+
+    start: int
+    middle: int
+    end: int
+    tag: int
+    """The flags in a leaf, or the ID of the child in a branch."""
+
+
+class _Page(NamedTuple):
+    page_id: int
+    kind: int
+    data: bytes
+    elements: list[_Element]
+    is_flawed: bool
+    """Whether its header, its elements and its content contradict each other."""
 
 
 class DamagedFile:
-    """A bbolt file. In everything that it yields, None stands for an unreadable part.
+    """A bbolt file.
 
     Attributes:
         roots: the root pages of the valid meta pages, newest first.
@@ -54,6 +77,7 @@ class DamagedFile:
                 metas.append((transaction, root, size))
         self.roots = [root for _, root, _ in sorted(metas, reverse=True)]
         self._page_size = metas[0][2] if metas else max(_PAGE_SIZES, key=self._count_page_ids)
+        self.pages = -(-self._size // self._page_size)
 
     def _count_page_ids(self, size: int) -> int:
         return sum(self._read(number * size, 8) == number.to_bytes(8, "little") for number in range(2, 200))
@@ -65,77 +89,141 @@ class DamagedFile:
             # A bad sector is damage like any other.
             return b""
 
-    def _page(self, number: int) -> tuple[int, int, bytes]:
-        """Return the ID, type and content of a page. The type is 0 unless it is a leaf or a branch."""
-        page = self._read(number * self._page_size, self._page_size)
-        page_id, kind, count, overflow = _HEADER.unpack_from(page.ljust(_HEADER.size, b"\0"))
-        length = (overflow + 1) * self._page_size
-        if kind not in (LEAF, BRANCH) or length > _MAX_PAGE_BYTES:
-            return page_id, 0, b""
-        page = self._read(number * self._page_size, length) if overflow else page
-        return page_id, kind if len(page) >= 16 + 16 * count else 0, page
+    def page(self, number: int) -> _Page | None:
+        """Return the leaf or branch at a position, whatever ID it has; None if there is none."""
+        size = self._page_size
+        data = self._read(number * size, size)
+        page_id, stored_kind, _, overflow = _HEADER.unpack_from(data.ljust(_HEADER.size, b"\0"))
+        kind = stored_kind
+        if kind not in (LEAF, BRANCH):
+            if page_id != number or kind in (_META, _FREELIST) or not any(data[16:32]):
+                return None
+            # A leaf element starts with its flags, and a branch element with an offset.
+            kind = LEAF if int.from_bytes(data[16:20], "little") <= BUCKET else BRANCH
+        elements, is_dense = _layout(data, kind)
+        end = max((element.end for element in elements), default=_HEADER.size)
+        length = end if is_dense and end <= MAX_PAGE_BYTES else min(end, (overflow + 1) * size)
+        if size < length <= MAX_PAGE_BYTES:
+            data = self._read(number * size, length + -length % size)
+        # Old versions of bbolt add a page if the data ends exactly at the end of one.
+        fits = overflow in ((end - 1) // size, end // size) and data.count(0, end) == len(data) - end
+        return _Page(page_id, kind, data, elements, not (is_dense and fits and kind == stored_kind))
 
-    def walk(self, number: int, first: bytes | None = None, depth: int = 0) -> Iterator[Item | None]:
+    def leaves(self) -> Iterator[list[Item]]:
+        """Yield the readable items of every leaf page in the file, including free pages."""
+        size, at = self._page_size, 0
+        while (at := skip_holes(self._descriptor, at, self._size)) < self._size:
+            if (page := self.page(at // size)) and page.kind == LEAF:
+                yield [item for item in self.items(page.data, page.elements) if item is not None]
+            at += size - at % size
+
+    def items(self, data: bytes, elements: list[_Element]) -> Iterator[Item | None]:
+        """Yield the items of a leaf; None for an unreadable one."""
+        size = self._page_size
+        for start, middle, end, flags in elements:
+            if not start < middle <= end <= len(data):
+                yield None
+                continue
+            overflow = range(-(-middle // size) * size, end - 15, size)
+            suspect = _is_erased(data, middle, end) or any(_is_header(data[at : at + 16]) for at in overflow)
+            yield Item(data[start:middle], data[middle:end], flags, suspect)
+
+
+class Walk:
+    """Follows the trees of a file, and visits each page once. It yields None for an unreadable part.
+
+    Attributes:
+        flaws: the number of pages that were readable, but not as bbolt writes them.
+    """
+
+    def __init__(self, file: DamagedFile) -> None:
+        self.flaws, self._file, self._seen = 0, file, bytearray(file.pages // 8 + 1)
+
+    def below(self, number: int, first: bytes | None = None, depth: int = 0) -> Iterator[Item | None]:
         """Yield the items below a page.
 
         Args:
             first: the first key according to the parent page. A stale page has the right ID but another key.
         """
-        page_id, kind, page = self._page(number)
-        if page_id != number or not kind or depth > _MAX_DEPTH:
+        is_new = number < self._file.pages and not self._seen[number // 8] & 1 << number % 8
+        page = self._file.page(number) if is_new and depth <= _MAX_DEPTH else None
+        if page is None or page.page_id != number or (page.kind == BRANCH and len(page.elements) < 2):
             yield None
-        elif kind == LEAF:
-            items = list(self._items(page))
-            expected = first is None or (items and items[0] and items[0].key == first)
-            yield from items if expected else (None,)
-        else:
-            elements = struct.iter_unpack("<IIQ", page[16 : 16 + 16 * _HEADER.unpack_from(page)[2]])
-            children = [
-                (page[(at := 16 + 16 * index + begin) : at + size], child)
-                for index, (begin, size, child) in enumerate(elements)
-            ]
-            if len(children) < 2 or first not in (None, children[0][0]):
-                yield None
-                return
-            previous = b""
-            for key, child in children:
-                yield from self.walk(child, key, depth + 1) if key > previous and child != number else (None,)
-                previous = key
+            return
+        key = next((page.data[element.start : element.middle] for element in page.elements), b"")
+        wrong_bits = 0 if first is None else (int.from_bytes(first) ^ int.from_bytes(key)).bit_count()
+        if wrong_bits > 1:
+            yield None
+            return
+        self._seen[number // 8] |= 1 << number % 8
+        self.flaws += page.is_flawed or wrong_bits
+        if page.kind == LEAF:
+            yield from self._file.items(page.data, page.elements)
+            return
+        for start, middle, _, child in page.elements:
+            yield from self.below(child, page.data[start:middle], depth + 1)
 
     def bucket(self, header: bytes) -> Iterator[Item | None]:
         """Yield the items of a bucket, given its value in the root bucket."""
-        if root := int.from_bytes(header[:8], "little"):
-            return self.walk(root)
-        return self._items(header[16:]) if header[24:26] == bytes((LEAF, 0)) else iter((None,))
-
-    def leaves(self) -> Iterator[list[Item]]:
-        """Yield the readable items of every leaf page in the file, including free pages."""
-        for number in range(-(-self._size // self._page_size)):
-            _, kind, page = self._page(number)
-            if kind == LEAF:
-                yield [item for item in self._items(page) if item is not None]
-
-    def _items(self, page: bytes) -> Iterator[Item | None]:
-        size = self._page_size
-        for at in range(16, 16 + 16 * int.from_bytes(page[10:12], "little"), 16):
-            flags, begin, key, value = struct.unpack("<IIII", page[at : at + 16].ljust(16, b"\0"))
-            middle = at + begin + key
-            end = middle + value
-            if not key or end > len(page):
-                yield None
-                continue
-            overflow = range(-(-middle // size) * size, end, size)
-            suspect = any(_is_foreign(page[start : min(start + _MIN_ZEROS, end)]) for start in overflow)
-            yield Item(page[at + begin : middle], page[middle:end], flags, suspect)
+        root, inline = int.from_bytes(header[:8], "little"), header[16:]
+        if len(inline) < _HEADER.size:
+            return self.below(root)
+        elements, is_dense = _layout(inline, LEAF)
+        end = elements[-1].end if elements else _HEADER.size
+        self.flaws += bool(root) or not is_dense or end != len(inline)
+        return self._file.items(inline, elements)
 
 
-def _is_foreign(head: bytes) -> bool:
-    """Return whether an overflow page starts with zeros or with the header of another page."""
-    with contextlib.suppress(struct.error):
-        page_id, kind, _, overflow = _HEADER.unpack_from(head)
-        is_page = kind in (LEAF, BRANCH, _META, _FREELIST) and page_id < 1 << 28 and overflow < 1 << 14
-        return is_page or head == bytes(_MIN_ZEROS)
+def _elements(page: bytes, kind: int, count: int) -> list[_Element]:
+    """Return the elements as they are stored. Their table always fits into the first page."""
+    table = page[16 : 16 + 16 * max(0, min(count, len(page) // 16 - 1))]
+    rows: Iterable[tuple[int, ...]] = struct.iter_unpack("<IIII" if kind == LEAF else "<IIQ", table)
+    if kind == BRANCH:
+        rows = ((child, begin, key, 0) for begin, key, child in rows)
+    return [
+        _Element(start := 16 * place + begin, start + key, start + key + value, tag)
+        for place, (tag, begin, key, value) in enumerate(rows, 1)
+    ]
+
+
+def _count_adjacent(elements: list[_Element]) -> int:
+    """Count the elements that start where the table or the previous element ends."""
+    ends = (16 + 16 * len(elements), *(element.end for element in elements))
+    return sum(element.start == end for element, end in zip(elements, ends, strict=False))
+
+
+def _layout(page: bytes, kind: int) -> tuple[list[_Element], bool]:
+    """Return the elements with a wrong count, offset or size corrected, and whether none was wrong."""
+    count = int.from_bytes(page[10:12], "little")
+    stored = _elements(page, kind, count)
+    implied = sum(first.start // 16 - 1 for first in _elements(page, kind, 1))
+    if implied == count == _count_adjacent(stored):
+        return stored, True
+    stored = max(stored, _elements(page, kind, implied), key=_count_adjacent)
+    elements, at = [], 16 + 16 * len(stored)
+    for place, (start, middle, end, tag) in enumerate(stored):
+        following = stored[place + 1 : place + 3]
+        is_confirmed = len(following) == 2 and following[0].end == following[1].start
+        until = following[0].start if is_confirmed else at + end - start
+        elements.append(_Element(at, at + middle - start, until, tag))
+        at = until
+    return elements, False
+
+
+def _is_erased(page: bytes, start: int, end: int) -> bool:
+    """Return whether a value has zeros that fill whole sectors. A client's zeros start and end anywhere."""
+    for zeros in _ZEROS.finditer(page, start, end + -end % BLOCK):
+        # The bytes next to the sectors can be zeros too.
+        is_aligned = -zeros.start() % BLOCK <= 2 and zeros.end() % BLOCK <= 2
+        if is_aligned and zeros.start() + _MIN_ZEROS <= end:
+            return True
     return False
+
+
+def _is_header(head: bytes) -> bool:
+    """Return whether an overflow page starts with the header of another page."""
+    page_id, kind, _, overflow = _HEADER.unpack(head)
+    return kind in (LEAF, BRANCH, _META, _FREELIST) and page_id < 1 << 28 and overflow < 1 << 14
 
 
 # -- writing -----------------------------------------------------------------------------------

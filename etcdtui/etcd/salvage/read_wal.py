@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import itertools
 import os
 import re
 import sqlite3
@@ -11,11 +12,12 @@ from pathlib import Path
 
 from etcdtui.etcd.salvage import requests
 from etcdtui.etcd.salvage.position import LogPosition
-from etcdtui.etcd.storage.database import BLOCK
+from etcdtui.etcd.storage.database import BLOCK, skip_holes
 from etcdtui.etcd.storage.wal import (
     ADD_VOTER,
     CRC,
     ENTRY,
+    MAX_RECORD_BYTES,
     METADATA,
     RECORD_START,
     REMOVE_MEMBER,
@@ -28,7 +30,6 @@ from etcdtui.model.wire import decode
 
 MEMBERSHIP = -1
 """The kind of an entry that changes the membership. Other entries have the type of their request."""
-_MAX_RECORD_BYTES = 64 << 20
 _SEARCH_BYTES = 1 << 16
 _COUNTERS = {ENTRY: (2, 3), STATE: (1, 3), SNAPSHOT: (1, 2)}
 """The fields of each record that hold a term or an index."""
@@ -171,16 +172,25 @@ class Wal:
         query = "SELECT id, data FROM entries WHERE id > ? AND id <= ? AND is_write ORDER BY id"
         return self._sql(query, (after, last))
 
+    def writes_back_from(self, last: int) -> Iterator[tuple[int, bytes]]:
+        """Yield the `writes` up to an index, newest first, until the WAL begins or has a gap."""
+        query = "SELECT id, data, is_write FROM entries WHERE id <= ? ORDER BY id DESC"
+        for expected, (index, data, is_write) in zip(itertools.count(last, -1), self._sql(query, (last,))):
+            if index != expected:
+                return
+            if is_write:
+                yield index, data
+
     def entries_of(self, kinds: Sequence[int], after: int) -> Iterator[tuple[int, bytes]]:
         """Return the kind and data of some entries after an index."""
         marks = ", ".join("?" * len(kinds))
         query = f"SELECT kind, data FROM entries WHERE id > ? AND kind IN ({marks}) ORDER BY id"  # noqa: S608
         return self._sql(query, (after, *kinds))
 
-    def has_written(self, key: bytes, value: bytes) -> bool:
-        """Return whether any request contains both a key and a value."""
-        query = "SELECT 1 FROM entries WHERE is_write AND instr(data, ?) AND instr(data, ?) LIMIT 1"
-        return self._sql(query, (key, value)).fetchone() is not None
+    def find_write(self, key: bytes, value: bytes) -> int:
+        """Return the index of the first request that contains both a key and a value; 0 if there is none."""
+        query = "SELECT id FROM entries WHERE is_write AND instr(data, ?) AND instr(data, ?) ORDER BY id"
+        return int((self._sql(query, (key, value)).fetchone() or (0,))[0])
 
     def voters(self, known: set[int], after: int) -> set[int]:
         """Return the IDs that may be voters at the end, given the voters at an index."""
@@ -216,7 +226,7 @@ def _records(descriptor: int, size: int) -> Iterator[tuple[int, bytes, int]]:
             continue
         block = _read(descriptor, at + 8, _SEARCH_BYTES + 8)
         if block == bytes(len(block)) and not any(_read(descriptor, at, 8)):
-            at += _SEARCH_BYTES
+            at = skip_holes(descriptor, at + _SEARCH_BYTES, size)
             continue
         yield 0, b"", at
         starts = (match.start() for match in RECORD_START.finditer(block))
@@ -233,10 +243,12 @@ def _read(descriptor: int, offset: int, length: int) -> bytes:
 
 def _frame(descriptor: int, at: int) -> tuple[int, int, bytes, int] | None:
     """Return the type, checksum and data of a record and the length of its frame; None if it is invalid."""
-    length = int.from_bytes(_read(descriptor, at, 7), "little")
-    record = _read(descriptor, at + 8, length) if length <= _MAX_RECORD_BYTES else b""
+    head = _read(descriptor, at, 16)
+    length = int.from_bytes(head[:7], "little")
+    if length > MAX_RECORD_BYTES or not RECORD_START.match(head, 8):
+        return None
     with contextlib.suppress(ValueError):
-        if len(record) == length and RECORD_START.match(record):
+        if len(record := _read(descriptor, at + 8, length)) == length:
             fields = decode(record)
             if [type(fields.get(number, b"")) for number in (1, 2, 3)] == [int, int, bytes]:
                 return fields[1], fields[2], fields.get(3, b""), 8 + length + -length % 8

@@ -21,6 +21,7 @@ from typing import NamedTuple
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.salvage.auth import ROLES, ROOT, USERS, Auth
 from etcdtui.etcd.salvage.compare import Match, compare
+from etcdtui.etcd.salvage.cross_check import altered_keys, has_wrong_end
 from etcdtui.etcd.salvage.lenient import LOST_LEASE_TTL, Lenient
 from etcdtui.etcd.salvage.pages import DamagedFile
 from etcdtui.etcd.salvage.position import LogPosition
@@ -30,8 +31,8 @@ from etcdtui.etcd.salvage.replay import INVALID_READ, Replay, may_depend_on_vers
 from etcdtui.etcd.salvage.scratch import FindEtcd, ScratchEtcd, apply_entries, database_in
 from etcdtui.etcd.salvage.store import BUCKETS, Store
 from etcdtui.etcd.salvage.v2 import V2Data, recover_v2
-from etcdtui.etcd.storage.database import parse_peer
-from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot, newest_snapshot
+from etcdtui.etcd.storage.database import MAX_DATABASE_BYTES, parse_peer
+from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot, search_snapshots
 from etcdtui.model.kubernetes.keys import parse_key
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.wire import encode
@@ -56,7 +57,7 @@ class Verdict(StrEnum):
     COMPLETE = "complete"
     """Every write since the cluster was created is in the WAL, with a valid checksum."""
     NO_LOSS_FOUND = "no loss found"
-    """Nothing is missing, but values come from the database, which has no checksums."""
+    """Every check has passed. That is no proof, because the database has no checksums."""
     INCOMPLETE = "may be incomplete"
 
 
@@ -102,7 +103,9 @@ def rescue(files: MemberFiles, output: Path, find_etcd: FindEtcd, *, bump: int =
     """
     with _workspace(output.parent) as (stack, work, wal):
         database = None
-        if files.database.exists():
+        if files.database.is_file():
+            if files.database.stat().st_size > MAX_DATABASE_BYTES:
+                raise UsageError(f"{files.database}: is larger than {MAX_DATABASE_BYTES >> 30} GiB")
             stream = stack.enter_context(files.database.open("rb"))
             try:
                 # The lock also makes an etcd in a restart loop wait.
@@ -112,8 +115,8 @@ def rescue(files: MemberFiles, output: Path, find_etcd: FindEtcd, *, bump: int =
             database = DamagedFile(stream)
         wal.load(files.wal)
         job = _Rescue(stack, work, database, wal, find_etcd)
-        v2 = recover_v2(files.raft_snapshots, wal, find_etcd, work)
-        rescued = job.run(v2, newest_snapshot(files.raft_snapshots))
+        search = search_snapshots(files.raft_snapshots)
+        rescued = job.run(recover_v2(search, wal, find_etcd, work), search.snapshot)
         if bump:
             job.store.bump_revision(bump)
         job.store.write(output)
@@ -124,7 +127,7 @@ def rescue_v2(files: MemberFiles, find_etcd: FindEtcd, directory: Path) -> V2Dat
     """Return only the v2 store; see `recover_v2`. `directory` is for temporary files. Raises NodeError."""
     with _workspace(directory) as (_, work, wal):
         wal.load(files.wal)
-        return recover_v2(files.raft_snapshots, wal, find_etcd, work)
+        return recover_v2(search_snapshots(files.raft_snapshots), wal, find_etcd, work)
 
 
 @contextlib.contextmanager
@@ -154,6 +157,8 @@ class _Rescue:
         self.applied = self.store.applied
         self.findings, self.sources = list(self._describe_damage()), list(self._describe_database())
         self.holes: list[str] = []
+        self.suspicions: list[str] = []
+        """Like `holes`, but no revision is known to be missing, so the WAL is replayed unchanged."""
         self.losses: list[str] = []
         self.doubts: set[str] = set()
         self.is_proven = False
@@ -184,6 +189,8 @@ class _Rescue:
         self._check_members(raft_snapshot)
         has_database = self.damage.has_end and self.store.revision > 1
         self._rebuild()
+        if not (self.is_proven or any(self.damage.severity) or self.wal.forced):
+            self._cross_check()
         if has_database and not self.damage.holes:
             self._stop_at_gap()
         self._continue()
@@ -225,14 +232,15 @@ class _Rescue:
             return
         rebuilt, doubts = self._replay(self._new_store(), lambda: (data for _, data in wal.writes(0, last)))
         match = compare(self.store, rebuilt, wal, has_end=has_end)
-        is_intact = has_end and not damage.parts and not damage.no_meta_page and match is not Match.REPAIRS
+        is_damaged = any(damage.severity) or damage.no_meta_page
+        is_intact = has_end and not is_damaged and match is not Match.REPAIRS
         if is_intact or match is Match.CONTRADICTS:
             self.is_proven = match is Match.EQUAL
             if has_end and not (self.is_proven or doubts or wal.forced):
                 self.losses.append("a replay of the WAL differs from the database, which was kept")
             rebuilt.close()
             return
-        if match is Match.REPAIRS and not damage.parts:
+        if match is Match.REPAIRS and not any(damage.severity):
             self.findings.append("the database has damaged records")
         # Otherwise the last revision of the database confirms the replay.
         if not has_end:
@@ -242,6 +250,17 @@ class _Rescue:
         self.store.close()
         self.store, self.damage, self.applied, self.is_proven = rebuilt, DatabaseDamage(), last, True
         self.sources = [_WHOLE_WAL]
+
+    def _cross_check(self) -> None:
+        """Report where a database that looks intact contradicts the WAL."""
+        if keys := list(itertools.islice(altered_keys(self.store, self.wal), 5)):
+            names = ", ".join(sanitize(key.decode(errors="backslashreplace"), 80) for key in keys)
+            self.suspicions.append(f"keys or values differ from their writes in the WAL: {names}")
+        elif has_wrong_end(self.store, self.wal):
+            self.suspicions.append(f"the last write of the database does not match the WAL: {_EFFECT}")
+        else:
+            return
+        self.findings.append("the database contradicts the WAL")
 
     def _stop_at_gap(self) -> None:
         """Keep a state that etcd has served. After a gap, it is unknown which requests etcd rejected."""
@@ -338,10 +357,13 @@ class _Rescue:
         doubts = (
             f"etcd versions differ in whether they apply {doubt}: {_EFFECT}" for doubt in sorted(self.doubts)
         )
-        losses = (*self.holes, *doubts, *self._describe_end(), *self.losses)
+        holes = (*self.holes, *self.suspicions)
+        if self.damage.flaws and not self.damage.holes:
+            holes += (f"the database has inconsistent pages or records, and no checksums: {_EFFECT}",)
+        losses = (*holes, *doubts, *self._describe_end(), *self.losses)
         if v2 and v2.problem and not v2.keys:
             losses += (f"v2 keys may be lost: {v2.problem}",)
-        if losses and not groups and v2 is None:
+        if losses and not groups and not (v2 and (v2.keys or v2.store)):
             raise NodeError("no key is readable in the database or the WAL", "restore a backup")
         proven = Verdict.COMPLETE if self.is_proven else Verdict.NO_LOSS_FOUND
         # An alarm would block writes in the restored cluster.
@@ -352,7 +374,7 @@ class _Rescue:
         position = wal.position(store.number(b"meta", b"term"), store.applied, removed)
         return Rescued(
             Verdict.INCOMPLETE if losses else proven, source, tuple(self.findings), losses,
-            tuple(self.holes), store.revision, groups.total(), dict(groups.most_common()),
+            holes, store.revision, groups.total(), dict(groups.most_common()),
             store.count(b"lease"), store.count(USERS), store.count(ROLES), Auth(store).enabled,
             wal.cluster_id, position, v2.keys if v2 else (),
         )  # fmt: skip
@@ -378,6 +400,8 @@ class _Rescue:
             yield "a meta page or the last transaction of the database is damaged"
         if not damage.no_meta_page and damage.parts:
             yield f"the database has {plural(damage.parts, 'unreadable part')}"
+        elif damage.flaws:
+            yield "the database has inconsistent pages or records"
         if self.wal.damaged:
             yield "the WAL has unreadable records"
 

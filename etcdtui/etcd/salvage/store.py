@@ -136,6 +136,10 @@ class Store:
         row = (main, sub, key, deleted, wire.signed(lease), data)
         return self.sql("REPLACE INTO records VALUES (?, ?, ?, ?, ?, ?)", row).lastrowid
 
+    def has_record(self, main: int, sub: int) -> bool:
+        """Return whether a revision is stored."""
+        return bool(self.value("SELECT 1 FROM records WHERE main = ? AND sub = ?", main, sub))
+
     def load_live(self) -> None:
         """Fill the table ``live`` with the keys at the last revision."""
         self.sql("DELETE FROM live")

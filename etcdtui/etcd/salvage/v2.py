@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
@@ -15,7 +15,13 @@ from etcdtui.etcd.salvage.pages import write_database
 from etcdtui.etcd.salvage.position import LogPosition
 from etcdtui.etcd.salvage.read_wal import MEMBERSHIP, Wal
 from etcdtui.etcd.salvage.scratch import Entry, FindEtcd, ScratchEtcd, absent_url, apply_entries, database_in
-from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot, V2Store, newest_snapshot, nodes_below
+from etcdtui.etcd.storage.raft_snapshot import (
+    RaftSnapshot,
+    SnapshotSearch,
+    V2Store,
+    nodes_below,
+    search_snapshots,
+)
 from etcdtui.etcd.storage.wal import CONF_CHANGE
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import may_have_v2_api
@@ -37,17 +43,20 @@ class V2Data(NamedTuple):
     """The reason why there is no `store`, or why it may be outdated."""
 
 
-def recover_v2(snapshots: Sequence[Path], wal: Wal, find_etcd: FindEtcd, work: Path) -> V2Data | None:
+def recover_v2(search: SnapshotSearch, wal: Wal, find_etcd: FindEtcd, work: Path) -> V2Data | None:
     """Return the v2 store at the end of the WAL; None if there is no trace of a client in it."""
-    start = newest_snapshot(snapshots)
+    start = search.snapshot
     after = start.raft_index if start else 0
     paths = _written_paths(start, wal)
-    if not paths and not any(b'"Path":"/1/' in file.read_bytes() for file in snapshots if start is None):
+    is_whole = wal.last >= max(after, wal.committed, 1) and not wal.count_missing(after, wal.last)
+    is_skipped = search.too_large and not is_whole
+    if not paths and not is_skipped and not (search.has_keys and start is None):
         return None
     internal = {node["Path"]: node["Value"] for node in nodes_below(start.store, "0")} if start else {}
     removed = (path.removeprefix("/0/removed_members/") for path in internal)
     position = wal.position(start.raft_term if start else 0, after, removed)
-    is_whole = wal.last >= max(after, wal.committed, 1) and not wal.count_missing(after, wal.last)
+    if is_skipped:
+        return V2Data(_key_names(paths), None, position, False, sanitize(search.too_large))
     try:
         etcd = find_etcd(wal.version or internal.get("/0/version", ""))
         if not may_have_v2_api(etcd.version):
@@ -96,7 +105,7 @@ def _replay(
     with database_in(directory).open("wb") as stream:
         write_database(stream, {b"key": (), b"meta": [(b"consistent_index", applied.to_bytes(8))]})
     apply_entries(etcd, directory, _entries(wal, after, is_whole), start)
-    result = newest_snapshot(list(directory.glob("member/snap/*.snap")))
+    result = search_snapshots(list(directory.glob("member/snap/*.snap"))).snapshot
     if result is None or result.raft_index < applied:
         raise NodeError("etcd did not write its v2 store")
     return result.store

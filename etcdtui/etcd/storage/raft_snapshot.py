@@ -5,9 +5,9 @@ The store is a tree in JSON. ``/0`` holds the members, ``/1`` the keys of the v2
 
 from __future__ import annotations
 
-import contextlib
 import json
 from collections.abc import Iterator, Sequence
+from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -15,6 +15,9 @@ from etcdtui.etcd.storage.wal import crc32c
 from etcdtui.model.wire import decode, encode, fields
 
 V2Store = dict[str, Any]
+MAX_SNAPSHOT_BYTES = 512 << 20
+_MAX_FILES = 10
+"""The number of files to try. etcd keeps five by default."""
 
 
 class RaftSnapshot(NamedTuple):
@@ -43,10 +46,18 @@ class RaftSnapshot(NamedTuple):
         return self._replace(store={**other, "Root": {**other["Root"], "Children": children}})
 
 
+class SnapshotSearch(NamedTuple):
+    snapshot: RaftSnapshot | None
+    has_keys: bool
+    """Whether a file that was tried has a trace of v2 keys, even if it is damaged."""
+    too_large: str
+    """Says which newer file was skipped for its size; empty if none was."""
+
+
 def parse_snapshot(content: bytes) -> RaftSnapshot:
     """Parse a file. Raises ValueError if it is damaged."""
     try:
-        outer = decode(content)
+        outer = {number: value for number, _, value in islice(fields(content), 2)}
         if crc32c()(0, outer[2]) != outer.get(1, 0):
             raise ValueError("its checksum is wrong")
         snapshot = decode(outer[2])
@@ -56,12 +67,22 @@ def parse_snapshot(content: bytes) -> RaftSnapshot:
         raise ValueError("it is not a raft snapshot") from None
 
 
-def newest_snapshot(files: Sequence[Path]) -> RaftSnapshot | None:
-    """Return the newest readable file."""
-    for file in sorted(files, reverse=True):
-        with contextlib.suppress(ValueError, OSError):
-            return parse_snapshot(file.read_bytes())
-    return None
+def search_snapshots(files: Sequence[Path]) -> SnapshotSearch:
+    """Try the newest files until one is readable."""
+    has_keys, too_large = False, ""
+    for file in sorted(files, reverse=True)[:_MAX_FILES]:
+        try:
+            if file.stat().st_size > MAX_SNAPSHOT_BYTES:
+                too_large = too_large or f"{file.name} is larger than {MAX_SNAPSHOT_BYTES >> 20} MiB"
+                continue
+            content = file.read_bytes()
+            has_keys = has_keys or b'"Path":"/1/' in content
+            return SnapshotSearch(parse_snapshot(content), has_keys, too_large)
+        except MemoryError:
+            too_large = too_large or f"{file.name} does not fit into memory"
+        except (ValueError, OSError):
+            continue
+    return SnapshotSearch(None, has_keys, too_large)
 
 
 def nodes_below(store: V2Store, directory: str) -> Iterator[dict[str, Any]]:
