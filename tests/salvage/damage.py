@@ -6,6 +6,7 @@ import os
 import struct
 
 PAGE = 4096
+BRANCH = 1
 
 
 def _database(data_dir):
@@ -69,6 +70,57 @@ def _flip_bits(path, random):
         _write(path, offset, bytes(byte ^ 1 << random.randrange(8) for byte in _read(path, offset, 1)))
 
 
+def used_pages(data):
+    """Return the offset, type and element count of each page of the last transaction, the root first."""
+    _, root = max(
+        struct.unpack_from("<Q", data, at + 64) + struct.unpack_from("<Q", data, at + 32) for at in (0, PAGE)
+    )
+    pages, numbers = [], [root]
+    for number in numbers:
+        at = number * PAGE
+        kind, count = struct.unpack_from("<HH", data, at + 8)
+        pages.append((at, kind, count))
+        for element in range(at + 16, at + 16 + 16 * count, 16):
+            flags, begin, size, _ = struct.unpack_from("<IIII", data, element)
+            if kind == BRANCH:
+                numbers += struct.unpack_from("<Q", data, element + 8)
+            elif flags:
+                numbers += filter(None, struct.unpack_from("<Q", data, element + begin + size))
+    return pages
+
+
+def _in_header(data, random):
+    return random.choice(used_pages(data))[0] + random.choice((0, 8, 10, 10, 10, 11, 12))
+
+
+def _any_element(data, random):
+    at, kind, count = random.choice([page for page in used_pages(data) if page[2]])
+    return at + 16 + 16 * random.randrange(count), kind
+
+
+def _in_element(data, random):
+    return _any_element(data, random)[0] + random.choice((0, 4, 8, 12)) + random.choice((0, 0, 1))
+
+
+def _in_revision(data, random):
+    element, kind = _any_element(data, random)
+    begin, size = struct.unpack_from("<II", data, element + 4 * (kind != BRANCH))
+    return element + begin + min(size - 1, random.choice((6, 7, 7, 8, 16, 17)))
+
+
+def _in_root_page(data, random):
+    at = used_pages(data)[0][0]
+    return at + random.randrange(len(data[at : at + PAGE].rstrip(b"\0")))
+
+
+def _flip_one_bit(choose):
+    def flip(path, random):
+        offset = choose(data := path.read_bytes(), random)
+        _write(path, offset, bytes([data[offset] ^ 1 << random.randrange(8)]))
+
+    return _on(_database, flip)
+
+
 def _remove_raft_snapshots(data_dir, _):
     for path in data_dir.glob("member/snap/*.snap"):
         path.unlink()
@@ -98,8 +150,15 @@ KINDS = {
     "WAL: missing": _on(_wal, lambda path, _: path.unlink()),
     "database and WAL": _both,
 }
+STRUCTURE_KINDS = {
+    "database: one bit in a page header": _flip_one_bit(_in_header),
+    "database: one bit in an offset or size": _flip_one_bit(_in_element),
+    "database: one bit in a revision": _flip_one_bit(_in_revision),
+    "database: one bit in the root page": _flip_one_bit(_in_root_page),
+}
 ALL_KINDS = {
     **KINDS,
+    **STRUCTURE_KINDS,
     "database: flipped bits": _on(_database, _flip_bits),
     "WAL: flipped bits": _on(_wal, _flip_bits),
     "WAL: first page zeroed": lambda data_dir, _: _write(

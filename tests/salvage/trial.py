@@ -119,7 +119,8 @@ def load_store(directory, seed, versions):
     record = root / "aged.pickle"
     if not record.exists():
         shutil.rmtree(root, ignore_errors=True)
-        record.write_bytes(pickle.dumps(make_aged(root, seed, version, 3 if seed in THREE_MEMBERS else 1)))
+        members = 3 if seed % STORES in THREE_MEMBERS else 1
+        record.write_bytes(pickle.dumps(make_aged(root, seed, version, members)))
     aged = pickle.loads(record.read_bytes())
     aged.root = root
     return aged
@@ -143,12 +144,13 @@ def salvage_and_judge(aged, data_dir, work):
 
 def run_case(number, args, shares):
     """Run and print one case, add its shares to the table, and return its judgment."""
-    aged, kind = load_store(args.stores, number % STORES, args.versions), DAMAGE[number % len(DAMAGE)]
+    seed = args.series * STORES + number % STORES
+    aged, kind = load_store(args.stores, seed, args.versions), DAMAGE[number % len(DAMAGE)]
     name, work = aged.names[number // STORES % len(aged.names)], args.stores / f"case-{number}"
     print(f"case {number}: {name} of ({aged}); {kind}: ", end="", file=sys.stderr, flush=True)
     shutil.rmtree(work, ignore_errors=True)
     data_dir = copy_data(aged.data_dir(name), work / "data")
-    damage_member(aged, name, data_dir, kind, number)
+    damage_member(aged, name, data_dir, kind, f"{args.series} {number}")
     judgment, report = salvage_and_judge(aged, data_dir, work)
     lines = [f"{judgment.verdict}, {'not exact' if judgment.differences else 'exact'}"]
     lines += [f"FAILED: {fault}" for fault in judgment.faults]
@@ -183,6 +185,7 @@ def print_table(shares, columns):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--runs", type=int, default=500)
+    parser.add_argument("--series", type=int, default=0, help="selects other seeds for stores and damage")
     parser.add_argument("--case", type=int, nargs="+", help="run only these cases, and keep their files")
     parser.add_argument("--stores", type=Path, help="a private directory that keeps the stores between runs")
     parser.add_argument("--versions", nargs="+", default=VERSIONS)
