@@ -174,3 +174,8 @@ def test_wrong_checksum_of_a_compressed_archive_is_reported(database, tmp_path):
     packed = gzip.compress(header("db", len(content)) + content + bytes(10240), 0)
     with pytest.raises(UsageError, match="the archive is damaged: CRC"):
         unpack(tmp_path, packed.replace(b"\x2a\x01v", b"\x2a\x01w"))
+
+
+def test_header_with_a_wrong_checksum_is_reported(tmp_path):
+    with pytest.raises(UsageError, match="the archive is damaged: invalid header"):
+        unpack(tmp_path, header("first") + header("a/db").replace(b"a/", b"b/"))

@@ -50,7 +50,7 @@ _END = bytes(_BLOCK)
 _EXTENSIONS = (tarfile.GNUTYPE_LONGNAME, tarfile.GNUTYPE_LONGLINK, b"x", b"X", b"g")
 _WITHOUT_DATA = (b"1", b"2", b"3", b"4", b"5", b"6")
 """Links, devices, directories and FIFOs."""
-_PAX_RECORD = re.compile(rb" (path|size|GNU\.sparse\.name)=([^\n]*)")
+_PAX_RECORD = re.compile(rb"(?m)^\d+ (path|size|GNU\.sparse\.name)=([^\n]*)")
 
 
 class TooLargeError(Exception):
@@ -136,7 +136,8 @@ class Archive:
         """Copy one of `files`. Ascending offsets are faster, because a compressed file cannot seek back."""
         self._stream.seek(offset)
         reader: Any = _HeaderReader(self._stream)
-        entry = next(iter(tarfile.TarFile(fileobj=reader)))
+        if (entry := next(iter(tarfile.TarFile(fileobj=reader)), None)) is None:
+            raise ValueError("invalid header")
         if entry.size > MAX_DATABASE_BYTES:
             raise TooLargeError(f"a file in it is larger than {MAX_DATABASE_BYTES >> 30} GiB")
         parts: Any = [(0, entry.size)] if entry.sparse is None else entry.sparse
