@@ -75,6 +75,11 @@ class Copy:
     def branch(self):
         return next(at for at, kind, _ in self.pages if kind == BRANCH)
 
+    @property
+    def key_root(self):
+        """The offset of the reference to the root page of the keys."""
+        return self.find(b"key" + struct.pack("<Q", self.branch // PAGE)) + 3
+
     def salvage(self):
         """Return the report, and whether the keys are exact."""
         self.path.write_bytes(self.data)
@@ -101,11 +106,9 @@ REPAIRABLE = {
     "element size": lambda copy: copy.page_of(b"/app/key-120") + 16 * 3 + 12,
     "branch count": lambda copy: copy.branch + 10,
     "branch type": lambda copy: copy.branch + 8,
-    "branch child": lambda copy: copy.branch + 16 * 2 + 8,
     "revision": lambda copy: copy.find(revision_key(22) + b"\x0a") + 6,
     "tombstone mark": lambda copy: copy.find(b"t\x0a\x0c/app/key-106"),
     "root count": lambda copy: copy.pages[0][0] + 10,
-    "bucket root": lambda copy: copy.find(b"key" + struct.pack("<Q", copy.branch // PAGE)) + 3,
     "bucket name": lambda copy: copy.find(b"authUsers") + 5,
     "inline count": lambda copy: copy.find(b"members" + bytes(16)) + 7 + 16 + 10,
 }
@@ -147,7 +150,7 @@ def test_erased_sector_in_a_value_is_reported(copy):
 
 def test_bucket_that_refers_to_one_of_its_leaves_is_found(copy):
     leaf = copy.page_of(b"/app/key-101") // PAGE
-    struct.pack_into("<Q", copy.data, REPAIRABLE["bucket root"](copy), leaf)
+    struct.pack_into("<Q", copy.data, copy.key_root, leaf)
     rescued, is_exact = copy.salvage()
     assert rescued.damage and is_exact
 
@@ -169,6 +172,17 @@ def test_lost_last_record_is_found(copy):
         struct.pack_into("<I", copy.data, offset, struct.unpack_from("<I", copy.data, offset)[0] - 16)
     rescued, is_exact = copy.salvage()
     assert rescued.damage and (is_exact or rescued.holes)
+
+
+def test_reference_to_any_other_page_never_hides_a_loss(copy):
+    """A free page can be an earlier version of the right one."""
+    for offset in (copy.key_root, copy.branch + 16 * 2 + 8):
+        right = copy.data[offset]
+        for number in range(2, max(copy.pages)[0] // PAGE + 2):
+            copy.data[offset] = number
+            rescued, is_exact = copy.salvage()
+            assert is_exact or rescued.holes, number
+        copy.data[offset] = right
 
 
 def test_wrong_compaction_revision_is_found(copy):
