@@ -185,6 +185,14 @@ def test_reference_to_any_other_page_never_hides_a_loss(copy):
         copy.data[offset] = right
 
 
+def test_invalid_member_id_is_left_out(copy):
+    """`etcdutl snapshot restore` panics on it."""
+    key = copy.find(b'{"id":') - 1
+    copy.data[:] = copy.data.replace(copy.data[key - 8 : key + 7], copy.data[key - 8 : key] + b'r{"id":')
+    assert copy.salvage()[0].damage
+    assert b'r{"id":' not in copy.output.read_bytes()
+
+
 def test_wrong_compaction_revision_is_found(copy):
     copy.data[copy.find(b"scheduledCompactRev") + 19 + 5] ^= 1
     rescued, _ = copy.salvage()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import heapq
+import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
@@ -165,9 +166,11 @@ def _count_dropped(
 
 
 def _belongs_to(bucket: bytes, item: Item) -> bool:
-    """Return whether an item is valid in a bucket. etcd panics on an invalid lease, user or role."""
+    """Return whether an item is valid in a bucket. etcd panics on an invalid one."""
     if bucket == b"meta" and item.key in COMPACTION_KEYS:
         return len(item.value) >= 17 and item.value[8:9] == b"_" and int.from_bytes(item.value[:8]) < END
+    if bucket in (b"members", b"members_removed"):
+        return re.fullmatch(b"[0-9a-f]{1,16}", item.key) is not None
     if bucket == b"auth" and item.key == b"authEnabled":
         return item.value in (b"\0", b"\1")
     try:
