@@ -32,7 +32,7 @@ SELECT data FROM records WHERE rowid IN (
     SELECT record FROM live WHERE record >= (SELECT min(record) FROM live WHERE key IN (SELECT key FROM puts))
 ) ORDER BY rowid
 """
-"""The current records in the order of their revisions, from the first one that the WAL may have written."""
+"""The current records in the order of their revisions, from the first key that is in the WAL."""
 
 
 class _DryRun(Replay):
@@ -74,7 +74,7 @@ def has_wrong_end(store: Store, wal: Wal) -> bool:
 def altered_keys(store: Store, wal: Wal) -> Iterator[bytes]:
     """Yield the current keys whose name or value differs from the request that must have written them.
 
-    The WAL has every put after one that it has. But a rejected request can repeat an old put, so a key also
+    If the WAL has a put, it has all later puts. But a rejected request can repeat an old put, so a key also
     needs a similar request to count.
     """
     store.load_live()
