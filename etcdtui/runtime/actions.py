@@ -24,6 +24,7 @@ from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import only_reads
+from etcdtui.ops.engine.node_names import find_target, with_current_node_names
 from etcdtui.ops.engine.plan import UNDO_FAILED, Check, Outcome, Plan, Result, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
@@ -49,6 +50,7 @@ _SEVERITY = {
 
 
 _AUXILIARY = {
+    "alarm.clear",
     "restore.rehearse",
     "restore.stage",
     "node.require-data",
@@ -63,15 +65,27 @@ _REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
 """Actions whose source of data depends on `ClusterState.data_loss`."""
 
 
-def _outline(plan: Plan) -> list[tuple[str, Any, Any]]:
-    """Return the changes that a plan makes. Titles and checks are omitted: they differ between releases."""
-    changing = (step for step in plan.steps if step.verb not in _AUXILIARY and not only_reads([step]))
-    return [
-        (verb, step.args.get("node"), step.args.get("member"))
+def _outline(plan: Plan, saved: Plan) -> list[tuple[str, Any, Any]]:
+    """Return the changes that a plan makes, for a comparison with the saved plan.
+
+    Titles and checks are omitted: they differ between releases.
+    """
+    # A plan may now keep v2 keys that it used to drop, but not the reverse.
+    ignored = _AUXILIARY | ({"v2.save"} - {step.verb for step in saved.steps})
+    changing = [step for step in plan.steps if step.verb not in ignored and not only_reads([step])]
+    # The steps of earlier releases name their member less often.
+    unbound = {step.verb for step in saved.steps if "member" not in step.args}
+    changes = [
+        (verb, step.args.get("node"), None if verb in unbound else step.args.get("member"))
         for step in changing
         # Released versions restart a static pod in two steps.
         for verb in (("node.stop", "node.start") if step.verb == "node.restart" else (step.verb,))
     ]
+    survivor = next((node for verb, node, _ in changes if verb in ("data.copy", "node.force-new")), None)
+    if plan.action != "recover-quorum" or survivor is None:
+        return changes
+    # Releases rebuild the survivor in different ways, and archive the other nodes before or after that.
+    return [("recover", survivor, None), *sorted((c for c in changes if c[1] != survivor), key=repr)]
 
 
 def _refuse_other_cluster(action_id: str, state: ClusterState, row: EndpointRow) -> None:
@@ -194,11 +208,10 @@ class ActionService:
         """
         state = self._session.settled()
         check_plan(plan, state)
-        row = state.row_by_key(plan.target) or state.find(plan.target) if plan.target else None
-        if plan.target and row is None:
-            raise PlanStale(f"{sanitize(plan.target, 40)} no longer exists", "make a new plan")
+        plan = with_current_node_names(plan, state)
+        row = find_target(plan, state, self._session.provider) if plan.target else None
         new_plan = self.prepare(plan.action, row, plan.options)
-        if _outline(new_plan) != _outline(plan):
+        if _outline(new_plan, plan) != _outline(plan, plan):
             steps = ", ".join(step.title for step in new_plan.steps)
             raise PlanStale(f"the steps have changed since the plan was saved: {steps}", "make a new plan")
         return new_plan
@@ -262,7 +275,8 @@ class ActionService:
         overridden = " (safety check overridden)" if override or accept_data_loss else ""
         session.note(Severity.OK, f"{plan.title}: started{overridden}", plan=plan.id)
         result = self._run(plan, override, progress, cancel, accept_data_loss=accept_data_loss)
-        if result.outcome is Outcome.DONE and self._gives_up_data(plan, accepted=accept_data_loss):
+        has_run = result.outcome is Outcome.DONE or bool(result.broken)
+        if has_run and self._gives_up_data(plan, accepted=accept_data_loss):
             session.accept_data()
         if result.outcome is Outcome.FAILED and result.steps_done < plan.undone_before:
             result = self._undo_failed(plan, result, progress)
@@ -279,7 +293,7 @@ class ActionService:
             # A refused plan may be run again with an override.
             snapshot_copies.release_copies(plan, self.store)
         if result.outcome not in (Outcome.DONE, Outcome.REFUSED):
-            result = replace(result, can_resume=self._can_resume(plan))
+            result = self._with_ways_out(result)
         # The runner has just polled the cluster, unless a step has ended without an answer.
         after = session.fresh() if result.outcome is Outcome.UNKNOWN else session.state()
         session.refresh_now()
@@ -291,11 +305,16 @@ class ActionService:
         session.note(_SEVERITY.get(result.outcome, Severity.CRITICAL), text, plan=plan.id)
         return replace(result, summary=summary)
 
-    def _can_resume(self, plan: Plan) -> bool:
-        state = self._session.state()
-        with contextlib.suppress(EtcdtuiError):
-            return any(own.id == plan.id and resume.can_finish(own, state) for own in self.interrupted())
-        return False
+    def _with_ways_out(self, result: Result) -> Result:
+        """Record in the result of an unfinished plan whether to offer resuming and undoing it."""
+        state, steps = self._session.state(), result.plan.steps
+        failed_wait = [step.verb for step in steps[result.steps_done :][:1]] == [dependents.WAIT]
+        has_broken = bool(result.broken) or (failed_wait and result.outcome is Outcome.FAILED)
+        with contextlib.suppress(EtcdtuiError, StopIteration):
+            own = next(own for own in self.interrupted() if own.id == result.plan.id)
+            offers_undo = has_broken and not result.plan.undoes and resume.can_undo(own, state)
+            return replace(result, can_resume=resume.can_finish(own, state), offers_undo=offers_undo)
+        return result
 
     def _gives_up_data(self, plan: Plan, *, accepted: bool) -> bool:
         """Return whether the cluster's earlier data no longer counts after this plan."""

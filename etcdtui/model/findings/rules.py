@@ -30,6 +30,10 @@ class Rule:
 
 
 RULES = (
+    Rule("mounts",
+         "a data or WAL directory is below a mount of fstab or systemd that is not mounted",
+         "The disk failed to mount at boot, or was unmounted. The data is probably still on it.",
+         "op-guide/hardware/"),
     Rule("data loss",
          "the cluster lacks writes that one node still has, or that it held before",
          "The data directories of a quorum were deleted or replaced, or are not mounted.",
@@ -59,6 +63,10 @@ RULES = (
     Rule("peer URLs",
          "a member's peer URL differs from the member list, and its peers cannot reach it",
          "The address of the machine changed.", "op-guide/runtime-configuration/"),
+    Rule("client access",
+         "etcd's authentication or settings reject a Kubernetes API server",
+         "Kubernetes cannot use its store. Restarting the API server does not help.",
+         "op-guide/authentication/rbac/"),
     Rule("certificates",
          "a certificate is invalid, or expires within 30 days (a CA: 180 days)",
          "TLS connections fail until the certificate is replaced.", "op-guide/security/"),

@@ -18,7 +18,9 @@ from etcdtui.providers.ssh.connection.hop import Status
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
+    from etcdtui.model.client_access import ApiClient
     from etcdtui.model.dependents import Dependent
+    from etcdtui.model.mounts import NodeStorage
     from etcdtui.providers.inspection import NodeAccess
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.sole_member import SoleMember
@@ -141,6 +143,9 @@ class NodeCapabilities:
 
     def dependents(self, node: str) -> tuple[Dependent, ...]:
         return self._control_plane(node).dependents()
+
+    def api_client(self, node: str) -> ApiClient | None:
+        return self._control_plane(node).api_client()
 
     def start_dependents(self, node: str) -> str:
         return self._control_plane(node).start()
@@ -292,6 +297,11 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host.access import host_access
 
         return host_access(self._host(node))
+
+    def node_storage(self, node: str) -> NodeStorage:
+        from etcdtui.providers.ssh.host.mounts import host_storage
+
+        return host_storage(self._host(node))
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         from etcdtui.providers.ssh.host.node_config import read_launch
