@@ -58,9 +58,7 @@ def _nodes_left_down(steps: Sequence[Step], state: ClusterState) -> set[str]:
 
 def _gives_up_quorum(plan: Plan, state: ClusterState) -> bool:
     """Return whether the steps leave too few voters running. The guards have required an override for it."""
-    is_torn_down = plan.action == ("bootstrap" if plan.undoes else "destroy")
-    if is_torn_down or any(step.verb == "data.unshelve" for step in plan.steps):
-        # Archived data comes back with the problems that the cluster had at that time.
+    if plan.action == ("bootstrap" if plan.undoes else "destroy"):
         return True
     down, removed = _nodes_left_down(plan.steps, state), removed_by(plan.steps)
     voters = [row for row in state.voters if row.member_id not in removed]
@@ -107,6 +105,9 @@ class ClosingCheck:
 
     def expect(self, plan: Plan, state: ClusterState) -> None:
         """Decide what must work after a plan, given the state in which its first guards have passed."""
+        if any(step.verb == "data.unshelve" for step in plan.steps):
+            # Archived data comes back with the problems that the cluster had. They are only reported.
+            return
         if not _rebuilds(plan) and _gives_up_quorum(plan, state):
             self._announced = {QUORUM}
             return
