@@ -23,6 +23,18 @@ WAL_SEGMENT_BYTES = 64_000_000
 """The size that etcd preallocates for the next WAL file. etcd exits if that fails."""
 MAX_SUGGESTED_DB_BYTES = 8 << 30
 """The largest database size that etcd recommends. Defragmentation needs room for a second copy."""
+SLOW_BYTES_PER_SECOND = 10_000_000
+"""The speed of the slowest disk or network that the timeouts allow for."""
+
+
+def time_for(size: int) -> int:
+    """Return the seconds to add to a timeout for work that reads, writes or sends `size` bytes."""
+    return size // SLOW_BYTES_PER_SECOND
+
+
+def largest_database(state: ClusterState) -> int:
+    """Return the size of the largest database in bytes; 0 if no member responds."""
+    return max((status.db_size for status in state.answers), default=0)
 
 
 def low_disks(disks: Sequence[tuple[int, int]]) -> Iterator[tuple[Severity, str]]:

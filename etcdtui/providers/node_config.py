@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
+from etcdtui.errors import EtcdtuiError
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.settings.setting import Setting, describe
+from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import FILE_KINDS
 from etcdtui.providers.certs.kubeadm import KubeadmPki
@@ -48,6 +50,14 @@ class HasNodeConfig(Protocol):
 
         Raises ProviderError if the settings cannot be read.
         """
+
+
+def settings_or_unknown(read: Callable[[], NodeConfig]) -> MemberSettings:
+    """Return a node's settings for a temporary etcd, which can also run without them."""
+    try:
+        return read().settings
+    except EtcdtuiError:
+        return UNKNOWN_SETTINGS
 
 
 def tls_paths(settings: MemberSettings) -> dict[str, str]:

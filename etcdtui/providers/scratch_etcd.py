@@ -9,10 +9,8 @@ from pathlib import Path
 
 from etcdtui.errors import NodeError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
-from etcdtui.providers.sole_member import TIMEOUT, isolation_flags
+from etcdtui.providers.sole_member import TIMEOUT
 
-FLAGS = isolation_flags("scratch", ".", "unix://client:1", "unix://peer:1")
-"""The flags of an etcd whose working directory is its data directory."""
 _LOG_BYTES = 1 << 16
 
 
@@ -26,7 +24,7 @@ def _run(binary: str, directory: Path, flags: Sequence[str]) -> str:
         (directory / "alone").symlink_to(binary)
         with (directory / "log").open("w+b") as log:
             subprocess.run(
-                ["./alone", *FLAGS, *flags],
+                ["./alone", *flags],
                 cwd=directory, env={}, stdin=subprocess.DEVNULL, stdout=log, stderr=log, timeout=TIMEOUT,
                 check=False,
             )  # fmt: skip

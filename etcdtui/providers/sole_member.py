@@ -14,7 +14,10 @@ from dataclasses import dataclass
 from etcdtui.errors import NodeError
 from etcdtui.etcd.errors import exit_reason
 from etcdtui.etcd.storage.wal import CommitRecord
+from etcdtui.model.facts import MemberSettings
 from etcdtui.model.membership import cluster_id, member_id, restore_flags
+from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS, Place, temporary_flags
+from etcdtui.model.space import time_for
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import force_new_cluster_is_safe, parse_version
 from etcdtui.providers.data_dir import StoredData
@@ -37,6 +40,8 @@ class RecoveryTools:
     """The number of copies of the data that fit on the disk."""
     why: str = ""
     """The reason an existing tool cannot be used; empty if none was found."""
+    settings: MemberSettings = UNKNOWN_SETTINGS
+    """The node's settings, whose limits also apply to the temporary etcd."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +62,13 @@ class SoleMember:
     """Whether the WAL has entries that the database has not applied."""
     commit: CommitRecord | None = None
     """The record to append to the WAL, so that etcd also applies the entries after its commit index."""
+    size: int = 0
+    """The size of the database in bytes."""
+
+    @property
+    def timeout(self) -> float:
+        """The timeout in seconds for `SCRIPT`, which reads or writes the database up to seven times."""
+        return TIMEOUT + time_for(7 * self.size)
 
 
 def choose(
@@ -85,9 +97,9 @@ def choose(
             kept, founds = new_token, cluster_id([member_id(own.split(","), new_token)])
         flags = restore_flags(name, founders or {name: own}, kept)
         undoable, applies = means.copies > 1, held.replayed > 0
-        return SoleMember(means.tool, tuple(flags), kept, founds, undoable, applies, held.commit)
+        return SoleMember(means.tool, tuple(flags), kept, founds, undoable, applies, held.commit, held.size)
     if sound:
-        return SoleMember(token=token, undoable=means.copies > 0, commit=held.commit)
+        return SoleMember(token=token, undoable=means.copies > 0, commit=held.commit, size=held.size)
     lacks = "there is no space for a copy of its data"
     if not means.tool:
         lacks = sanitize(means.why, 200) or "there is no etcdutl or etcdctl that restores data"
@@ -116,26 +128,6 @@ def _original_members(name: str, held: StoredData, token: str) -> dict[str, str]
     }
 
 
-def flags_alone(name: str, data_dir: str, client: str, peer: str) -> list[str]:
-    """Return the flags that make etcd apply a member's WAL and drop its peers, hidden from clients."""
-    return [*isolation_flags(name, data_dir, client, peer), "--force-new-cluster"]
-
-
-def isolation_flags(name: str, data_dir: str, client: str, peer: str) -> list[str]:
-    """Return the flags that run etcd on existing data at private addresses.
-
-    Args:
-        client, peer: the URLs to listen on.
-    """
-    advertised = "http://127.0.0.1:2380"
-    return [
-        f"--name={name}", f"--data-dir={data_dir}",
-        f"--listen-client-urls={client}", f"--advertise-client-urls={client}",
-        f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={advertised}",
-        f"--initial-cluster={name}={advertised}",
-    ]  # fmt: skip
-
-
 COMMIT = '[ -z "$2" ] || printf "$4" | dd of="$1/member/$2" bs=1 seek="$3" conv=notrunc 2>/dev/null'
 """Writes a `CommitRecord`. Arguments: the data directory, then `commit_arguments`."""
 
@@ -154,16 +146,13 @@ if [ "$(id -u)" = 0 ] && [ "$owner" != 0 ]; then
 fi
 """
 """Sets ``as`` to a command prefix that switches from root to the owner of the file ``$like``."""
-_ISOLATED_FLAGS = " ".join(
-    f'"{flag}"' for flag in flags_alone("$name", "$1", "unix://client:1", "unix://peer:1")
-)
 # etcd listens on Unix sockets, named like addresses, in a directory that only its account can access. It runs
 # through a symlink with another name, so that no console mistakes it for the host's member.
 SCRIPT = (
     r"""
 set -e
-data=$1 archive=$2 copied=$3 applies=$4 etcd=$5 tool=$6 bump=$7 name=$8; shift 8
-wal=$1 offset=$2 record=$3; shift 3
+data=$1 archive=$2 copied=$3 applies=$4 etcd=$5 tool=$6 bump=$7 flags=$8; shift 8
+seconds=$1 wal=$2 offset=$3 record=$4; shift 4
 [ ! -e "$data/member" ] || exit 0
 like=$archive/member # the account that etcd runs as
 if [ ! -d "$data" ]; then mkdir -m 700 -- "$data"; chown --reference="$like" -- "$data"; fi
@@ -185,11 +174,13 @@ AS_OWNER
 failed() { tail -n 40 -- "$work/log" >&2; exit 1; }
 alone() {
     ln -sf -- "$etcd" "$work/alone"
-    (cd -- "$work" && exec $as env -i "PATH=$PATH" ./alone FLAGS) >"$work/log" 2>&1 &
+    ln -sfn -- "$1" "$work/data"
+    eval "set -- $flags"
+    (cd -- "$work" && exec $as env -i "PATH=$PATH" ./alone "$@" --force-new-cluster) >"$work/log" 2>&1 &
     pid=$! n=0
     until grep -q 'READY' "$work/log"; do
         n=$((n + 1))
-        kill -0 "$pid" 2>/dev/null && [ $n -lt 6000 ] || failed
+        kill -0 "$pid" 2>/dev/null && [ $n -lt $((seconds * 10)) ] || failed
         sleep 0.1
     done
     end
@@ -221,23 +212,28 @@ mv -nT -- "$from/member" "$data/member"
     .replace("AS_OWNER", AS_OWNER)
     .replace("READY", READY)
     .replace("COMMIT", COMMIT)
-    .replace("FLAGS", _ISOLATED_FLAGS)
 )
 """Creates the data of a single-member cluster from archived data.
 
 Arguments: the empty data directory; the archive directory; 1 to leave the archive unchanged; 1 to apply the
-WAL; the etcd binary; the restore tool, or an empty string to keep the WAL; the revision bump; the member's
-name; `commit_arguments`; the restore flags.
+WAL; the etcd binary; the restore tool, or an empty string to keep the WAL; the revision bump; etcd's
+flags, quoted for the shell; the timeout in seconds for each start of etcd; `commit_arguments`; the restore
+flags.
 """
 TIMEOUT = 3600.0
-"""Generous, because the database is copied twice and etcd may have to replay a long WAL."""
+"""Generous, because etcd may have to read a large database and replay a long WAL."""
+_START_TIMEOUT = 600
 
 
-def arguments(data_dir: str, archive: str, sole: SoleMember, etcd: str, name: str, bump: int) -> list[str]:
+def arguments(
+    data_dir: str, archive: str, sole: SoleMember, means: RecoveryTools, name: str, bump: int
+) -> list[str]:
     """Return the arguments of `SCRIPT`."""
     switches = str(int(sole.undoable)), str(int(sole.applies))
     commit = commit_arguments(sole.commit)
-    return [data_dir, archive, *switches, etcd, sole.tool, str(bump), name, *commit, *sole.flags]
+    flags = shlex.join(temporary_flags(name, Place("data"), means.settings, means.version))
+    start = flags, str(_START_TIMEOUT + time_for(sole.size))
+    return [data_dir, archive, *switches, means.etcd, sole.tool, str(bump), *start, *commit, *sole.flags]
 
 
 def describe(data_dir: str, archive: str, sole: SoleMember) -> str:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
@@ -18,6 +19,8 @@ from etcdtui.etcd.errors import exit_reason
 from etcdtui.etcd.storage import wal
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot
+from etcdtui.model.facts import MemberSettings
+from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS, Place, temporary_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.wire import encode
 
@@ -33,8 +36,12 @@ class ScratchEtcd(NamedTuple):
 
     version: str
     run: Callable[[Path, Sequence[str]], str]
-    """Runs etcd with additional flags on a local data directory until it exits, and returns the end of its
-    log. The directory then has the new content of ``member/snap``. Raises an EtcdtuiError."""
+    """Runs etcd with these flags on a local data directory until it exits, and returns the end of its log.
+    The directory then has the new content of ``member/snap``. Raises an EtcdtuiError."""
+    place: Place = Place(".")
+    """The location at which `run` provides that directory."""
+    settings: MemberSettings = UNKNOWN_SETTINGS
+    """The settings of the node that the entries come from."""
 
 
 FindEtcd = Callable[[str], ScratchEtcd]
@@ -69,8 +76,9 @@ def apply_entries(
     removal = wal.CONF_CHANGE, encode((2, wal.REMOVE_MEMBER), (3, _MEMBER_ID))
     ending = (_addition(_ABSENT_ID), _addition(_MEMBER_ID), removal)
     count = _write_wal(directory / f"member/wal/{0:016x}-{0:016x}.wal", chain(entries, ending), start)
-    # The WAL has the alarms that the member's own quota raised.
-    log = etcd.run(directory, ["--quota-backend-bytes=-1", f"--snapshot-count={count - 1}"])
+    # The WAL has the alarms that the member's own quota raised, so the quota counts as unknown.
+    flags = temporary_flags("scratch", etcd.place, replace(etcd.settings, is_complete=False), etcd.version)
+    log = etcd.run(directory, [*flags, f"--snapshot-count={count - 1}"])
     try:
         has_finished = _MEMBER_ID in read_file(database_in(directory)).removed
     except DAMAGED:

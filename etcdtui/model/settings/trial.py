@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from etcdtui.model.settings.config_file import changed_file, load, settings_of
 from etcdtui.model.settings.effective import Launch, split_urls
 from etcdtui.model.settings.setting import Changes, variable_of
+from etcdtui.model.settings.temporary import Place, isolation
 from etcdtui.model.settings.values import file_values
 
 LOOPBACK = "http://127.0.0.1:0"
@@ -69,8 +70,4 @@ def _overrides(values: Mapping[str, str], directory: str) -> Changes:
     if values.get("log-level", "").lower() in ("warn", "error", "dpanic", "panic", "fatal"):
         # The result is read from the log.
         overrides["log-level"] = "info"
-    return overrides | {
-        "name": "trial", "data-dir": f"{directory}/data", "initial-cluster": f"trial={LOOPBACK}",
-        "listen-peer-urls": LOOPBACK, "initial-advertise-peer-urls": LOOPBACK,
-        "listen-client-urls": client, "advertise-client-urls": client,
-    }  # fmt: skip
+    return overrides | isolation("trial", Place(f"{directory}/data", client, LOOPBACK))

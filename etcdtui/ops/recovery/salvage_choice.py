@@ -12,11 +12,13 @@ from typing import NamedTuple
 
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.salvage.rescue import Rescued, rescue
+from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import managed
 from etcdtui.providers.data_dir import DATABASE
+from etcdtui.providers.node_config import HasNodeConfig, settings_or_unknown
 
 _MIN_SHARE_OF_KEYS = 0.9
 """A result with holes competes only if it has this share of the keys of the largest one."""
@@ -46,11 +48,18 @@ class NodeCopies:
             files = copy_files(self._provider.data_files(node), copy, *patterns)
             if database_of:
                 copy_files(self._provider.data_files(database_of), copy, DATABASE)
-            rescued = rescue(files, output, partial(node_etcd, self._provider, node), bump=self._bump)
+            rescued = rescue(files, output, partial(self._find_etcd, node), bump=self._bump)
         if database_of:
             source = f"{rescued.source}; the database is from {sanitize(database_of)}"
             rescued = replace(rescued, source=source, damage=self.results[node].damage)
         return Salvaged(node, rescued, output)
+
+    def _find_etcd(self, node: str, version: str) -> ScratchEtcd:
+        provider = self._provider
+        etcd = node_etcd(provider, node, version)
+        if not isinstance(provider, HasNodeConfig):
+            return etcd
+        return etcd._replace(settings=settings_or_unknown(partial(provider.node_config, node)))
 
     def choose(self, nodes: Sequence[str], cluster_id: int | None) -> Salvaged:
         """Return the result of the node that would win an election, unless it has lost many keys."""

@@ -16,6 +16,7 @@ from etcdtui.model.findings.environment import restorable
 from etcdtui.model.health import Finding
 from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
 from etcdtui.model.membership import initial_cluster_flag, member_id, restore_flags
+from etcdtui.model.settings.temporary import Place
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, download, inspect, measure
 from etcdtui.providers.kube.connection.api import ApiError
@@ -33,7 +34,7 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
 from etcdtui.providers.kube.statefulset.scripts import MEMBER_ID, REMOVAL_LOG
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state, run_of
-from etcdtui.providers.sole_member import COMMIT, commit_arguments, isolation_flags
+from etcdtui.providers.sole_member import COMMIT, commit_arguments
 
 NOTE = "as-it-started"
 """File in the archive that holds a copy of the pod's configuration file. Empty if the pod has none."""
@@ -429,8 +430,8 @@ class DataDir:
 
     def scratch_etcd(self, node: str) -> ScratchEtcd:
         helper = self._pods.create(node)
-        output = self._pods.run(helper, ["etcd", "--version"], etcd=True).out
-        return ScratchEtcd(output.partition("\n")[0].rpartition(" ")[2], partial(self._run_scratch, helper))
+        run = partial(self._run_scratch, helper)
+        return ScratchEtcd(self._pods.etcd_version(helper), run, Place(APPLIED, *PRIVATE_URLS))
 
     def _run_scratch(self, helper: Helper, directory: Path, flags: Sequence[str]) -> str:
         self._pods.script(helper, 'rm -rf -- "$1"; mkdir -p -- "$1/member/snap" "$1/member/wal"', APPLIED)
@@ -438,7 +439,7 @@ class DataDir:
             self._upload(helper, path, f"{APPLIED}/{path.relative_to(directory)}")
         # The two containers can have different users. Only this pod sees the directory.
         self._pods.script(helper, 'chmod -R a+rwX -- "$1"', APPLIED)
-        argv = ["etcd", *isolation_flags("scratch", APPLIED, *PRIVATE_URLS), *flags]
+        argv = ["etcd", *flags]
         result = self._pods.run(helper, argv, etcd=True, timeout=HELPER_DATABASE_TIMEOUT, allow=range(256))
         download(self._files(helper, APPLIED), directory / "member", "snap/*")
         self._pods.script(helper, 'rm -rf -- "$1"', APPLIED)

@@ -15,6 +15,7 @@ from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.etcd.errors import exit_reason
 from etcdtui.etcd.etcdctl import EtcdctlResult
 from etcdtui.model.cluster import RunState
+from etcdtui.model.settings.temporary import Place, temporary_flags
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import (
@@ -27,6 +28,7 @@ from etcdtui.providers.kube.connection.websocket import (
     run_until,
 )
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
+from etcdtui.providers.kube.statefulset.node_config import read_config
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
@@ -36,7 +38,8 @@ from etcdtui.providers.kube.statefulset.provider_base import (
 from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL, command_of, container_of
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.volumes import DataPlace, place_of
-from etcdtui.providers.sole_member import READY, flags_alone
+from etcdtui.providers.node_config import settings_or_unknown
+from etcdtui.providers.sole_member import READY
 
 Json = dict[str, Any]
 JsonView = Mapping[str, Any]
@@ -154,13 +157,8 @@ def _idle_etcd(container: Mapping[str, Any]) -> list[str]:
     """
     command = command_of(container)
     binary = command[0] if command and PurePosixPath(command[0]).name == "etcd" else "etcd"
-    client, peer = "http://127.0.0.1:12379", "http://127.0.0.1:12380"
-    return [
-        binary, "--name=idle", f"--data-dir={SCRATCH}/idle",
-        f"--listen-client-urls={client}", f"--advertise-client-urls={client}",
-        f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={peer}",
-        f"--initial-cluster=idle={peer}",
-    ]  # fmt: skip
+    place = Place(f"{SCRATCH}/idle", "http://127.0.0.1:12379", "http://127.0.0.1:12380")
+    return [binary, *temporary_flags("idle", place)]
 
 
 def pvc_of(data: Mapping[str, Any], name: str, node: str) -> Json:
@@ -421,12 +419,18 @@ class HelperPods:
             raise NodeError(f"{helper.node}: {argv[0]}: {why}")
         return result
 
+    def etcd_version(self, helper: Helper) -> str:
+        """Return the version of the etcd in a helper pod. Raises the same errors as `run`."""
+        return self.run(helper, ["etcd", "--version"], etcd=True).out.partition("\n")[0].rpartition(" ")[2]
+
     def apply_log(self, helper: Helper, data_dir: str) -> None:
         """Run etcd to replay a member's WAL into its database.
 
         Raises NodeError if etcd exits before it finishes.
         """
-        argv = ["etcd", *flags_alone(helper.node, data_dir, *PRIVATE_URLS)]
+        settings = settings_or_unknown(lambda: read_config(self._client, helper.node))
+        place, version = Place(data_dir, *PRIVATE_URLS), self.etcd_version(helper)
+        argv = ["etcd", *temporary_flags(helper.node, place, settings, version), "--force-new-cluster"]
         applied, output = run_until(
             self._client.container(helper.pod, ETCD), argv, READY, HELPER_DATABASE_TIMEOUT
         )

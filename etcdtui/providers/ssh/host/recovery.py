@@ -8,9 +8,11 @@ from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers import sole_member
 from etcdtui.providers.data_dir import ShellFiles, inspect_survivor
+from etcdtui.providers.node_config import settings_or_unknown
 from etcdtui.providers.sole_member import RecoveryTools, SoleMember
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.node_config import read_config
 from etcdtui.providers.ssh.host.settings import change_settings, read
 from etcdtui.providers.ssh.host.tools import FIND_TOOL, tool_arguments
 
@@ -43,14 +45,14 @@ def check(host: EtcdHost, archive_id: str) -> SoleMember:
     return _choose(host, host.data_dir.path(), archive_id)[0]
 
 
-def _choose(host: EtcdHost, path: str, archive_id: str) -> tuple[SoleMember, str]:
+def _choose(host: EtcdHost, path: str, archive_id: str) -> tuple[SoleMember, RecoveryTools]:
     data = inspect_survivor(host.name, ShellFiles(path, lambda argv: host.files.run(argv).out))
     if data.empty:
         raise NodeError(f"{host.name}: {path} holds no data", "choose another node")
     means = find_tools(host, path)
     token = read(host).settings.get("initial-cluster-token") or DEFAULT_TOKEN
     new = f"recovered-{archive_id}"
-    return sole_member.choose(host.name, host.member_name, data, token, new, means), means.etcd
+    return sole_member.choose(host.name, host.member_name, data, token, new, means), means
 
 
 def find_tools(host: EtcdHost, path: str) -> RecoveryTools:
@@ -78,15 +80,14 @@ def copy_archived(host: EtcdHost, archive_id: str, *, keep: bool, bump: int) -> 
     path = host.data_dir.path()
     if not host.data_dir.holds_member():
         archived = host.data_dir.archive_path(f"shelf-{archive_id}")
-        method, etcd = _choose(host, archived, archive_id)
+        method, means = _choose(host, archived, archive_id)
+        means = replace(means, settings=settings_or_unknown(lambda: read_config(host)))
         before = read(host)
         if method.token != (before.settings.get("initial-cluster-token") or DEFAULT_TOKEN):
             change_settings(host.files, before, {"initial-cluster-token": method.token})
         method = replace(method, undoable=keep)
-        arguments = sole_member.arguments(path, archived, method, etcd, host.member_name, bump)
-        result = host.files.call(
-            ["sh", "-c", sole_member.SCRIPT, "sh", *arguments], timeout=sole_member.TIMEOUT
-        )
+        arguments = sole_member.arguments(path, archived, method, means, host.member_name, bump)
+        result = host.files.call(["sh", "-c", sole_member.SCRIPT, "sh", *arguments], timeout=method.timeout)
         if result.code:
             raise sole_member.failure(host.name, result.err.splitlines())
     return f"{host.name}: {path} now holds the data of a single-member cluster"

@@ -11,7 +11,6 @@ from pathlib import Path
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.providers.data_dir import ShellFiles, download
-from etcdtui.providers.scratch_etcd import FLAGS
 from etcdtui.providers.sole_member import AS_OWNER, TIMEOUT
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import sha256
@@ -48,9 +47,7 @@ def _run(host: EtcdHost, data_dir: str, etcd: str, directory: Path, flags: Seque
     try:
         for path in directory.glob("member/*/*"):
             files.upload(path, f"{RECORDS}/{name}/{path.name}", sha256(path), lambda _text: None)
-        log = files.run(
-            ["sh", "-c", _SCRIPT, "sh", uploads, work, data_dir, etcd, *FLAGS, *flags], timeout=TIMEOUT
-        )
+        log = files.run(["sh", "-c", _SCRIPT, "sh", uploads, work, data_dir, etcd, *flags], timeout=TIMEOUT)
         download(ShellFiles(work, lambda argv: files.run(argv).out), directory / "member", "snap/*")
         return log.text
     finally:

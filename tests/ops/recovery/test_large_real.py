@@ -1,0 +1,53 @@
+"""Recovers a database that is larger than etcd's default quota. A sparse file stands in for the keys."""
+
+from __future__ import annotations
+
+import pytest
+
+from etcdtui.errors import ProviderError
+from etcdtui.etcd.storage.database import fnv
+from etcdtui.providers.local import recovery
+from tests.ops.recovery.test_real import value
+from tests.providers.local.support import etcdctl
+from tests.support.consoles import cluster
+
+PAGE = 4096
+
+
+def add_free_pages(database, size):
+    """Raise the number of pages in both meta pages. etcd treats the pages that nothing refers to as free."""
+    with database.open("r+b") as file:
+        for offset in (16, PAGE + 16):
+            file.seek(offset)
+            meta = bytearray(file.read(56))
+            meta[40:48] = (size // PAGE).to_bytes(8, "little")
+            file.seek(offset)
+            file.write(meta + fnv(bytes(meta)).to_bytes(8, "little"))
+        file.truncate(size)
+
+
+def no_tool(_binary):
+    raise ProviderError("a restore would write the whole sparse file")
+
+
+@pytest.mark.usefixtures("patched_etcd")
+def test_replay_raises_no_alarm_below_the_quota_of_the_node(tmp_path, monkeypatch):
+    monkeypatch.setattr(recovery, "restore_tool", no_tool)
+    with cluster(tmp_path, 1, options=(f"--quota-backend-bytes={8 << 30}",)) as provider:
+        database = tmp_path / "n1/member/snap/db"
+        provider.stop_node("n1", 30)
+        before = database.read_bytes()
+        provider.start_node("n1")
+        assert value(provider, "n1") == ""
+        etcdctl(provider, "put", "color", "blue")
+        provider.stop_node("n1", 30)
+        # Now only the WAL has the write.
+        database.write_bytes(before)
+        add_free_pages(database, (2 << 30) + (8 << 20))
+
+        provider.archive("n1", "a")
+        provider.copy_archived("n1", "a")
+        provider.start_node("n1")
+        assert value(provider, "n1") == "blue"
+        assert etcdctl(provider, "alarm", "list") == ""
+        etcdctl(provider, "put", "color", "red")
