@@ -326,3 +326,24 @@ def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(hosts: Lab, tm
         lab["n1"].run("systemctl", "daemon-reload")
         with pytest.raises(GuardRefused, match=r"settings: n1: --enable-v2 \(kvstore\.service\)"):
             seen.act("upgrade", version=BUILT["3.6"])
+
+
+def test_systemd_does_not_kill_a_started_etcd_that_is_not_ready_yet(hosts: Lab, tmp_path: Path) -> None:
+    """An etcd without quorum stands in for one that loads a large database: neither reports readiness."""
+    cluster, machine = LabCluster(hosts), hosts.nodes[0]
+    cluster.up()
+    timeout = f"TimeoutStartSec={scaled_timeout(5):.0f}"
+    machine.write("/run/systemd/system/etcd.service.d/timeout.conf", f"[Service]\n{timeout}\n")
+    machine.run("systemctl", "daemon-reload")
+    with opened(hosts, tmp_path) as seen:
+        seen.settled()
+        for other in hosts.nodes:
+            cluster.stays_dead(other)
+        seen.provider.start_node(machine.name)
+    show = ("systemctl", "show", "-p", "ActiveState,MainPID", "etcd")
+    before = machine.run(*show)
+    # This returns when systemd gives up on a later unit with the same timeout.
+    with pytest.raises(RuntimeError, match="timeout"):
+        machine.run("systemd-run", "--collect", "-p", "Type=notify", "-p", timeout, "sleep", "infinity")
+    assert machine.run(*show) == before
+    assert "ActiveState=activating" in before

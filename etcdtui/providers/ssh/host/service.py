@@ -30,6 +30,8 @@ STARTUP_FAILURE_WINDOW = 1.5
 KILL_WAIT = 5.0
 RESTART_WAIT = 60.0
 """Maximum seconds to wait for systemd to restart a unit after its ``RestartSec``."""
+UNIT_START_TIMEOUT = 3600
+"""Seconds that systemd waits for an etcd that etcdtui has started to become ready."""
 SUPERVISOR_TIMEOUT = 75.0
 """Timeout in seconds for commands of docker and other supervisors. A stop may take up to 60 seconds."""
 
@@ -210,7 +212,20 @@ class Service:
             raise NodeError(
                 f"{host.name}: etcd exited right after starting: {detail}" + (f": {reason}" if reason else "")
             )
+        self._extend_start_timeout()
         return f"{host.name}: started" + (f" (pid {pid})" if pid else "")
+
+    def _extend_start_timeout(self) -> None:
+        """Keep systemd from killing an etcd that is still loading or receiving a large database.
+
+        A ``Type=notify`` unit gets 90 s by default. The extension applies only to this start, and changes no
+        file. systemd before version 236 ignores it.
+        """
+        host, pid = self.host, self.host.unit_property("MainPID")
+        if host.unit_property("ActiveState") == "activating" and pid not in ("", "0"):
+            notify = ["systemd-notify", f"--pid={pid}", f"EXTEND_TIMEOUT_USEC={UNIT_START_TIMEOUT * 10**6}"]
+            with contextlib.suppress(ProviderError, OutcomeUnknown):
+                host.shell.sudo(["env", "NOTIFY_SOCKET=/run/systemd/notify", *notify], ask=False)
 
     def stop(self, timeout: float) -> str:
         return self._end("stop", timeout)
