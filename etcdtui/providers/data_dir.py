@@ -7,6 +7,7 @@ tools and writes nothing.
 from __future__ import annotations
 
 import contextlib
+import math
 import subprocess
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -29,10 +30,12 @@ from etcdtui.etcd.storage.database import (
     read_root,
 )
 from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_ids, read_wal
+from etcdtui.model.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.raft_log import FIRST_WAL, LogStart, count_writes, read_start
 
 DATABASE = "snap/db"
+_RESTORE_TIMEOUT = 600.0
 _DOWNLOAD_BLOCKS = (4 << 20) // BLOCK
 _DAMAGED_READ_RETRIES = 5
 """The number of times to reread files that look damaged."""
@@ -219,6 +222,17 @@ def newest(held: Iterable[StoredData]) -> StoredData | None:
     return max(non_empty, key=lambda data: data.progress, default=None)
 
 
+def restore_timeout(snapshot: str) -> float:
+    """Return the timeout in seconds for restoring a local file. The tool reads, writes and hashes it."""
+    with os_errors(NodeError, snapshot):
+        return _RESTORE_TIMEOUT + time_for(3 * Path(snapshot).stat().st_size)
+
+
+def largest(held: Iterable[StoredData | None]) -> int:
+    """Return the size of the largest known database in bytes."""
+    return max((data.size for data in held if data is not None), default=0)
+
+
 def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> StoredData:
     """Inspect the data directory of a stopped node.
 
@@ -355,8 +369,14 @@ done
 """
 _READ = """
 file=$1; shift
-for part; do dd if="$file" bs=512 skip="${part%:*}" count="${part#*:}" 2>/dev/null || exit 1; done
+for operands; do dd if="$file" $operands 2>/dev/null || exit 1; done
 """
+
+
+def _dd_operands(first: int, count: int) -> str:
+    """Return the operands that read a part in the largest possible blocks. Small ones are slow."""
+    blocks = math.gcd(first, count) or 1
+    return f"bs={blocks * BLOCK} skip={first // blocks} count={count // blocks}"
 
 
 class ShellFiles:
@@ -392,7 +412,7 @@ class ShellFiles:
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
         path = self._path(name)
-        output = self._run(["sh", "-c", _READ, "sh", path, *(f"{first}:{count}" for first, count in parts)])
+        output = self._run(["sh", "-c", _READ, "sh", path, *(_dd_operands(*part) for part in parts)])
         out, at = [], 0
         for first, count in parts:
             length = max(0, min(count * BLOCK, self._sizes[name] - first * BLOCK))

@@ -20,7 +20,7 @@ from etcdtui.model.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import minor_version
 from etcdtui.paths import replace_file
-from etcdtui.providers.data_dir import Disk, LocalFiles, StoredData, inspect
+from etcdtui.providers.data_dir import Disk, LocalFiles, StoredData, inspect, restore_timeout
 from etcdtui.providers.local.binaries import Binary
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import JsonFile, locked, write_json
@@ -194,10 +194,6 @@ def check_no_member(node: str, data_dir: Path) -> None:
         raise NodeError(f"{node}: {data_dir} holds the data of a member", "move it elsewhere first")
 
 
-RESTORE_TIMEOUT = 600.0
-"""Timeout in seconds for a restore, which copies and hashes the whole snapshot."""
-
-
 class LocalRestores:
     """`LocalProvider` mixin that restores snapshots."""
 
@@ -261,7 +257,7 @@ class LocalRestores:
                 argv = [*command, "snapshot", "restore", *args, "--data-dir", str(data_dir)]
                 if bump and restore_supports_flag(command, "--bump-revision"):
                     argv += ["--bump-revision", str(bump), "--mark-compacted"]
-                _run(node.name, argv)
+                _run(node.name, argv, restore_timeout(args[0]))
                 if place.is_dir():
                     place.rmdir()
                 data_dir.rename(place)
@@ -297,16 +293,14 @@ def restore_supports_flag(command: list[str], flag: str) -> bool:
     return flag in result.stdout
 
 
-def _run(node: str, argv: list[str]) -> None:
+def _run(node: str, argv: list[str], timeout: float) -> None:
     try:
         result = subprocess.run(
-            argv, capture_output=True, text=True, errors="replace", check=False, timeout=RESTORE_TIMEOUT,
+            argv, capture_output=True, text=True, errors="replace", check=False, timeout=timeout,
             env=tool_environment(), stdin=subprocess.DEVNULL,
         )  # fmt: skip
     except subprocess.TimeoutExpired:
-        raise NodeError(
-            f"{node}: {argv[0]} did not finish the restore within {RESTORE_TIMEOUT:g} s"
-        ) from None
+        raise NodeError(f"{node}: {argv[0]} did not finish the restore within {timeout:g} s") from None
     if result.returncode:
         output = (result.stderr or result.stdout).strip().splitlines()
         # The error is on the last line, after the log output.

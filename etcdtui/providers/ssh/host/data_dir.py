@@ -15,7 +15,7 @@ from etcdtui.model.formats import newer
 from etcdtui.model.membership import hardening_changes, initial_cluster_flag, restore_flags
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.untrusted import read_json
-from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, inspect, measure
+from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, inspect, measure, restore_timeout
 from etcdtui.providers.ssh.connection.shell import TAKE, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import MOVE_TIMEOUT, Files, sha256, stamp
@@ -27,8 +27,6 @@ from etcdtui.providers.ssh.host.writer import WRITER
 NOTE = "node.json"
 """File stored next to archived data. It records the node's initial-cluster settings."""
 MEMBERSHIP_SETTINGS = ("initial-cluster", "initial-cluster-state", "initial-cluster-token")
-RESTORE_TIMEOUT = 600.0
-"""Timeout in seconds for a restore, which copies and hashes the whole snapshot."""
 # Only `member` is moved. The data directory and its owner stay, because it may be a mount point or a symlink
 # to another disk.
 _PLACE = """
@@ -269,7 +267,7 @@ class DataDir:
         path = self.files.upload(Path(snapshot), f"{RECORDS}/snapshot-{digest[:16]}.db", digest, report)
         flags = restore_flags(host.member_name, members, token)
         given = (*tool_arguments(host), data, token, path, str(bump), *flags)
-        part = self._run(f"{_TOOL}shift 2{_PART}{_STAGE}", *given, timeout=RESTORE_TIMEOUT)
+        part = self._run(f"{_TOOL}shift 2{_PART}{_STAGE}", *given, timeout=restore_timeout(snapshot))
         host.shell.run(["rm", "-f", "--", path])
         staged = ShellFiles(part, lambda argv: self.files.run(argv).out)
         self._staged = staged.list(), inspect(host.name, staged)

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError, os_errors
+from etcdtui.model.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.node_files import MIN_FREE_BYTES, mode_of_new_file
 from etcdtui.providers.ssh.connection.result import CommandResult
@@ -122,9 +123,9 @@ class Files:
             ProviderError: if the connection is lost.
         """
         host, destination = self.host, self.in_home(path)
-        if self.sha256(destination) == digest:
-            return destination
         size, reported = local.stat().st_size, 0
+        if self.sha256(destination, size) == digest:
+            return destination
 
         def progress(done: int, _total: int) -> None:
             nonlocal reported
@@ -134,7 +135,7 @@ class Files:
                 report(f"{host.name}: copied {quarter * 25} % of {si_bytes(size)}")
 
         host.connection.upload(local, destination, progress)
-        if (actual := self.sha256(destination)) != digest:
+        if (actual := self.sha256(destination, size)) != digest:
             hint = "check the host's disk, then run the plan again"
             raise NodeError(f"{host.name}: {destination}: its SHA-256 is {actual}, expected {digest}", hint)
         return destination
@@ -145,10 +146,10 @@ class Files:
         script = ["sh", "-c", 'cd && mkdir -p -m 700 "$1" && cd "$1" && pwd', "sh", folder]
         return f"{checked(self.host.shell.run(script), self.host.name).text.strip()}/{name}"
 
-    def sha256(self, path: str) -> str:
-        """Return the SHA-256 of a file on the host, or an empty string if it does not exist."""
+    def sha256(self, path: str, size: int = 0) -> str:
+        """Return the SHA-256 of a file of about `size` bytes on the host; empty if it does not exist."""
         try:
-            result = self.host.shell.run(["sha256sum", "--", path], timeout=HASH_TIMEOUT)
+            result = self.host.shell.run(["sha256sum", "--", path], timeout=HASH_TIMEOUT + time_for(size))
         except OutcomeUnknown as error:
             raise ProviderError(error.message) from None
         return result.text.partition(" ")[0] if result.code == 0 else ""
