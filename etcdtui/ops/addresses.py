@@ -13,11 +13,12 @@ from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.quorum import quorum_of, quorum_status
 from etcdtui.model.settings.effective import listen_addresses
+from etcdtui.model.space import largest_database
 from etcdtui.model.text import sanitize
 from etcdtui.ops import settings as settings_actions
 from etcdtui.ops.certs.actions import CA_KEY_FIELD
 from etcdtui.ops.dependents import read_dependents
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, with_time_for
 from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
@@ -30,6 +31,7 @@ from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.actions import plan_recover_quorum
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasControlPlane, HasHosts, NewNode, has_hosts, managed, on_hosts
+from etcdtui.providers.data_dir import largest
 from etcdtui.providers.node_files import FileEdit
 
 _PEER, _CLIENT = "initial-advertise-peer-urls", "advertise-client-urls"
@@ -334,9 +336,11 @@ def _without_quorum(
         f"Cluster.MemberUpdate(peerURLs=[{sanitize(peer_url)}])",
     )  # fmt: skip
     steps = [*stops, newest, *change_steps(request, changes, Restart.STOPPED), *rest, update]
+    joins: list[Step] = []
     for other in (node for node in urls.values() if node.name != survivor):
-        steps += members_steps.join_steps(provider, other, learner=members_steps.learners(state))
-    steps += [wait_step("wait until all members are healthy", Check("cluster-healthy"), HEALTHY_TIMEOUT)]
+        joins += members_steps.join_steps(provider, other, learner=members_steps.learners(state))
+    joins += [wait_step("wait until all members are healthy", Check("cluster-healthy"), HEALTHY_TIMEOUT)]
+    steps += with_time_for(joins, max(largest(held.values()), largest_database(state)))
     steps[0] = replace(steps[0], guards=(Check("no-quorum"), *steps[0].guards))
     v2_lines = [line for line in recovery.consequences if "v2 key" in line]
     v2_losses = [line for line in v2_lines if line.startswith("warning: ")]

@@ -16,6 +16,7 @@ from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_de
 from etcdtui.ops.engine.plan import Args, Check, Plan, Step
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, RestartsInPlace, StartStop
+from etcdtui.providers.data_dir import largest
 from etcdtui.providers.orchestrated import Orchestrated
 
 DOWN_TIMEOUT = 15.0
@@ -277,7 +278,8 @@ def plan_start_node(request: Request) -> Plan:
     check = check_votes(request.provider, request.state, check)
     steps = (with_data(start_step(request.provider, row, node, guard=not is_waiting), check),)
     consequences = (start_sentence(request.state, [node]), *filter(None, (check.sentence(),)))
-    return make_plan(request, START_NODE.id, f"start {sanitize(node.name)}", steps, consequences, (row,))
+    title = f"start {sanitize(node.name)}"
+    return make_plan(request, START_NODE.id, title, steps, consequences, (row,), size=largest([check.held]))
 
 
 START_NODE = Action(

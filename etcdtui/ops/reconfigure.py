@@ -15,6 +15,7 @@ from enum import StrEnum
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError
 from etcdtui.model.cluster import RunState, State
 from etcdtui.model.settings.setting import Changes
+from etcdtui.model.space import largest_database, time_for
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
@@ -208,7 +209,7 @@ def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -
     provider, name, restart = context.provider, args["node"], Restart(args["restart"])
     if restart in (Restart.NONE, Restart.STOPPED):
         return "; ".join(edit())
-    old_run = ""
+    old_run, size = "", largest_database(context.state())
     if isinstance(provider, Orchestrated):
         results = edit()
         node = context.fresh().node(name)
@@ -238,7 +239,7 @@ def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -
         return replace(result, done=is_up, lost=has_failed, stable_for=STARTUP_PERIOD)
 
     timeout = nodes.RENEW_TIMEOUT if isinstance(provider, Orchestrated) else rolling_steps.SETTLE_TIMEOUT
-    return "; ".join((*results, _wait_for(is_back, timeout)))
+    return "; ".join((*results, _wait_for(is_back, timeout + time_for(size))))
 
 
 def _wait_for(check: Callable[[], CheckResult], timeout: float) -> str:

@@ -21,7 +21,7 @@ from etcdtui.ops.engine.data_checks import (
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.nodes import START_TIMEOUT, can_start, start_all_step, start_sentence, start_step, with_data
 from etcdtui.providers.capabilities import MayNeedKubelet
-from etcdtui.providers.data_dir import Gap, StoredData, find_gap, newest
+from etcdtui.providers.data_dir import Gap, StoredData, find_gap, largest, newest
 from etcdtui.providers.orchestrated import RECOVER_HINT, Orchestrated
 
 
@@ -86,7 +86,9 @@ def plan_start_all(request: Request) -> Plan:
     )
     title = f"start {', '.join(sanitize(node.name) for node in down)}"
     known = tuple(row for row in rows if row is not None)
-    return make_plan(request, START_ALL.id, title, tuple(steps), consequences, known)
+    return make_plan(
+        request, START_ALL.id, title, tuple(steps), consequences, known, size=largest(data.values())
+    )
 
 
 def _check_node(request: Request, node: Node) -> StartCheck:

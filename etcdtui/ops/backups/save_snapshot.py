@@ -15,6 +15,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_status
+from etcdtui.model.space import time_for
 from etcdtui.model.text import describe_v2_keys, plural, sanitize
 from etcdtui.model.versions import may_have_v2_api
 from etcdtui.ops.backups import encryption, snapshots
@@ -145,7 +146,7 @@ def save(
         keys = _count_keys(api, status.revision) if quorum_status(state).has_quorum else None
         return status.origin(cluster, f"{member.cluster_id:x}", row.name, member.version, keys)
 
-    chunks = api.snapshot(_TRANSFER_TIMEOUT)
+    chunks = api.snapshot(_TRANSFER_TIMEOUT + time_for(member.db_size))
     return SaveResult(store, name, *store.save(name, chunks, member.db_size, describe, progress, recipient))
 
 

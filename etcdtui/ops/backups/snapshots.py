@@ -29,6 +29,7 @@ from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.storage.database import DAMAGED, Database, read_file
 from etcdtui.etcd.storage.stream_hash import Contents
+from etcdtui.model.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.untrusted import read_json
 from etcdtui.ops.engine.audit import sync_directory
@@ -415,9 +416,11 @@ def read_with_etcdutl(path: Path) -> Contents | None:
     if (installed := find()) is None:
         return None
     tool, version = installed
-    result = _run([str(tool), "snapshot", "status", str(path), "-w", "json"], _ETCDUTL_TIMEOUT)
+    with os_errors(SnapshotError, path):
+        timeout = _ETCDUTL_TIMEOUT + time_for(path.stat().st_size)
+    result = _run([str(tool), "snapshot", "status", str(path), "-w", "json"], timeout)
     if result is None:
-        raise SnapshotError(f"{path}: {tool.name} could not read it within {_ETCDUTL_TIMEOUT:g} s")
+        raise SnapshotError(f"{path}: {tool.name} could not read it within {timeout:g} s")
     try:
         status = json.loads(result.stdout)
         return Contents(int(status["hash"]), int(status["revision"]), int(status["totalKey"]))

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from pathlib import Path
 from typing import Any
@@ -15,6 +15,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.health import Remedy
+from etcdtui.model.space import largest_database, time_for
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
@@ -140,6 +141,17 @@ def without_secret_values(action: Action, options: Mapping[str, Any]) -> dict[st
     return {name: value for name, value in options.items() if name not in secret}
 
 
+def with_time_for(steps: Iterable[Step], size: int) -> tuple[Step, ...]:
+    """Extend the verifications of steps and their undos. etcd reads its whole database before it serves."""
+
+    def extended(step: Step) -> Step:
+        seconds = time_for(size) if step.verify else 0
+        undo = step.undo and extended(step.undo)
+        return replace(step, verify_timeout=step.verify_timeout + seconds, undo=undo)
+
+    return tuple(map(extended, steps))
+
+
 def make_plan(
     request: Request,
     action: str,
@@ -149,12 +161,14 @@ def make_plan(
     rows: tuple[EndpointRow, ...],
     *,
     dangerous: bool = False,
+    size: int = 0,
 ) -> Plan:
     """Build a plan for the request's cluster.
 
     Args:
         rows: rows of the affected members, which must still exist when the plan runs.
         dangerous: whether the review requires a second confirmation.
+        size: the bytes of a database that no responding member reports, such as a snapshot.
     """
     return Plan(
         id=request.plan_id,
@@ -162,7 +176,7 @@ def make_plan(
         title=title,
         cluster_name=request.state.name,
         cluster_id=request.state.cluster_id,
-        steps=steps,
+        steps=with_time_for(steps, max(size, largest_database(request.state))),
         consequences=consequences,
         member_ids=tuple(row.member.id for row in rows if row.member is not None),
         dangerous=dangerous,

@@ -8,13 +8,22 @@ from dataclasses import replace
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
 from etcdtui.model.findings.settings import compaction_flaw
-from etcdtui.model.space import MIN_FREE, MIN_FREE_PERCENT, DefragRule, defrag_order, space_of, summary
+from etcdtui.model.space import (
+    MIN_FREE,
+    MIN_FREE_PERCENT,
+    DefragRule,
+    defrag_order,
+    space_of,
+    spaces,
+    summary,
+)
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
 from etcdtui.ops.backups.actions import plan_save
 from etcdtui.ops.backups.save_snapshot import status_of
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
+from etcdtui.ops.engine.disk_space import copy_checks
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import Check, Plan, Step, with_guard
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.maintenance.history import DiscardedHistory, measure
@@ -49,7 +58,7 @@ def plan_compact(request: Request) -> Plan:
         _COMPACTED_READS,
         f"the database files do not shrink: defragment the members to reclaim the space{size}",
     )
-    compact = maintenance_steps.compact_step(revision, physical=bool(options.get("physical")))
+    compact = maintenance_steps.compact_step(request.state, revision, physical=bool(options.get("physical")))
     title = f"compact {sanitize(state.name)} to revision {revision}"
     return make_plan(request, COMPACT.id, title, _after_snapshot(request, compact), consequences, ())
 
@@ -185,6 +194,10 @@ def _defrag_plan(
 ) -> Plan:
     names, alone = ", ".join(sanitize(row.name) for row in rows), len(request.state.voters) == 1
     steps = maintenance_steps.defrag_steps(request.state, rows, request.options.get("pause"))
+    # etcd writes the keys to a new file, and deletes the old file afterwards.
+    in_use = ((row.node, space.in_use or 0) for row, space in spaces(request.state) if row in rows)
+    for check in copy_checks(in_use):
+        steps = with_guard(steps, check)
     title = f"defragment {names}"
     return make_plan(request, action, title, steps, consequences, tuple(rows), dangerous=alone)
 
@@ -348,7 +361,7 @@ def plan_free_space(request: Request) -> Plan:
     if now - keep < 1 or not rows:
         raise UsageError(f"{name}: at revision {now} there is no history to delete before the last {keep}")
     quota = options.get("quota")
-    compact = maintenance_steps.compact_step(now - keep, physical=True)
+    compact = maintenance_steps.compact_step(state, now - keep, physical=True)
     history = _discarded_history(request, now - keep)
     if len(state.voters) == 1:
         # A later step has this guard too. Check it first, so that the plan is refused before any change.

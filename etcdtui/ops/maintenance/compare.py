@@ -12,13 +12,14 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.space import largest_database, time_for
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.executors import Context, Lock, executor
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.maintenance.executors import COMPACTED
 
 HASH_TIMEOUT = 300.0
-"""Timeout in seconds for hashing or counting all keys of one member."""
+"""Timeout in seconds for hashing or counting all keys of a small database."""
 _ROUNDS = 5
 
 
@@ -90,7 +91,8 @@ def hash_data(
         readers = _readers(context.fresh(), context, partial=partial)
         readers = [(row, api) for row, api in readers if row.member_id != without] or readers
         revision = min(row.reading.status.revision for row, _ in readers if row.reading.status)
-        answers = {row.name: api.hash_kv(HASH_TIMEOUT, revision=revision) for row, api in readers}
+        timeout = HASH_TIMEOUT + time_for(largest_database(context.state()))
+        answers = {row.name: api.hash_kv(timeout, revision=revision) for row, api in readers}
         if len({answer.compact_revision for answer in answers.values()}) == 1:
             return revision, {name: answer.hash for name, answer in answers.items()}
         # Hashes can only be compared once a compaction has reached all members.

@@ -9,7 +9,7 @@ from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, Refused, Unrea
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import transferee
-from etcdtui.model.space import space_of, spaces
+from etcdtui.model.space import largest_database, space_of, spaces, time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import parse_version, safe_defrag
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, Lock, executor, report_progress
@@ -18,9 +18,9 @@ from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.maintenance.checks import NEGLIGIBLE_FREE_BYTES, NEGLIGIBLE_FREE_PERCENT, describe_reclaimed
 
 COMPACT_TIMEOUT = 600.0
-"""Timeout in seconds for a physical compaction."""
+"""Timeout in seconds for a physical compaction of a small database."""
 DEFRAG_TIMEOUT = 900.0
-"""Timeout in seconds for a defragmentation. etcd continues to defragment after the timeout."""
+"""Timeout in seconds for defragmenting a small database. etcd continues to defragment after the timeout."""
 PROBE = "/etcdtui/probe"
 """Key for the test write. It is deleted immediately afterwards."""
 COMPACTION_IDLE_TIMEOUT = 10.0
@@ -30,6 +30,15 @@ CATCH_UP_TIMEOUT = 60.0
 POLL_INTERVAL = 0.5
 """Interval in seconds between checks while waiting."""
 COMPACTED = "mvcc: required revision has been compacted"
+
+
+def compact_timeout(state: ClusterState) -> float:
+    return COMPACT_TIMEOUT + time_for(largest_database(state))
+
+
+def defrag_timeout(size: int) -> float:
+    """Return the timeout in seconds for reading and rewriting a database of `size` bytes."""
+    return DEFRAG_TIMEOUT + time_for(2 * size)
 
 
 def voter(context: Context) -> EtcdWriter:
@@ -59,7 +68,7 @@ def _compact(args: Args, context: Context) -> str:
         raise Refused(error.message, error.hint) from None
     late = _compact_others(revision, context) if args["physical"] else ""
     try:
-        api.compact(revision, COMPACT_TIMEOUT, physical=args["physical"])
+        api.compact(revision, compact_timeout(context.state()), physical=args["physical"])
     except Refused as error:
         if COMPACTED not in error.details:
             raise
@@ -79,11 +88,12 @@ def _compact_others(revision: int, context: Context) -> str:
             none.
     """
     others, late = list(candidates(context.state()))[1:], ""
+    timeout = compact_timeout(context.state())
     for number, member in enumerate(others):
         name = sanitize(context.state().label(member))
         report_progress(f"{name} is compacting")
         try:
-            context.writer(member).compact(revision - len(others) + number, COMPACT_TIMEOUT, physical=True)
+            context.writer(member).compact(revision - len(others) + number, timeout, physical=True)
         except EtcdtuiError as error:
             if not (isinstance(error, Refused) and COMPACTED in error.details):
                 late += f"; {name} may finish compacting later: {sanitize(error.message)}"
@@ -108,7 +118,7 @@ def _defrag(args: Args, context: Context) -> str:
     before = space_of(api.status(CALL_TIMEOUT))
     report_progress(f"{name} is rewriting its database of {si_bytes(before.size)}")
     began = time.monotonic()
-    api.defragment(DEFRAG_TIMEOUT)
+    api.defragment(defrag_timeout(before.size))
     took = time.monotonic() - began
     return f"{describe_reclaimed(name, before.size, api.status(CALL_TIMEOUT).db_size)} in {took:.1f} s"
 

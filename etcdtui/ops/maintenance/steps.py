@@ -14,7 +14,7 @@ from etcdtui.ops.engine.action import Field, Kind
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Check, Step, wait_step
 from etcdtui.ops.maintenance.checks import about
-from etcdtui.ops.maintenance.executors import COMPACT_TIMEOUT, DEFRAG_TIMEOUT, PROBE
+from etcdtui.ops.maintenance.executors import PROBE, compact_timeout, defrag_timeout
 from etcdtui.ops.rolling import steps
 
 SETTLE_TIMEOUT = 60.0
@@ -42,7 +42,7 @@ def current_revision(state: ClusterState) -> int:
     return max(status.revision for status in state.answers)
 
 
-def compact_step(revision: int, *, physical: bool) -> Step:
+def compact_step(state: ClusterState, revision: int, *, physical: bool) -> Step:
     """Return the step that compacts the history up to a revision.
 
     Args:
@@ -53,7 +53,7 @@ def compact_step(revision: int, *, physical: bool) -> Step:
         verb="store.compact",
         args={"revision": revision, "physical": physical},
         title=f"compact to revision {revision}",
-        call=f"KV.Compact(revision={revision}, {how}, {COMPACT_TIMEOUT:g} s",
+        call=f"KV.Compact(revision={revision}, {how}, {compact_timeout(state):g} s",
         guards=(Check("revision-exists", {"revision": revision}),),
     )
 
@@ -81,19 +81,20 @@ def defrag_steps(state: ClusterState, rows: Sequence[EndpointRow], pause: float 
 
 
 def _defrag_step(row: EndpointRow, member: int, stable_for: float) -> Step:
+    size = _space(row).size
     args = {
         "member": member,
         "node": row.node.name if row.node is not None else "",
         "apart": [],
         "hold": stable_for,
         "version": None,
-        "size": _space(row).size,
+        "size": size,
     }
     return Step(
         verb="member.defrag",
         args={"member": member},
         title=f"defragment {sanitize(row.name)}",
-        call=f"Maintenance.Defragment of {sanitize(row.endpoint)}, {DEFRAG_TIMEOUT:g} s at most",
+        call=f"Maintenance.Defragment of {sanitize(row.endpoint)}, {defrag_timeout(size):g} s at most",
         guards=(Check("defrag-target", {"member": member}), Check("others-well", {"apart": [member]})),
         verify=Check("defragmented", args),
         verify_timeout=SETTLE_TIMEOUT + stable_for,

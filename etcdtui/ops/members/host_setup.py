@@ -7,11 +7,13 @@ from pathlib import Path
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.space import largest_database
 from etcdtui.model.text import sanitize
 from etcdtui.ops.certs.actions import CA_KEY_FIELD
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.disk_space import copy_checks
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.plan import AFTERWARDS, Args, Plan, Step
+from etcdtui.ops.engine.plan import AFTERWARDS, Args, Plan, Step, with_guard
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode, has_hosts
 from etcdtui.providers.host_setup import SetsUpHosts
@@ -21,7 +23,13 @@ CA_KEY_FLAG = replace(CA_KEY_FIELD, offered=has_hosts, in_form=False)
 
 
 def with_host_setup(request: Request, plan: Plan) -> Plan:
-    """Return the plan with a first step for each new member's host that lacks files. Raises ProviderError."""
+    """Return the plan with a first step for each new member's host that lacks files. Raises ProviderError.
+
+    The plan is refused if a node has no space for the database that it will receive.
+    """
+    joining = (request.state.node(step.args["node"]) for step in plan.steps if step.verb == "node.prepare")
+    for check in copy_checks((node, largest_database(request.state)) for node in joining):
+        plan = replace(plan, steps=with_guard(plan.steps, check))
     if not isinstance(provider := request.provider, SetsUpHosts):
         return plan
     ca_key = str(Path(given).expanduser().absolute()) if (given := request.options.get("ca_key")) else ""

@@ -31,7 +31,7 @@ from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import ClusterRebuild, Pair
 from etcdtui.ops.recovery.v2_keys import plan_transfer
 from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, offline_tools
-from etcdtui.providers.data_dir import StoredData, find_gap
+from etcdtui.providers.data_dir import StoredData, find_gap, largest
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 from etcdtui.providers.sole_member import SoleMember
 
@@ -115,6 +115,7 @@ def plan_restore(request: Request) -> Plan:
         ),
         (),
         dangerous=True,
+        size=max(source.status.size, largest(held.values())),
     )
     clusters = recovery_steps.held_clusters(pairs, held)
     plan = replace(plan, founds=rebuild.founds, undone_before=first_start(steps), clusters=clusters)
@@ -329,7 +330,7 @@ def plan_recover_quorum(request: Request) -> Plan:
         "the old data directories are archived, and undoing the plan brings them back",
         _WATCHER_NOTE,
     )
-    rebuild_plan = _recovery_plan(request, chosen, rebuild.steps, sentences, (), gone)
+    rebuild_plan = _recovery_plan(request, chosen, rebuild.steps, sentences, (), gone, largest(held.values()))
     return v2.add_to(replace(rebuild_plan, founds=rebuild.founds, clusters=clusters))
 
 
@@ -364,7 +365,9 @@ def _force_new_cluster(
         *_recovery_consequences(request.state, pairs, chosen, survivor),
     )
     rows = (row,) if row is not None and survivor.founds is None else ()
-    return replace(_recovery_plan(request, chosen, steps, sentences, rows, gone), founds=survivor.founds)
+    return replace(
+        _recovery_plan(request, chosen, steps, sentences, rows, gone, survivor.size), founds=survivor.founds
+    )
 
 
 def _copy_step(request: Request, node: Node, survivor: SoleMember) -> Step:
@@ -390,11 +393,12 @@ def _recovery_plan(
     sentences: tuple[str, ...],
     rows: tuple[EndpointRow, ...],
     gone: Check,
+    size: int,
 ) -> Plan:
     """Return a plan that refuses to start unless the quorum is lost."""
     gated = (replace(steps[0], guards=(gone, *steps[0].guards)), *steps[1:])
     title = f"recover {sanitize(request.state.name)} from {sanitize(chosen[1].name)} (force new cluster)"
-    plan = make_plan(request, RECOVER_QUORUM.id, title, gated, sentences, rows, dangerous=True)
+    plan = make_plan(request, RECOVER_QUORUM.id, title, gated, sentences, rows, dangerous=True, size=size)
     return replace(plan, undone_before=first_start(steps))
 
 

@@ -6,11 +6,10 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 
 from etcdtui.errors import OutcomeUnknown, ProviderError
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.space import WAL_SEGMENT_BYTES
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check
+from etcdtui.ops.engine.disk_space import no_space_checks
+from etcdtui.ops.engine.plan import Check
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import managed
 from etcdtui.providers.data_dir import Disk
@@ -54,15 +53,4 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str:
 
 def space_checks(provider: Provider, nodes: Sequence[str], size: int) -> tuple[Check, ...]:
     """Return a guard that refuses the restore if nodes lack disk space; otherwise no guard."""
-    reason = missing_space(provider, nodes, size)
-    return (Check("room-for-restore", {"reason": reason}),) if reason else ()
-
-
-@guard("room-for-restore")
-def _room_for_restore(args: Args, _state: ClusterState) -> Answer:
-    """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
-    return Answer(
-        False,
-        f"{args['reason']}: the old data is kept in addition to the new data, so free some space first",
-        True,
-    )
+    return no_space_checks(missing_space(provider, nodes, size))

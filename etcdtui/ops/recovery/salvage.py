@@ -159,7 +159,9 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         *recovery_actions.restore_consequences(rebuild.founds, pairs),
     )
     title = f"salvage {plural(rescued.keys, 'key')} from {sanitize(best)} ({rescued.verdict})"
-    plan = make_plan(request, SALVAGE.id, title, steps, consequences, (), dangerous=True)
+    plan = make_plan(
+        request, SALVAGE.id, title, steps, consequences, (), dangerous=True, size=source.status.size
+    )
     clusters = tuple(sorted({result.cluster_id for result in results.values()} - {0}))
     first_start = recovery_actions.first_start(steps)
     return v2.add_to(replace(plan, founds=rebuild.founds, undone_before=first_start, clusters=clusters))

@@ -1,0 +1,57 @@
+"""The timeouts and disk space guards of plans grow with the database."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from etcdtui.ops import nodes
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.guards import evaluate
+from etcdtui.ops.maintenance.actions import plan_defrag
+from etcdtui.ops.members.remove import plan_replace_member
+from tests.ops.members.test_plans import GrowingProvider
+from tests.ops.worlds import answer, member, node, picture, silent, url
+
+GB = 10**9
+
+
+class Provider(GrowingProvider):
+    def describe_archive_old_data(self, node):
+        return "mv"
+
+
+def request(size, free=100 * GB, *, down=0):
+    """Return a request for n3, in a cluster whose databases are half empty."""
+    numbers, readings = (1, 2, 3), {}
+    for number in numbers:
+        reading = answer(number)
+        status = replace(reading.status, db_size=size, db_size_in_use=size // 2)
+        readings[url(number)] = silent() if number == down else replace(reading, status=status)
+    hosts = tuple(replace(node(number), disks=((free, 200 * GB),)) for number in numbers)
+    state = picture(tuple(map(member, numbers)), hosts, readings)
+    options = {"min_free_percent": 0, "min_free_bytes": 0}
+    return Request(state, Provider(), row=state.find("n3"), options=options, plan_id="p")
+
+
+def test_start_and_its_undo_wait_until_a_slow_disk_has_read_the_database():
+    def timeouts(size):
+        stop, start = nodes.RESTART_NODE.plan(request(size)).steps
+        return stop.undo.verify_timeout, start.verify_timeout
+
+    assert timeouts(20_000) == (nodes.START_TIMEOUT,) * 2
+    assert timeouts(8 * GB) == (nodes.START_TIMEOUT + 800,) * 2
+
+
+@pytest.mark.parametrize(("plan", "down", "needed"), [(plan_defrag, 0, 4), (plan_replace_member, 3, 8)])
+def test_plan_is_refused_without_space_for_another_database(plan, down, needed):
+    def refusals(free):
+        given = request(8 * GB, free, down=down)
+        verdicts = (evaluate(check, given.state) for check in plan(given).steps[0].guards)
+        return [verdict for verdict in verdicts if not verdict.ok]
+
+    assert refusals((needed + 1) * GB) == []
+    (refusal,) = refusals((needed - 1) * GB)
+    assert f"n3: its disk has {needed - 1}.0 GB free, and needs {needed}.1 GB" in refusal.reason
+    assert refusal.overridable
