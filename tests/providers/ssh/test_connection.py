@@ -16,6 +16,7 @@ from pathlib import Path
 import psutil
 import pytest
 from paramiko import SSHException
+from paramiko.common import MSG_KEXINIT
 from paramiko.message import Message
 
 from etcdtui.errors import OutcomeUnknown, ProviderError
@@ -587,3 +588,31 @@ def until(true: object, timeout: float = WAIT) -> None:
     while not true():
         assert time.monotonic() < deadline
         threading.Event().wait(0.02)
+
+
+def test_channel_that_closes_during_a_rekey_does_not_break_the_connection(
+    servers: list[Sshd], tmp_path: Path
+) -> None:
+    """paramiko starts a key exchange after every 512 MiB, so a large transfer has several."""
+    key = keygen(tmp_path / "id")
+    servers[0].authorize(key)
+    link = linked(hop(servers[0], key, known(tmp_path / "known", servers[0])))
+    try:
+        transport, ends = link.transport(WAIT), tmp_path / "ends"
+        channel = link.session(WAIT)
+        channel.exec_command(f"until [ -e {ends} ]; do sleep 0.02; done")
+        send = transport._send_message
+
+        def delayed(message: Message) -> None:
+            # The request for new keys is still on its way when sshd closes the channel.
+            if message.asbytes()[0] == MSG_KEXINIT:
+                ends.touch()
+                until(lambda: channel.closed)
+            send(message)
+
+        transport._send_message = delayed
+        transport.renegotiate_keys()
+        assert channel.recv_exit_status() == 0
+        assert link.answers(WAIT) and link.reconnects == 0
+    finally:
+        close(link)

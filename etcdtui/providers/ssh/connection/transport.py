@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 from typing import Any
 
 import paramiko
@@ -24,6 +25,7 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
     def __init__(self, sock: Any) -> None:
         super().__init__(sock)
         self._channels = _Channels(self)
+        self._postponed: list[Any] = []
         self.disconnect_reason = ""
         """The server's disconnect message, if it sent one. Untrusted text, already sanitized."""
 
@@ -52,6 +54,20 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
         channel = super().open_channel(*args, **more)
         channel._set_transport(_ChannelTransport(self))
         return channel
+
+    def _send_user_message(self, data: Any) -> None:
+        # paramiko renews the keys after every 512 MiB, and makes senders wait meanwhile. If its own thread
+        # has to confirm the close of a channel then, it waits for itself, and the connection hangs.
+        if threading.current_thread() is self and not self.clear_to_send.is_set():
+            self._postponed.append(data)
+        else:
+            super()._send_user_message(data)
+
+    def _parse_newkeys(self, message: Any) -> None:
+        super()._parse_newkeys(message)
+        postponed, self._postponed = self._postponed, []
+        for data in postponed:
+            self._send_user_message(data)
 
     def _send_message(self, data: Any) -> None:
         # Channel messages arrive here one at a time, because `_send_user_message` holds a lock.
