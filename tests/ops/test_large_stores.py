@@ -6,13 +6,15 @@ from dataclasses import replace
 
 import pytest
 
+from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown, ProviderError
 from etcdtui.ops import nodes
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.maintenance.actions import plan_defrag
 from etcdtui.ops.members.remove import plan_replace_member
+from etcdtui.ops.recovery.salvage_choice import NodeCopies
 from tests.ops.members.test_plans import GrowingProvider
-from tests.ops.worlds import answer, member, node, picture, silent, url
+from tests.ops.worlds import ManagingProvider, answer, member, node, picture, silent, url
 
 GB = 10**9
 
@@ -55,3 +57,36 @@ def test_plan_is_refused_without_space_for_another_database(plan, down, needed):
     (refusal,) = refusals((needed - 1) * GB)
     assert f"n3: its disk has {needed - 1}.0 GB free, and needs {needed}.1 GB" in refusal.reason
     assert refusal.overridable
+
+
+class Files:
+    """A database whose download fails."""
+
+    path = "/data"
+
+    def __init__(self, size, error):
+        self._size, self._error = size, error
+
+    def list(self):
+        return {"snap/db": (self._size, 0)}
+
+    def read(self, name, parts):
+        raise self._error
+
+
+@pytest.mark.parametrize(
+    ("size", "error", "refusal"),
+    [
+        (4096, ProviderError("connection lost"), "n1: its data could not be copied: connection lost"),
+        (4096, OutcomeUnknown("timed out"), "n1: its data could not be copied: timed out"),
+        (10**6 * GB, NodeError("No space left on device"), "use --directory on a disk with"),
+    ],
+)
+def test_salvage_does_not_use_another_node_because_a_copy_failed(tmp_path, size, error, refusal):
+    class Damaged(ManagingProvider):
+        def data_files(self, node):
+            assert node == "n1"
+            return Files(size, error)
+
+    with pytest.raises(GuardRefused, match=refusal):
+        NodeCopies(Damaged(), tmp_path).choose(["n1", "n2"], None)

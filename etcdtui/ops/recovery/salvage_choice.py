@@ -4,22 +4,25 @@ from __future__ import annotations
 
 import contextlib
 import itertools
+import shutil
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from etcdtui.errors import EtcdtuiError, NodeError, UsageError
-from etcdtui.etcd.salvage.rescue import Rescued, rescue
+from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, ProviderError, UsageError
+from etcdtui.etcd.salvage.rescue import MemberFiles, Rescued, rescue
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import managed
-from etcdtui.providers.data_dir import DATABASE
+from etcdtui.providers.data_dir import DATABASE, DataFiles
 from etcdtui.providers.node_config import HasNodeConfig, settings_or_unknown
 
+_COPIES = 5
+"""The disk space that a salvage can need on this machine, as a multiple of the data."""
 _MIN_SHARE_OF_KEYS = 0.9
 """A result with holes competes only if it has this share of the keys of the largest one."""
 
@@ -41,14 +44,24 @@ class NodeCopies:
         """The result of each readable node, after `choose`."""
 
     def salvage(self, node: str, database_of: str = "") -> Salvaged:
-        """Salvage a node, optionally with the database of another one. Raises an EtcdtuiError."""
+        """Salvage a node, optionally with the database of another one. Raises an EtcdtuiError.
+
+        That is GuardRefused if the failure may not be due to the data, so that no worse data is used instead.
+        """
         output = self._work / f"{next(self._numbers)}.db"
-        with work_directory(self._work) as copy:
-            patterns = ("*.snap", "*.wal") if database_of else ("*",)
-            files = copy_files(self._provider.data_files(node), copy, *patterns)
-            if database_of:
-                copy_files(self._provider.data_files(database_of), copy, DATABASE)
-            rescued = rescue(files, output, partial(self._find_etcd, node), bump=self._bump)
+        stored = self._provider.data_files(node)
+        try:
+            with work_directory(self._work) as copy:
+                files = _copy(node, stored, copy, *(("*.snap", "*.wal") if database_of else ("*",)))
+                if database_of:
+                    _copy(database_of, self._provider.data_files(database_of), copy, DATABASE)
+                rescued = rescue(files, output, partial(self._find_etcd, node), bump=self._bump)
+        except NodeError as error:
+            needed = _COPIES * sum(size for size, _ in stored.list().values())
+            if shutil.disk_usage(self._work).free < needed:
+                hint = f"use --directory on a disk with {si_bytes(needed)} of free space"
+                raise GuardRefused(f"{sanitize(node)}: {error.message}", hint) from None
+            raise
         if database_of:
             source = f"{rescued.source}; the database is from {sanitize(database_of)}"
             rescued = replace(rescued, source=source, damage=self.results[node].damage)
@@ -67,6 +80,8 @@ class NodeCopies:
         for node in nodes:
             try:
                 candidates.append(self.salvage(node))
+            except GuardRefused:
+                raise
             except EtcdtuiError as error:
                 self._errors.append(f"{sanitize(node)}: {error}")
         if not candidates:
@@ -82,7 +97,7 @@ class NodeCopies:
         whole = next((c for c in ranked if not c.rescued.holes and c.rescued.keys), None)
         if newest.holes and whole and whole.rescued.position.may_precede(newest.position):
             # Committed entries are the same on all members, so a WAL continues any member's database.
-            with contextlib.suppress(EtcdtuiError):
+            with contextlib.suppress(ProviderError, UsageError):
                 combined = self.salvage(ranked[0].node, whole.node)
                 if (
                     not combined.rescued.holes
@@ -104,6 +119,17 @@ class NodeCopies:
                 figures = f"{plural(other.keys, 'key')} at revision {other.revision}{term}{holes}"
                 yield f"{warning}not used: {sanitize(node)} has {figures}; to use it, salvage it with --only"
         yield from (f"warning: not readable: {error}" for error in self._errors)
+
+
+def _copy(node: str, files: DataFiles, member: Path, *patterns: str) -> MemberFiles:
+    """Run `copy_files`. Raises GuardRefused if the connection fails."""
+    try:
+        return copy_files(files, member, *patterns)
+    except NodeError:
+        raise
+    except EtcdtuiError as error:
+        hint = "run salvage again, or salvage another node with --only"
+        raise GuardRefused(f"{sanitize(node)}: its data could not be copied: {error.message}", hint) from None
 
 
 def _rank(candidates: Sequence[Salvaged], candidate: Salvaged) -> tuple[int, ...]:
