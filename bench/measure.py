@@ -31,7 +31,7 @@ clients = [etcd3.client(*url.removeprefix("http://").split(":")) for url in sys.
 With a current protobuf, etcd3 imports only in the slow pure-Python mode. That would favor etcdtui, so the
 peer gets etcdtui's loader for the message classes, and nothing else of etcdtui.
 """
-_WITH_PEAK_MEMORY = """
+WITH_PEAK_MEMORY = """
 import re, sys
 from etcdtui.cli import main
 code = main()
@@ -97,7 +97,7 @@ def command(*argv: object, stdin: str = "", exit_codes: tuple[int, ...] = (0,)) 
 
 def peak_memory(*argv: object) -> tuple[str, float]:
     """Run etcdtui; return its output and its peak memory in MB, without child processes."""
-    output = command(sys.executable, "-c", _WITH_PEAK_MEMORY, *argv)
+    output = command(sys.executable, "-c", WITH_PEAK_MEMORY, *argv)
     return output, int(output.split()[-1]) * 1024 / 1e6
 
 

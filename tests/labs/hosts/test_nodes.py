@@ -329,7 +329,7 @@ def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(hosts: Lab, tm
 
 
 def test_systemd_does_not_kill_a_started_etcd_that_is_not_ready_yet(hosts: Lab, tmp_path: Path) -> None:
-    """An etcd without quorum stands in for one that loads a large database: neither reports readiness."""
+    """Without quorum, etcd does not report readiness, just as while it loads a large database."""
     cluster, machine = LabCluster(hosts), hosts.nodes[0]
     cluster.up()
     timeout = f"TimeoutStartSec={scaled_timeout(5):.0f}"
