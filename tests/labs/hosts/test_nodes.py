@@ -344,6 +344,6 @@ def test_systemd_does_not_kill_a_started_etcd_that_is_not_ready_yet(hosts: Lab, 
     before = machine.run(*show)
     # This returns when systemd gives up on a later unit with the same timeout.
     with pytest.raises(RuntimeError, match="timeout"):
-        machine.run("systemd-run", "--collect", "-p", "Type=notify", "-p", timeout, "sleep", "infinity")
+        machine.run("systemd-run", "-p", "Type=notify", "-p", timeout, "sleep", "infinity", timeout=300)
     assert machine.run(*show) == before
     assert "ActiveState=activating" in before
