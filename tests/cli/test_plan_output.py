@@ -47,9 +47,9 @@ def test_recovery_shows_one_line_per_step_and_a_command_that_works(demo):
     assert killed["summary"]["cluster"] == "No quorum: 1 of 3 voters responding."
 
     lines = screen_of(run_in_terminal(demo, "etcdtui recover-quorum demo --node n1 --yes --override demo"))
-    lines = lines[next(at for at, line in enumerate(lines) if "1/8" in line) :]
-    assert [re.match(r"✔ (\d)/8 +\d+\.\ds  \w", line)[1] for line in lines[:8]] == list("12345678")
-    assert re.fullmatch(r"Quorum recovered from n1 at revision \d\.", lines[8])
+    lines = lines[next(at for at, line in enumerate(lines) if "1/9" in line) :]
+    assert [re.match(r"✔ (\d)/9 +\d+\.\ds  \w", line)[1] for line in lines[:9]] == list("123456789")
+    assert re.fullmatch(r"Quorum recovered from n1 at revision \d\.", lines[9])
     assert "1 voter, failure tolerance 0." in lines
     assert lines[-1] == "Next: scale back to 3 voters: `etcdtui scale 3 demo`"
     assert demo(*shlex.split(lines[-1].split("`")[1])[1:], "--dry-run").returncode == 0
