@@ -42,7 +42,7 @@ SETTINGS = frozenset({
 
 @dataclass(frozen=True, slots=True)
 class ApiClient:
-    """How an API server connects to etcd. The default is an API server that etcdtui cannot find."""
+    """An API server's settings for etcd. The default is an API server that etcdtui cannot find."""
 
     node: str = ""
     endpoints: tuple[str, ...] = ()

@@ -1,4 +1,4 @@
-"""Reads what a snapshot brings back besides its keys: alarms, and the users that authentication admits."""
+"""Reads the alarms and users in a snapshot, which a restore brings back together with the keys."""
 
 from __future__ import annotations
 

@@ -104,7 +104,7 @@ class ClosingCheck:
         self.required: set[Subject] = set()
 
     def expect(self, plan: Plan, state: ClusterState) -> None:
-        """Decide what must work after a plan, given the state in which its first guards have passed."""
+        """Determine the required conditions, given the state in which a plan's first guards have passed."""
         if any(step.verb == "data.unshelve" for step in plan.steps):
             # Archived data comes back with the problems that the cluster had. They are only reported.
             return
@@ -163,7 +163,7 @@ class ClosingCheck:
             return self._context.state()
 
     def _failing(self, now: dict[Subject, Condition], state: ClusterState) -> list[Condition]:
-        """Return the conditions that do not hold, without those that follow from another."""
+        """Return the conditions that do not hold, omitting the consequences of another failure."""
         for subject in (QUORUM, WRITES):
             if not now[subject].works:
                 # An API server can be ready under NOSPACE, and a pod fails its probe only some time later.

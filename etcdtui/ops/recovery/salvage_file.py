@@ -19,7 +19,7 @@ from etcdtui.ops.recovery.member_files import find_files, local_etcd, unpacked, 
 _SHOWN_GROUPS = 8
 _EXPLANATIONS = {
     "complete": "every write since the cluster was created was replayed, with valid checksums",
-    "no loss found": "this is no proof: without checksums in the database, older keys may be missing or wrong",
+    "no loss found": "this is no proof: the database has no checksums, so older keys may be missing or wrong",
     "may be incomplete": "some data is lost, or its loss cannot be ruled out",
 }
 

@@ -86,7 +86,7 @@ class ControlPlane:
         return () if server is None else (self._check(server),)
 
     def api_client(self) -> ApiClient | None:
-        """Return how the host's API server connects to etcd, if it uses this cluster."""
+        """Return the etcd settings of the host's API server, if it uses this cluster."""
         if (server := self._find()) is None:
             return None
         flags, version = server.flags, None
