@@ -149,37 +149,39 @@ def test_api_server_that_breaks_during_a_plan_fails_it(cluster, cli):
     assert cli("plans", "prod").returncode == 0
 
 
-@sizes(3)
-def test_kubectl_works_right_after_every_action(cluster, cli, tmp_path, password):
-    """The nodes that a review announces as an outage are the only exception."""
-    file = str(tmp_path / "saved.db")
-    everyone = {node.name for node in cluster.nodes}
+@pytest.fixture
+def judged(cluster, cli):
+    """Run a plan, and let kubectl judge every API server at once, except those that the review announces."""
 
-    def judged(*words, outage=()):
-        review = cli(*words, *YES[:1], "--dry-run").stdout
+    def run(*words, outage=()):
+        review = cli(*words, "prod", "--dry-run").stdout
         announced = re.findall(r"kube-apiserver on ([\w, ]+) has no other etcd endpoint", review)
         assert set(outage) == {name for names in announced for name in names.split(", ")}, review
         assert "summary: " in cli.done(*words, *YES), "no plan has run"
-        for name in sorted(everyone - set(outage)):
-            cluster.assert_works(cluster[name])
+        for node in cluster.nodes:
+            if node.name not in outage:
+                cluster.assert_works(node)
 
-    follower = json.loads(cli("status", "prod", "-o", "json").stdout)
-    judged("move-leader", next(row["name"] for row in follower if not row["is_leader"]))
+    return run
+
+
+@sizes(3)
+def test_kubectl_works_right_after_actions_on_nodes(cluster, cli, judged):
+    rows = json.loads(cli("status", "prod", "-o", "json").stdout)
+    judged("move-leader", next(row["name"] for row in rows if not row["is_leader"]))
     judged("stop", "n2", outage=["n2"])
     judged("start", "n2")
     judged("restart", "n3")
     judged("kill", "n3", outage=["n3"])
     cluster.wait_ready()
-    cli.done("snapshot", "save", "prod", "--file", file)
-    judged("compact", "--keep", "0")
-    judged("defrag-member", "n1")
-    judged("defrag", "--min-free-percent", "0", "--min-free-bytes", "0")
-    judged("free-space", "--before-alarm")
-    judged("purge", "/registry/events/")
     judged("rolling-restart")
     judged("settings", "set", "quota-backend-bytes=3GiB")
     judged("settings", "unset", "quota-backend-bytes")
     judged("harden", "--restart")
+
+
+@sizes(3)
+def test_kubectl_works_right_after_actions_on_access(judged, password):
     judged("certs", "renew")
     judged("certs", "renew-kubeadm")
     judged("certs", "rotate-ca")
@@ -188,9 +190,20 @@ def test_kubectl_works_right_after_every_action(cluster, cli, tmp_path, password
     judged("allow-api-servers")
     judged("auth-enable", *password)
     judged("auth-disable")
+
+
+@sizes(3)
+def test_kubectl_works_right_after_actions_on_data(cli, judged, tmp_path):
+    cli.done("snapshot", "save", "prod", "--file", file := str(tmp_path / "saved.db"))
+    judged("compact", "--keep", "0")
+    judged("defrag", "--min-free-percent", "0", "--min-free-bytes", "0", "--pause", "0")
+    judged("defrag-member", "n1", "--pause", "0")
+    judged("free-space", "--before-alarm", "--pause", "0")
+    judged("purge", "/registry/events/")
+    judged("stop", "n2", outage=["n2"])
     judged("replace-member", "n2")
     judged("remove-member", "n3", outage=["n3"])
     judged("scale", "3")
     judged("restore", file)
-    judged("stop-all", outage=everyone)
+    judged("stop-all", outage=["n1", "n2", "n3"])
     judged("start-all")
