@@ -41,8 +41,8 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
             if (node := state.node(name)) is not None and not node.unreachable:
                 provider.require_kubelet(name)
     nodes = [node.name for node in state.nodes if not node.unreachable]
-    if isinstance(provider, Orchestrated):
-        nodes += [name for name in started_nodes(steps) if state.node(name) is None]
+    # A new pod does not exist yet, and a host whose member was removed may still run its API server.
+    nodes += [name for name in started_nodes(steps) if state.node(name) is None]
     dependents = read_dependents(provider, nodes)
     if not dependents:
         return plan

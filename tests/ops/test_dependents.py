@@ -91,6 +91,11 @@ def test_steps_are_added_once_and_in_the_right_places(expected):
     assert with_dependents(plan, Provider(), simple()) == plan
 
 
+def test_new_member_waits_for_the_api_server_that_its_host_already_has():
+    plan = with_dependents(plan_of("node.start n4"), Provider(), simple())
+    assert outline(plan) == "node.start n4, WAIT n4"
+
+
 def test_start_that_restores_the_quorum_waits_for_all_running_nodes():
     plan = with_dependents(plan_of("node.start n2"), Provider(), simple(down=(2, 3)))
     assert outline(plan) == "node.start n2, WAIT n1 n2"
