@@ -19,10 +19,10 @@ from etcdtui.etcd.api import EtcdReader, Verbatim
 from etcdtui.etcd.kubernetes import holds_kubernetes
 from etcdtui.etcd.values import prefix_end
 from etcdtui.exit_codes import REFUSED
+from etcdtui.model.client_access import ROOT
 from etcdtui.model.kubernetes.keys import ROOTS
 
 Verb = Callable[[Cluster, argparse.Namespace, list[str]], None]
-ROOT = "root"
 _ACCESS = {"read": 0, "write": 1, "readwrite": 2}
 """authpb.Permission.Type."""
 

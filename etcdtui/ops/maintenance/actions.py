@@ -6,6 +6,7 @@ import contextlib
 from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
+from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
 from etcdtui.model.findings.settings import compaction_flaw
 from etcdtui.model.space import (
@@ -396,7 +397,7 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[str, ...]:
     # Only the leader compacts, and any voter can become the leader.
     nodes = [voter.node.name for voter in request.state.voters if voter.node is not None]
     with contextlib.suppress(EtcdtuiError):
-        if request.reader and request.reader(row.endpoint).get(b"compact_rev_key", CALL_TIMEOUT):
+        if request.reader and request.reader(row.endpoint).get(COMPACTION_KEY, CALL_TIMEOUT):
             return ()
     with contextlib.suppress(EtcdtuiError):
         if request.reader and nodes and isinstance(provider, HasNodeConfig):

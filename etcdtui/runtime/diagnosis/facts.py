@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.facts import ClusterFacts, Role
 from etcdtui.model.findings.settings import uncompacted_history
@@ -29,7 +30,6 @@ FULL_READ_INTERVAL = 300.0
 MIN_READ_INTERVAL = 10.0
 """Minimum seconds between the reads that are caused by a member going down or coming back."""
 READ_TIMEOUT = 20.0
-_KUBERNETES_COMPACTION_KEY = b"compact_rev_key"
 
 
 class FactsWatcher:
@@ -139,7 +139,7 @@ class FactsWatcher:
         if leader is not None and uncompacted_history(state) is not None:
             try:
                 reader = self._reader_of(leader.endpoint)
-                return reader.get(_KUBERNETES_COMPACTION_KEY, HANDSHAKE_TIMEOUT) is not None
+                return reader.get(COMPACTION_KEY, HANDSHAKE_TIMEOUT) is not None
             except EtcdtuiError as error:
                 # Kubernetes does not use etcd's roles.
                 return False if isinstance(error, NotPermitted) else self._facts.kubernetes_compacts or None
