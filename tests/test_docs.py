@@ -134,6 +134,7 @@ ELSEWHERE = {
     "render",
     "adopt",
     "doctor",
+    "allow-api-servers",
     "auth-enable",
     "auth-disable",
     "record",

@@ -224,8 +224,10 @@ def newest(held: Iterable[StoredData]) -> StoredData | None:
 
 def restore_timeout(snapshot: str) -> float:
     """Return the timeout in seconds for restoring a local file. The tool reads, writes and hashes it."""
-    with os_errors(NodeError, snapshot):
+    try:
         return _RESTORE_TIMEOUT + time_for(3 * Path(snapshot).stat().st_size)
+    except OSError:
+        return _RESTORE_TIMEOUT  # The restore itself reports a file that cannot be read.
 
 
 def largest(held: Iterable[StoredData | None]) -> int:

@@ -35,10 +35,14 @@ class File:
         self._chunks: dict[int, bytes] = {}
         self._filled: int | None = None
 
+    def require(self, size: int) -> None:
+        """Raise ValueError if the file is shorter than `size`."""
+        if size > self.size:
+            raise ValueError(f"{self._name} is truncated")
+
     def read(self, at: int, length: int) -> bytes:
         """Return a byte range. Raises ValueError if the file is shorter."""
-        if at + length > self.size:
-            raise ValueError(f"{self._name} is truncated")
+        self.require(at + length)
         wanted = range(at // CHUNK, (at + length - 1) // CHUNK + 1)
         missing = [n for n in wanted if n not in self._chunks]
         if missing:
@@ -127,6 +131,7 @@ class Tree:
     def _page(self, number: int) -> bytes:
         at = number * self.page_size
         (overflow,) = struct.unpack("<I", self.file.read(at + 12, 4))
+        self.file.require(at + self.page_size * (overflow + 1))
         return self.file.read(at, page_length(self.page_size, overflow))
 
     def _items(self, page: bytes, last: bool, seen: set[int]) -> Iterator[tuple[bytes, bytes, int]]:

@@ -51,6 +51,11 @@ def lost_dependents(
     return [dependent for dependent in among if etcd_nodes(dependent, state) <= down]
 
 
+def _lost_subjects(plan: Plan, state: ClusterState, conditions: dict[Subject, Condition]) -> set[Subject]:
+    dependents = [condition.dependent for condition in conditions.values() if condition.dependent]
+    return {subject_of(own.name, own.node, state) for own in lost_dependents(plan.steps, state, dependents)}
+
+
 def _nodes_left_down(steps: Sequence[Step], state: ClusterState) -> set[str]:
     names = left_down(steps)
     return {node.name for node in state.nodes if ALL_NODES in names or any(map(node.is_named, names))}
@@ -111,9 +116,7 @@ class ClosingCheck:
         if not _rebuilds(plan) and _gives_up_quorum(plan, state):
             self._announced = {QUORUM}
             return
-        dependents = [condition.dependent for condition in self._before.values() if condition.dependent]
-        lost = lost_dependents(plan.steps, state, dependents)
-        self._announced = {subject_of(dependent.name, dependent.node, state) for dependent in lost}
+        self._announced = _lost_subjects(plan, state, self._before)
         self.required = {subject for subject, condition in self._before.items() if condition.works}
         self.required |= {QUORUM, WRITES} if _rebuilds(plan) else set()
         for step in plan.steps:
@@ -143,7 +146,7 @@ class ClosingCheck:
             # A write that was sent to a dead leader is never answered, so the first attempts are short.
             timeout = state.scaled(min(REQUEST_TIMEOUT + elapsed / 2, CALL_TIMEOUT))
             now = check_service(self._context, state, timeout, with_dependents=with_dependents)
-            failing = self._failing(now, state)
+            failing = self._failing(plan, now, state)
             waiting = [own for own in failing if elapsed < state.scaled(self._timeout(own))]
             has_server = any(own.dependent and not own.dependent.is_pod for own in now.values())
             is_early = has_server and not is_stable and elapsed < STABLE_PERIOD
@@ -162,13 +165,15 @@ class ClosingCheck:
         except EtcdtuiError:
             return self._context.state()
 
-    def _failing(self, now: dict[Subject, Condition], state: ClusterState) -> list[Condition]:
+    def _failing(self, plan: Plan, now: dict[Subject, Condition], state: ClusterState) -> list[Condition]:
         """Return the conditions that do not hold, omitting the consequences of another failure."""
         for subject in (QUORUM, WRITES):
             if not now[subject].works:
                 # An API server can be ready under NOSPACE, and a pod fails its probe only some time later.
                 return [now[subject]]
-        failing = [own for subject, own in now.items() if not own.works and subject not in self._announced]
+        # Without quorum, no dependent was known before the plan.
+        announced = self._announced | (_lost_subjects(plan, state, now) - self.required)
+        failing = [own for subject, own in now.items() if not own.works and subject not in announced]
         for subject in sorted(self.required - now.keys()):
             node, label = state.node(subject.node), label_of(*subject)
             fix = "find the cause with `etcdtui diagnose PROFILE`"
