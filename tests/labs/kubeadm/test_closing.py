@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import re
 import shlex
@@ -207,3 +208,26 @@ def test_kubectl_works_right_after_actions_on_data(cli, judged, tmp_path):
     judged("restore", file)
     judged("stop-all", outage=["n1", "n2", "n3"])
     judged("start-all")
+
+
+@sizes(1)
+def test_kubectl_works_right_after_small_repairs(cluster, judged):
+    node = cluster["n1"]
+    cluster.kubectl(node, "create", "configmap", "deleted")
+    cluster.kubectl(node, "delete", "configmap", "deleted")
+    judged("undelete", "/registry/configmaps/default/")
+    assert "deleted" in cluster.kubectl(node, "get", "configmaps")
+    judged("update-peer-urls", "n1", f"https://{node.address}:2380,https://localhost:2380")
+
+    def has_alarm():
+        with contextlib.suppress(RuntimeError):
+            return "NOSPACE" in cluster.etcdctl(node, "alarm", "list")
+
+    # The alarm outlives the small quota, and the API server boots under it.
+    manifest = node.root / MANIFEST.lstrip("/")
+    original = manifest.read_text()
+    for text in (original.replace("- etcd\n", "- etcd\n    - --quota-backend-bytes=4096\n"), original):
+        cluster.reboot(node, lambda _, text=text: manifest.write_text(text))
+        assert wait_until(has_alarm, scaled_timeout(90), 1)
+    assert is_broken(cluster, node)
+    judged("disarm-alarm")
