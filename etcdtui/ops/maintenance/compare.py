@@ -10,7 +10,7 @@ from pathlib import Path
 from etcdtui.errors import EtcdError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
-from etcdtui.etcd.values import prefix_range
+from etcdtui.etcd.values import HashKv, prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.space import largest_database, time_for
 from etcdtui.model.text import plural, sanitize
@@ -92,12 +92,24 @@ def hash_data(
         readers = [(row, api) for row, api in readers if row.member_id != without] or readers
         revision = min(row.reading.status.revision for row, _ in readers if row.reading.status)
         timeout = HASH_TIMEOUT + time_for(largest_database(context.state()))
-        answers = {row.name: api.hash_kv(timeout, revision=revision) for row, api in readers}
-        if len({answer.compact_revision for answer in answers.values()}) == 1:
+        answers = {row.name: own for row, api in readers if (own := _hash(api, revision, timeout))}
+        if len(answers) == len(readers) and len({own.compact_revision for own in answers.values()}) == 1:
             return revision, {name: answer.hash for name, answer in answers.items()}
         # Hashes can only be compared once a compaction has reached all members.
         time.sleep(0.2)
     raise Refused("the members are being compacted, so their hashes cannot be compared", "try again")
+
+
+def _hash(api: EtcdReader, revision: int, timeout: float) -> HashKv | None:
+    """Return a member's hash up to a revision; None if that revision can no longer be hashed."""
+    try:
+        return api.hash_kv(timeout, revision=revision)
+    except EtcdError as error:
+        if COMPACTED not in error.details:
+            raise
+    # Older versions of etcd hash the revision of the last compaction only if it is requested as the latest.
+    latest = api.hash_kv(timeout)
+    return latest if latest.revision == revision else None
 
 
 def _readers(
