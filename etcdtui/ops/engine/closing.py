@@ -20,7 +20,7 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Lock, executor
 from etcdtui.ops.engine.guards import removed_by
 from etcdtui.ops.engine.lock import REQUEST_TIMEOUT
 from etcdtui.ops.engine.plan import CLOSING_CHECK, Args, Plan, Step
-from etcdtui.ops.engine.service import PROBE, check_service, subject_of
+from etcdtui.ops.engine.service import DIAGNOSE, PROBE, check_service, subject_of
 
 RECOVERY_TIMEOUT = 45.0
 """Seconds for an election, and for the dependents to reconnect."""
@@ -176,11 +176,10 @@ class ClosingCheck:
         failing = [own for subject, own in now.items() if not own.works and subject not in announced]
         for subject in sorted(self.required - now.keys()):
             node, label = state.node(subject.node), label_of(*subject)
-            fix = "find the cause with `etcdtui diagnose PROFILE`"
             if node is not None and node.unreachable:
-                failing.append(Condition(subject, None, f"{label} could not be checked", fix))
+                failing.append(Condition(subject, None, f"{label} could not be checked", DIAGNOSE))
             else:
-                failing.append(Condition(subject, False, f"{label} was not found any more", fix))
+                failing.append(Condition(subject, False, f"{label} was not found any more", DIAGNOSE))
         return failing
 
     def _timeout(self, condition: Condition) -> float:

@@ -22,7 +22,7 @@ from etcdtui.providers.capabilities import HasDependents
 PROBE = "/etcdtui/probe"
 """The key of test writes."""
 _NO_SUCH_REVISION = (1 << 63) - 1
-_DIAGNOSE = "find the cause with `etcdtui diagnose PROFILE`"
+DIAGNOSE = "find the cause with `etcdtui diagnose PROFILE`"
 _ALARM_FIXES = {
     "NOSPACE": "run `etcdtui free-space PROFILE`; if the keys fill the quota, raise quota-backend-bytes",
     "CORRUPT": "find the member whose data differs with `etcdtui diagnose PROFILE`",
@@ -73,30 +73,28 @@ def _quorum(state: ClusterState) -> Condition:
     if status.has_quorum:
         return Condition(QUORUM, works=True)
     if status.is_uncertain or (not status.known and (state.answers or any(map(is_unknown, state.rows)))):
-        return Condition(QUORUM, None, f"the quorum could not be checked: {status.sentence()}", _DIAGNOSE)
-    fix = "start the stopped nodes with `etcdtui start-all PROFILE`" if too_few_run(state) else _DIAGNOSE
+        return Condition(QUORUM, None, f"the quorum could not be checked: {status.sentence()}", DIAGNOSE)
+    fix = "start the stopped nodes with `etcdtui start-all PROFILE`" if too_few_run(state) else DIAGNOSE
     figures = status.count_text() if status.voters else "no member responds"
-    return Condition(
-        QUORUM, False, f"the cluster has no quorum: {figures}", fix if state.nodes else _DIAGNOSE
-    )
+    return Condition(QUORUM, False, f"the cluster has no quorum: {figures}", fix if state.nodes else DIAGNOSE)
 
 
 def _writes(context: Context, state: ClusterState, timeout: float) -> Condition:
     """Send a put whose condition is false. etcd checks and commits it like any write, but no key changes."""
     if (member := next(candidates(state), None)) is None:
-        return Condition(WRITES, None, "writes could not be checked: no voter responds", _DIAGNOSE)
+        return Condition(WRITES, None, "writes could not be checked: no voter responds", DIAGNOSE)
     try:
         context.writer(member).put_if(PROBE.encode(), b"probe", _NO_SUCH_REVISION, timeout)
     except NotPermitted:
         # The user may not write this key, so judge by what makes etcd reject the writes of everyone.
         if alarm := next((alarm.kind for alarm in state.alarms or () if alarm.kind in _ALARM_FIXES), ""):
             return _rejected(alarm)
-        return Condition(WRITES, _quorum(state).works, "writes could not be checked", _DIAGNOSE)
+        return Condition(WRITES, _quorum(state).works, "writes could not be checked", DIAGNOSE)
     except EtcdtuiError as error:
         if isinstance(error, EtcdError) and (alarm := blocking_alarm(error)):
             return _rejected(alarm)
         text = f"a test write failed: {sanitize(error.message, 240)}"
-        return Condition(WRITES, False, text, _DIAGNOSE, is_transient=True)
+        return Condition(WRITES, False, text, DIAGNOSE, is_transient=True)
     return Condition(WRITES, works=True)
 
 
@@ -110,7 +108,7 @@ def _dependents(provider: Provider, state: ClusterState) -> Iterator[Condition]:
         nodes = [node for name in etcd_nodes(dependent, state) if (node := state.node(name))]
         lacks_etcd = all(node.run_state.has_ended or not _has_member(node, state) for node in nodes)
         if dependent.is_pod or dependent.readiness is Readiness.UNKNOWN:
-            fix = _DIAGNOSE
+            fix = DIAGNOSE
         elif lacks_etcd and nodes:
             fix = _start_fix(nodes[0], state)
         else:
@@ -135,4 +133,4 @@ def _start_fix(node: Node, state: ClusterState) -> str:
     # A node's name is untrusted, and the operator may paste the command into a shell.
     if _has_member(node, state) and re.fullmatch(r"\w[\w.-]*", node.name, re.ASCII):
         return f"start its etcd with `etcdtui start {node.name} PROFILE`"
-    return _DIAGNOSE
+    return DIAGNOSE

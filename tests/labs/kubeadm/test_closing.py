@@ -152,7 +152,7 @@ def test_api_server_that_breaks_during_a_plan_fails_it(cluster, cli):
 
 @pytest.fixture
 def judged(cluster, cli):
-    """Run a plan, and let kubectl judge every API server at once, except those that the review announces."""
+    """Run a plan, and let kubectl judge every API server at once, unless the review announces its outage."""
 
     def run(*words, outage=()):
         review = cli(*words, "prod", "--dry-run").stdout
