@@ -6,6 +6,7 @@ import contextlib
 from collections.abc import Iterator, Mapping
 
 from etcdtui import exit_codes
+from etcdtui.suggestions import Command
 
 
 class EtcdtuiError(Exception):
@@ -13,18 +14,30 @@ class EtcdtuiError(Exception):
 
     Args:
         message: the problem, naming the file, key, host or member.
-        hint: the suggested fix; may be empty.
+        hint: the suggested fix; may be empty. With a command, it is the command's purpose.
+        command: the etcdtui command that the hint suggests.
+        final: whether repeating the step cannot help, so that its plan is not offered for resuming.
     """
 
     exit_code = exit_codes.FAILED
+    final = False
 
-    def __init__(self, message: str, hint: str = "") -> None:
+    def __init__(
+        self, message: str, hint: str = "", *, command: Command | None = None, final: bool = False
+    ) -> None:
         super().__init__(message)
         self.message = message
         self.hint = hint
+        self.command = command
+        self.final = final or self.final
+
+    @property
+    def advice(self) -> str:
+        """The hint with its command, for display."""
+        return ": ".join(str(part) for part in (self.hint, self.command) if part)
 
     def __str__(self) -> str:
-        return f"{self.message} ({self.hint})" if self.hint else self.message
+        return f"{self.message} ({self.advice})" if self.advice else self.message
 
 
 class UsageError(EtcdtuiError):
@@ -187,6 +200,7 @@ class PlanStale(EtcdtuiError):
     """The cluster has changed since the plan was created. No further steps were run."""
 
     exit_code = exit_codes.REFUSED
+    final = True
 
 
 class StepCancelled(EtcdtuiError):

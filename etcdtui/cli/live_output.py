@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import re
 import time
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
@@ -16,11 +15,11 @@ from rich.text import Text
 
 from etcdtui.cli.printing import Prompts
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.progress import fraction_done
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.plan import Result
-    from etcdtui.ops.engine.runner import Progress
+    from etcdtui.providers.progress import share
+from etcdtui.ops.engine.runner import Progress
 
 _BAR_WIDTH = 16
 _MARKS = {"running": ("◌", ".", "cyan"), "done": ("✔", "+", "green"), "stopped": ("✖", "x", "red")}
@@ -40,11 +39,11 @@ def _live(console: Console, render: Callable[[], RenderableType]) -> Live:
     )
 
 
-def _status_line(head: Text, note: str, width: int) -> Table:
-    """Return exactly one line, with a bar if the note reports an amount."""
+def _status_line(head: Text, note: str, fraction: float | None, width: int) -> Table:
+    """Return exactly one line, with a bar if the completed share is known."""
     cells: list[RenderableType] = [head]
-    tail, room = Text(re.sub(r"^\[[#-]+\] ", "", note), "dim"), width - 2
-    if (fraction := fraction_done(note)) is not None:
+    tail, room = Text(note, "dim"), width - 2
+    if fraction is not None:
         cells.append(ProgressBar(1, fraction, _BAR_WIDTH, complete_style="cyan"))
         room -= _BAR_WIDTH + 1
     head.truncate(max(room // 2, room - tail.cell_len), overflow="crop")
@@ -64,7 +63,8 @@ def transfer_bar(title: str, expected: int) -> Iterator[Callable[[int], None]]:
         received = size
 
     def render() -> Table:
-        return _status_line(Text(title), f"{si_bytes(received)} of about {si_bytes(expected)}", console.width)
+        note, fraction = f"{si_bytes(received)} of about {si_bytes(expected)}", share(received, expected)
+        return _status_line(Text(title), note, fraction, console.width)
 
     with _live(console, render):
         yield update
@@ -148,4 +148,4 @@ class LivePlan:
             return Text()
         note = "" if progress.is_routine else sanitize(progress.text)
         head = self._step_line(progress, "running").append(":" if note else "")
-        return _status_line(head, note, self._console.width)
+        return _status_line(head, note, progress.fraction, self._console.width)

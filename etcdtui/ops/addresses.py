@@ -22,6 +22,7 @@ from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import AFTERWARDS, Args, Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
@@ -196,7 +197,7 @@ def plan_change_address(request: Request) -> Plan:
     )
     title = f"move {sanitize(', '.join(f'{name} to {address}' for name, address in addresses.items()))}"
     steps = (*first, *certificates[len(first) :], *plan.steps, *profile_steps)
-    return replace(plan, action=CHANGE_ADDRESS.id, title=title, steps=steps, consequences=consequences)
+    return replace(plan, action=CHANGE_ADDRESS.id, title=title, steps=steps, notes=notes_of(consequences))
 
 
 def _require_endpoints(provider: Provider, nodes: Iterable[str], moves: Mapping[str, _Move]) -> None:
@@ -354,7 +355,7 @@ def _without_quorum(
         "restart all clients with watches",
     )
     return replace(
-        recovery, steps=(*steps, compare_step(joined=True)), consequences=consequences, undone_before=0
+        recovery, steps=(*steps, compare_step(joined=True)), notes=notes_of(consequences), undone_before=0
     )
 
 

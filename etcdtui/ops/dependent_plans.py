@@ -12,6 +12,7 @@ from etcdtui.ops import reconfigure
 from etcdtui.ops.dependents import RESET, RESTART, WAIT, labels, reset_step, wait_step
 from etcdtui.ops.engine.closing import lost_dependents
 from etcdtui.ops.engine.plan import AFTERWARDS, Plan, Step
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.reconfigure import Restart
 from etcdtui.ops.recovery.actions import WATCHER_NOTES
@@ -60,7 +61,7 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
     plan = _with_waits(plan, state, dependents, done)
     # A resumed plan has most of these lines already. Indented lines are parts of a diff, and may repeat.
     lines = [line for at, line in enumerate(lines) if line.startswith(" ") or line not in lines[:at]]
-    return replace(plan, consequences=tuple(lines))
+    return replace(plan, notes=notes_of(tuple(lines)))
 
 
 def _restart_mode(step: Step) -> str:

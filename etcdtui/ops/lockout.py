@@ -21,6 +21,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, with_guard
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasApiClients
 from etcdtui.providers.node_config import HasNodeConfig
@@ -113,7 +114,7 @@ def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
     reason = f"this may lock out {client.label}: {obstacle.reason}"
     steps = with_guard(plan.steps, replace(_UNSURE, args={"reason": reason}))
     # The override may have been typed for another guard, so the warning is shown with --yes too.
-    return replace(plan, steps=steps, consequences=(f"warning: {reason}", *plan.consequences))
+    return replace(plan, steps=steps, notes=notes_of((f"warning: {reason}", *plan.consequences)))
 
 
 @guard(_UNSURE.name)

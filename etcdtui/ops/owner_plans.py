@@ -8,6 +8,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.ops import reconfigure
 from etcdtui.ops.dependent_plans import retires_node, started_nodes
 from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider
 from etcdtui.providers.owned import ADVICE_FOLLOWS, HELM_ADVICE, HasOwner
 
@@ -24,4 +25,4 @@ def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> 
     lines = provider.revert_warnings(added, removed, versions[-1] if versions else "")
     warnings = [line for line in lines if line != ADVICE_FOLLOWS]
     others = [line for line in plan.consequences if not (warnings and line.endswith(HELM_ADVICE))]
-    return replace(plan, consequences=(*warnings, *others, *([ADVICE_FOLLOWS] if lines else ())))
+    return replace(plan, notes=notes_of((*warnings, *others, *([ADVICE_FOLLOWS] if lines else ()))))

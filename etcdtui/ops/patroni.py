@@ -16,6 +16,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.versions import may_have_v2_api
 from etcdtui.ops import reconfigure
 from etcdtui.ops.engine.plan import AFTERWARDS, Plan, Step
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.reconfigure import Restart
 
 SEARCH_TIMEOUT = 3.0
@@ -46,7 +47,9 @@ def with_patroni(plan: Plan, state: ClusterState, reader: Callable[[str], EtcdRe
     warnings = [line for line in lines if line.startswith("warning: ")]
     # A resumed plan has the lines of an earlier state.
     kept = [line for line in plan.consequences if _SUBJECT not in line]
-    return replace(plan, consequences=(*warnings, *kept, *(line for line in lines if line not in warnings)))
+    return replace(
+        plan, notes=notes_of((*warnings, *kept, *(line for line in lines if line not in warnings)))
+    )
 
 
 def interrupts_quorum(steps: Sequence[Step], state: ClusterState) -> bool:

@@ -13,6 +13,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args, Check, Plan, with_guard
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider, reach_hint
 from etcdtui.providers.capabilities import MayLackHosts
 
@@ -55,7 +56,7 @@ def _plan(action: Action, request: Request) -> Plan:
         warning = (
             "warning: no other member was found. If there are others, add --ssh, or the cluster is split"
         )
-        plan = replace(plan, consequences=(*plan.consequences, warning))
+        plan = replace(plan, notes=notes_of((*plan.consequences, warning)))
         if endpoint := provider.shared_api_endpoint():
             check = Check("only-control-plane", {"endpoint": endpoint})
             plan = replace(plan, steps=with_guard(plan.steps, check))

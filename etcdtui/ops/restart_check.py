@@ -16,6 +16,7 @@ from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider
 from etcdtui.providers.facts import read_facts
 from etcdtui.providers.node_config import HasNodeConfig
@@ -126,7 +127,7 @@ def check_resumed(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
     nodes = {step.args["node"] for step in plan.steps if step.verb in _RESTARTING_VERBS}
     changes_version = plan.action in ("upgrade", "downgrade")
     lines = check_restart(provider, state, nodes, changes_version=changes_version)
-    return replace(plan, consequences=(*plan.consequences, *lines))
+    return replace(plan, notes=notes_of((*plan.consequences, *lines)))
 
 
 def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:

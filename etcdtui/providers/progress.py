@@ -2,31 +2,24 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable
 from contextvars import ContextVar
 
-LISTENER: ContextVar[Callable[[str], None] | None] = ContextVar("listener", default=None)
-_SIZE = r"(\d+(?:\.\d+)?) ([kMGT]?B)"
+Listener = Callable[[str, float | None], None]
+"""Receives the text of a report, and the completed share from 0 to 1 if the step knows it."""
+LISTENER: ContextVar[Listener | None] = ContextVar("listener", default=None)
 
 
-def report_progress(text: str) -> None:
-    """Report the progress of the current step; cheap enough to be called often."""
-    if (listener := LISTENER.get()) is not None:
-        listener(text)
+def report_progress(text: str, done: float = 0, total: float = 0) -> None:
+    """Report the progress of the current step; cheap enough to be called often.
 
-
-def fraction_done(text: str) -> float | None:
-    """Return the completed share of a transfer, from 0 to 1. None if the report is not about a transfer.
-
-    Examples: ``2.0 MB of about 1.1 GB``, ``1,500 of 3,000 keys saved``, ``copied 25 % of 40 MB``.
+    Args:
+        done: the completed part of `total`, in any unit. With a total, the step gets a progress bar.
     """
-    if match := re.search(r"(\d+) % of ", text):
-        done, total = float(match[1]), 100.0
-    elif match := re.search(rf"{_SIZE} of (?:about )?{_SIZE}$", text):
-        done, total = (float(match[at]) * 1000 ** "BkMGT".index(match[at + 1][0]) for at in (1, 3))
-    elif match := re.search(r"(\d+) of (\d+) keys?\b", text.replace(",", "")):
-        done, total = float(match[1]), float(match[2])
-    else:
-        return None
+    if (listener := LISTENER.get()) is not None:
+        listener(text, share(done, total))
+
+
+def share(done: float, total: float) -> float | None:
+    """Return the completed share from 0 to 1; None without a total. A total may be an estimate."""
     return min(1.0, done / total) if total else None

@@ -250,7 +250,9 @@ class ActionFlow:
         def progress(report: Any) -> None:
             at, note = int(report.step_index), "" if report.is_routine else report.text
             done = str(report.phase) == "done"
-            post(self._app, lambda: panel.advance(at + done, "" if done else note, report.end))
+            post(
+                self._app, lambda: panel.advance(at + done, "" if done else note, report.end, report.fraction)
+            )
 
         def work() -> Result:
             return self._session.execute(

@@ -4,15 +4,13 @@ import contextlib
 import io
 import re
 import shlex
-
-import pytest
+from functools import partial
 
 from etcdtui.cli.live_output import LivePlan
 from etcdtui.cli.target import TerminalPrompter
-from etcdtui.ops.backups.executors import progress_reporter
 from etcdtui.ops.engine.executors import reporting_to
 from etcdtui.ops.engine.runner import Progress, StepPhase
-from etcdtui.providers.progress import fraction_done
+from etcdtui.providers.progress import report_progress
 from tests.cli.command import environment
 from tests.cli.incidents import run_in_terminal
 
@@ -58,8 +56,9 @@ def test_recovery_shows_one_line_per_step_and_a_command_that_works(demo):
 def test_transfer_is_one_line_with_a_bar_and_literal_text():
     title = "[red]\x1b[2J" + "long " * 30
     with live_plan() as (display, screen):
-        with reporting_to(lambda text: display.show(Progress(0, 1, StepPhase.RUN, text, title=title))):
-            progress_reporter("about 1.0 GB")(500_000_000)
+        report = partial(Progress, 0, 1, StepPhase.RUN, title=title)
+        with reporting_to(lambda text, fraction: display.show(report(text, fraction=fraction))):
+            report_progress("500 MB of about 1.0 GB", 500, 1000)
         (line,) = screen()
     assert "[red]\ufffd[2Jlong" in line and "━" * 8 in line and line.endswith("500 MB of about 1.0 GB")
 
@@ -78,17 +77,3 @@ def test_running_step_makes_room_for_a_password_prompt(monkeypatch):
         assert screen()
         monkeypatch.setattr("getpass.getpass", lambda _prompt: screen())
         assert TerminalPrompter().ask_secret("sudo password: ") == []
-
-
-@pytest.mark.parametrize(
-    ("text", "fraction"),
-    [
-        ("500 kB of about 2.0 MB", 0.25),
-        ("[#####-----] 1,500 of 3,000 keys saved", 0.5),
-        ("h1: copied 75 % of 40 MB", 0.75),
-        ("0 B of 0 B", None),
-        ("2 of 3 voters healthy", None),
-    ],
-)
-def test_only_transfers_have_a_fraction(text, fraction):
-    assert fraction_done(text) == fraction

@@ -236,11 +236,11 @@ def test_changing_plan_fields_requires_a_new_format_number() -> None:
         kind: " ".join(field.name for field in dataclass_fields(kind))
         for kind in (StoredPlan, StepState, Plan, Step)
     }
-    assert (plans.FORMAT, store.FORMAT) == (2, 2)
+    assert (plans.FORMAT, store.FORMAT) == (3, 3)
     assert names == {
         StoredPlan: "plan states profile provider owner who saved before outcome message began_at",
         StepState: "mark result time",
         Plan: "id action title cluster_name cluster_id steps consequences member_ids dangerous founds origin "
-        "undoes undone_before members place clusters target options",
-        Step: "verb args title call guards verify verify_timeout undo final again",
+        "undoes undone_before members place clusters target options notes closing",
+        Step: "verb args title call guards verify verify_timeout undo final again commands",
     }

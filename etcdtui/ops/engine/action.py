@@ -15,10 +15,12 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.health import Remedy
+from etcdtui.model.notes import Note
 from etcdtui.model.space import largest_database, time_for
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider
 
 
@@ -157,15 +159,18 @@ def make_plan(
     action: str,
     title: str,
     steps: tuple[Step, ...],
-    consequences: tuple[str, ...],
+    consequences: Iterable[Note | str],
     rows: tuple[EndpointRow, ...],
     *,
     dangerous: bool = False,
     size: int = 0,
+    closing: str = "",
 ) -> Plan:
     """Build a plan for the request's cluster.
 
     Args:
+        consequences: the notes for the review, most important first. A plain string is an effect.
+        closing: the change as a sentence for the summary, without a period: ``Stopped n2``.
         rows: rows of the affected members, which must still exist when the plan runs.
         dangerous: whether the review requires a second confirmation.
         size: the bytes of a database that no responding member reports, such as a snapshot.
@@ -177,7 +182,8 @@ def make_plan(
         cluster_name=request.state.name,
         cluster_id=request.state.cluster_id,
         steps=with_time_for(steps, max(size, largest_database(request.state))),
-        consequences=consequences,
+        notes=notes_of(consequences),
+        closing=closing,
         member_ids=tuple(row.member.id for row in rows if row.member is not None),
         dangerous=dangerous,
         members=member_ids(request.state),

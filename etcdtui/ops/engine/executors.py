@@ -13,14 +13,16 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar, copy_context
-from enum import IntEnum
-from typing import Protocol, Self
+from typing import Any, Protocol, Self, TypeVar, overload
 
 from etcdtui.errors import GuardRefused, NotOffered, PlanStale, StepCancelled, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState, Member
+from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import Lock as Lock
+from etcdtui.ops.arguments.base import StepArgs
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.data_checks import START_OTHERS, check_start
 from etcdtui.ops.engine.guards import is_in_transition
@@ -29,7 +31,7 @@ from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.polling import attempts
 from etcdtui.providers.base import Killable, Provider, RestartsInPlace, StartStop
 from etcdtui.providers.orchestrated import orchestrated
-from etcdtui.providers.progress import LISTENER
+from etcdtui.providers.progress import LISTENER, Listener
 from etcdtui.providers.progress import report_progress as report_progress
 
 Scan = Callable[[bytes, bytes, int], Iterator[KeyValue]]
@@ -69,8 +71,10 @@ class Context(Protocol):
         """Return the API of one member; raises `etcdtui.errors.EtcdError` when it has no endpoint."""
 
 
-Executor = Callable[[Args, Context], str]
-"""Executes a step and returns a result message (untrusted text)."""
+A = TypeVar("A", bound=StepArgs)
+R = TypeVar("R", bound=StepResult | str)
+Executor = Callable[[Args, Context], StepResult | str]
+"""Executes a step, given its stored arguments. A string is the text of a result without other fields."""
 
 
 class Changed(str):
@@ -97,17 +101,6 @@ CALL_TIMEOUT = 8.0
 """Timeout in seconds for an etcd request. etcd itself gives up after 5 s plus two election timeouts."""
 
 
-class Lock(IntEnum):
-    """The lock that a step needs. A plan takes the strongest lock of its steps."""
-
-    NONE = 0
-    """The step does not modify the cluster."""
-    CLUSTER = 1
-    """The change lock, a key in etcd. Enough for a step that leaves the nodes alone."""
-    NODES = 2
-    """The change lock and the lock on the nodes, which holds even if etcd goes down."""
-
-
 EXECUTORS: dict[str, Executor] = {}
 _LOCKS: dict[str, Lock] = {}
 
@@ -118,23 +111,39 @@ REPORT_INTERVAL = 0.5
 """Minimum interval in seconds between progress reports of a step."""
 
 
-def executor(verb: str, lock: Lock = Lock.NODES) -> Callable[[Executor], Executor]:
-    """Register the executor of a verb with the lock that it needs, by default the strongest."""
+@overload
+def executor(verb: type[A]) -> Callable[[Callable[[A, Context], R]], Callable[[A, Context], R]]: ...
+@overload
+def executor(
+    verb: str, lock: Lock = ...
+) -> Callable[[Callable[[Args, Context], R]], Callable[[Args, Context], R]]: ...
+def executor(verb: type[StepArgs] | str, lock: Lock = Lock.NODES) -> Callable[[Any], Any]:
+    """Register the executor of a verb.
 
-    def enter(function: Executor) -> Executor:
-        EXECUTORS[verb], _LOCKS[verb] = function, lock
+    Args:
+        verb: the class of its arguments, or a name. With a name, the executor gets the stored mapping.
+        lock: the lock that a named verb needs, by default the strongest. A class declares its own.
+    """
+
+    def enter(function: Callable[[Any, Context], StepResult | str]) -> Any:
+        if isinstance(verb, str):
+            EXECUTORS[verb], _LOCKS[verb] = function, lock
+        else:
+            EXECUTORS[verb.verb] = lambda args, context: function(verb.read(args), context)
+            _LOCKS[verb.verb] = verb.lock
         return function
 
     return enter
 
 
-def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUTORS) -> str:
+def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUTORS) -> StepResult:
     if step.verb not in table:
         raise UsageError(f"this version of etcdtui has no step {step.verb!r}")
     if other := other_member(step, context.state()):
         text = f"{sanitize(step.args['node'])} belongs to member {sanitize(other.label)} ({other.hex_id}) now"
         raise PlanStale(f"{text}, not to {step.args['member']:x}", "make a new plan")
-    return table[step.verb](step.args, context)
+    result = table[step.verb](step.args, context)
+    return StepResult(result, args=result.args) if isinstance(result, Changed) else StepResult.of(result)
 
 
 def other_member(step: Step, state: ClusterState) -> Member | None:
@@ -179,7 +188,7 @@ def raise_if_cancelled(progress: str) -> None:
 
 @contextmanager
 def reporting_to(
-    listener: Callable[[str], None], registrar: Callable[[Sequence[str], int], None] | None = None
+    listener: Listener, registrar: Callable[[Sequence[str], int], None] | None = None
 ) -> Iterator[None]:
     """Within the block, send the progress reports of this thread's executors to `listener`.
 
@@ -188,11 +197,11 @@ def reporting_to(
     """
     last = 0.0
 
-    def throttled(text: str) -> None:
+    def throttled(text: str, fraction: float | None) -> None:
         nonlocal last
         if time.monotonic() - last >= REPORT_INTERVAL:
             last = time.monotonic()
-            listener(text)
+            listener(text, fraction)
 
     old_listener, old_registrar = LISTENER.set(throttled), _registrar.set(registrar)
     try:

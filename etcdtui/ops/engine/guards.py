@@ -8,11 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any, TypeVar, overload
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import QuorumStatus, after_losing, is_responding, quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step, with_guard
+from etcdtui.ops.arguments.base import CheckArgs
+from etcdtui.ops.engine.plan import AnyCheck, Args, Check, Plan, Step, with_guard
 
 MAX_STATUS_AGE = 5.0
 """A status older than this many seconds (or two refreshes, if longer) no longer proves a member healthy."""
@@ -32,6 +35,8 @@ class Verdict:
     """Whether the guard passes with a warning."""
     loses_data: bool = False
     """Whether the refusal protects the only copy of data. It yields only to ``--accept-data-loss``."""
+    final: bool = False
+    """Whether the guard would refuse the same plan again, so that it is not offered for resuming."""
 
     def yields(self, *, override: bool, accept_data_loss: bool) -> bool:
         """Return whether the plan may run with these decisions of the operator."""
@@ -46,24 +51,37 @@ class Answer:
     reason: str
     overridable: bool = False
     loses_data: bool = False
+    final: bool = False
 
 
+C = TypeVar("C", bound=CheckArgs)
 Guard = Callable[[Args, ClusterState], Answer]
 
 GUARDS: dict[str, Guard] = {}
 
 
-def guard(name: str) -> Callable[[Guard], Guard]:
+@overload
+def guard(
+    name: type[C],
+) -> Callable[[Callable[[C, ClusterState], Answer]], Callable[[C, ClusterState], Answer]]: ...
+@overload
+def guard(name: str) -> Callable[[Guard], Guard]: ...
+def guard(name: type[CheckArgs] | str) -> Callable[[Any], Any]:
+    """Register a guard by the class of its arguments. With a name instead, it gets the stored mapping."""
+    return partial(register, GUARDS, name)
 
-    def enter(function: Guard) -> Guard:
-        GUARDS[name] = function
-        return function
 
-    return enter
+def register(table: dict[str, Any], name: type[CheckArgs] | str, function: Any) -> Any:
+    if isinstance(name, str):
+        table[name] = function
+    else:
+        table[name.check] = lambda args, state: function(name.read(args), state)
+    return function
 
 
-def evaluate(check: Check, state: ClusterState) -> Verdict:
+def evaluate(check: AnyCheck, state: ClusterState) -> Verdict:
     """Evaluate a guard on the cluster state. An unknown guard always refuses."""
+    check = Check.of(check)
     function = GUARDS.get(check.name)
     if function is None:
         return Verdict(
@@ -72,7 +90,9 @@ def evaluate(check: Check, state: ClusterState) -> Verdict:
             f"unknown safety check {sanitize(check.name)!r}: the plan is from another etcdtui version",
         )
     answer = function(check.args, state)
-    return Verdict(check, answer.ok, answer.reason, answer.overridable, loses_data=answer.loses_data)
+    return Verdict(
+        check, answer.ok, answer.reason, answer.overridable, loses_data=answer.loses_data, final=answer.final
+    )
 
 
 def cluster_checks(plan: Plan, done: int = 0) -> tuple[Check, ...]:

@@ -21,23 +21,29 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
 from enum import StrEnum
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
+
+import msgspec
 
 from etcdtui import exit_codes
 from etcdtui.errors import PlanStale, UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note, NoteKind
 from etcdtui.model.service import Condition
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.plan_migration import saved_plan
+from etcdtui.ops.arguments.base import CHECKS, VERBS, CheckArgs, StepArgs, Trait
+from etcdtui.ops.arguments.base import Args as Args
+from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
+from etcdtui.providers.operation import Operation
 
-Args = Mapping[str, Any]
-"""Arguments of a step or check; JSON values only."""
+A = TypeVar("A", bound=StepArgs)
+C = TypeVar("C", bound=CheckArgs)
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +52,28 @@ class Check:
 
     name: str
     args: Args = field(default_factory=dict)
+
+    @classmethod
+    def of(cls, args: CheckArgs | Check) -> Check:
+        return args if isinstance(args, Check) else cls(args.check, args.stored())
+
+    def is_a(self, *kinds: type[CheckArgs]) -> bool:
+        return any(self.name == kind.check for kind in kinds)
+
+    def args_of(self, kind: type[C]) -> C | None:
+        """Return the typed arguments, or None if this is another kind of check."""
+        return kind.read(self.args) if self.is_a(kind) else None
+
+    def has(self, traits: Trait) -> bool:
+        """Return whether the check has any of these traits."""
+        return self.name in CHECKS and bool(CHECKS[self.name].traits & traits)
+
+
+AnyCheck = Check | CheckArgs
+
+
+def checks(*items: AnyCheck) -> tuple[Check, ...]:
+    return tuple(map(Check.of, items))
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +86,7 @@ class Step:
     title: str
     """A short description for the operator."""
     call: str
-    """The exact request or command that will be sent."""
+    """One readable line: the request to etcd, or `Operation.summary`."""
     guards: tuple[Check, ...] = ()
     """Evaluated on a fresh cluster state right before the step."""
     verify: Check | None = None
@@ -72,11 +100,69 @@ class Step:
     again: bool = False
     """Whether to repeat the step after an interruption even if its verification passes, which it may anyway.
     """
+    commands: tuple[str, ...] = ()
+    """The `Operation.commands`, for the details of the review. The runner compares them with what it runs."""
+
+    @classmethod
+    def of(
+        cls,
+        args: StepArgs,
+        title: str,
+        call: str | Operation,
+        *,
+        guards: Iterable[AnyCheck] = (),
+        verify: AnyCheck | None = None,
+        verify_timeout: float = 30.0,
+        undo: Step | None = None,
+        final: bool = False,
+        again: bool = False,
+    ) -> Step:
+        """Return a step with typed arguments."""
+        line, commands = (call, ()) if isinstance(call, str) else (call.summary, call.commands)
+        check = None if verify is None else Check.of(verify)
+        return cls(
+            args.verb, args.stored(), title, line, checks(*guards), check, verify_timeout, undo, final, again,
+            commands,
+        )  # fmt: skip
+
+    def is_a(self, *kinds: type[StepArgs]) -> bool:
+        return any(self.verb == kind.verb for kind in kinds)
+
+    def args_of(self, kind: type[A]) -> A | None:
+        """Return the typed arguments, or None if the step has another verb."""
+        return kind.read(self.args) if self.is_a(kind) else None
+
+    def with_args(self, args: StepArgs) -> Step:
+        """Return the step with changed arguments of the same verb."""
+        return replace(self, args={**self.args, **args.stored()})
+
+    def has(self, traits: Trait) -> bool:
+        """Return whether the verb has any of these traits."""
+        return self.verb in VERBS and bool(VERBS[self.verb].traits & traits)
+
+    @property
+    def node(self) -> str:
+        """The argument ``node``; empty if the step has none."""
+        return str(self.args.get("node") or "")
+
+    @property
+    def member(self) -> int | None:
+        """The argument ``member``; None if the step has none, or its member has not been added yet."""
+        member: int | None = self.args.get("member")
+        return member
 
     @property
     def own_undo(self) -> Step | None:
-        """The undo step, or None if another client may have made the change; see `executors.Changed`."""
+        """The undo step, or None if another client may have made the change.
+
+        Such a step plans the argument ``own`` as False, and its executor sets it when it makes the change.
+        """
         return self.undo if self.args.get("own", True) else None
+
+
+def all_args(steps: Iterable[Step], kind: type[A]) -> list[A]:
+    """Return the typed arguments of the steps that have this verb."""
+    return [args for step in steps if (args := step.args_of(kind)) is not None]
 
 
 AFTERWARDS = "next: "
@@ -92,9 +178,9 @@ WAIT_CALL = "Maintenance.Status of every endpoint"
 """The `Step.call` of a step that only waits for its verification."""
 
 
-def wait_step(title: str, check: Check, timeout: float, guards: tuple[Check, ...] = ()) -> Step:
+def wait_step(title: str, check: AnyCheck, timeout: float, guards: Iterable[AnyCheck] = ()) -> Step:
     """Return a step that only waits until its verification passes."""
-    return Step("wait", {}, title, WAIT_CALL, guards, check, timeout)
+    return Step("wait", {}, title, WAIT_CALL, checks(*guards), Check.of(check), timeout)
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +197,7 @@ class Plan:
     """The plan stops if the endpoints belong to another cluster. None if the ID was unknown."""
     steps: tuple[Step, ...]
     consequences: tuple[str, ...] = ()
-    """The effects on the cluster, as sentences for the review, most important first."""
+    """The `notes` as lines of text, for JSON output. It is read only if a plan is created without notes."""
     member_ids: tuple[int, ...] = ()
     """The affected members; each must still be in the member list."""
     dangerous: bool = False
@@ -133,6 +219,14 @@ class Plan:
     """`EndpointRow.key` of the row that the action applies to; empty for the cluster."""
     options: Args = field(default_factory=dict)
     """The options of the action, without secrets."""
+    notes: tuple[Note, ...] = ()
+    """The effects, warnings and tasks for the review, most important first."""
+    closing: str = ""
+    """The change as a sentence for the summary, such as ``Stopped n2``."""
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "notes", self.notes or notes_of(self.consequences))
+        object.__setattr__(self, "consequences", tuple(line for note in self.notes for line in _lines(note)))
 
     def to_json(self) -> dict[str, Any]:
         return asdict(self)
@@ -143,12 +237,18 @@ class Plan:
         fields = dict(data)
         fields["steps"] = tuple(_step(s) for s in data["steps"])
         fields["consequences"] = tuple(data.get("consequences", ()))
+        fields["notes"] = msgspec.convert(data.get("notes", ()), tuple[Note, ...])
         fields["member_ids"] = tuple(data.get("member_ids", ()))
         fields["members"] = None if data.get("members") is None else tuple(data["members"])
         fields["clusters"] = tuple(data.get("clusters", ()))
         # In plans stored before this field existed, only the title shows that they are undo plans.
         fields.setdefault("undoes", str(data["title"]).startswith("undo: "))
         return cls(**fields)
+
+
+def _lines(note: Note) -> tuple[str, ...]:
+    prefix = {NoteKind.EFFECT: "", NoteKind.WARNING: "warning: ", NoteKind.TASK: "next: "}.get(note.kind)
+    return () if prefix is None else (prefix + note.sentence(), *(f"  {line}" for line in note.lines))
 
 
 def _check(data: Mapping[str, Any]) -> Check:
@@ -158,14 +258,15 @@ def _check(data: Mapping[str, Any]) -> Check:
 def _step(data: Mapping[str, Any]) -> Step:
     fields = dict(data)
     fields["guards"] = tuple(_check(c) for c in data.get("guards", ()))
+    fields["commands"] = tuple(data.get("commands", ()))
     fields["verify"] = _check(data["verify"]) if data.get("verify") else None
     fields["undo"] = _step(data["undo"]) if data.get("undo") else None
     return Step(**fields)
 
 
-def with_guard(steps: Sequence[Step], check: Check) -> tuple[Step, ...]:
+def with_guard(steps: Sequence[Step], check: AnyCheck) -> tuple[Step, ...]:
     """Return the steps with one more guard on the first step."""
-    return (replace(steps[0], guards=(check, *steps[0].guards)), *steps[1:])
+    return (replace(steps[0], guards=checks(check, *steps[0].guards)), *steps[1:])
 
 
 def bind_member(steps: Sequence[Step], peer_urls: Sequence[str], member: int) -> tuple[Step, ...]:
@@ -258,7 +359,7 @@ class Result:
         return exit_codes.WARNINGS if is_incomplete else exit_codes.OF_OUTCOME[self.outcome]
 
 
-FORMAT = 2
+FORMAT = 3
 """Increment this when the fields of a plan change, and convert the old format in `plan_migration`."""
 MAX_BYTES = 4_000_000
 """A size limit for plan files, in case a device or log file is given by mistake."""

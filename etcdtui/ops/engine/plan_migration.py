@@ -7,9 +7,11 @@ steps. `FORMAT` in `plan` and `store` changes whenever the fields change.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from typing import Any
 
+from etcdtui.model.notes import Note, effect, task, warning
 from etcdtui.renamed import current_name_of
 
 Json = Mapping[str, Any]
@@ -33,6 +35,25 @@ _OPTIONS = {
 
 _ADDED = re.compile(r" is (?:learner|voter) ([0-9a-f]+)")
 """Extracts the added member's ID from the result of a format 1 step."""
+
+
+def notes_of(lines: Iterable[str | Note]) -> tuple[Note, ...]:
+    """Convert the consequences of released plans and recipes, which mark their kind with a prefix."""
+    notes: list[Note] = []
+    for line in lines:
+        if isinstance(line, Note):
+            notes.append(line)
+        elif line.startswith(" ") and notes:
+            notes[-1] = replace(notes[-1], lines=(*notes[-1].lines, line.removeprefix("  ")))
+        else:
+            prefix, _, text = line.partition(": ")
+            notes.append(
+                {"warning": warning, "next": task}[prefix](text) if prefix in _KINDS else effect(line)
+            )
+    return tuple(notes)
+
+
+_KINDS = ("warning", "next")
 
 
 def saved_plan(data: Json) -> Json:

@@ -30,6 +30,7 @@ from etcdtui.ops.engine.plan import (
     bind_member,
     wait_step,
 )
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
 
@@ -304,7 +305,7 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         id=plan_id,
         title=f"finish: {plan.title.removeprefix('finish: ')}",
         steps=tuple(steps),
-        consequences=(*_progress_summary(interrupted), *plan.consequences, *archives),
+        notes=notes_of((*_progress_summary(interrupted), *plan.consequences, *archives)),
         member_ids=tuple(mid for mid in plan.member_ids if mid not in gone),
         members=member_ids(state),
         origin=interrupted.id,
@@ -424,7 +425,7 @@ def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -
         id=plan_id,
         title=f"undo: {plan.title.removeprefix('finish: ').removeprefix('undo: ')}",
         steps=steps,
-        consequences=(*_progress_summary(interrupted), *consequences),
+        notes=notes_of((*_progress_summary(interrupted), *consequences)),
         cluster_id=plan.cluster_id if plan.cluster_id is not None else state.cluster_id,
         member_ids=(),
         members=member_ids(state),

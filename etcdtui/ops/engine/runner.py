@@ -41,7 +41,6 @@ from etcdtui.ops.engine.closing import Closing, ClosingCheck, check_step
 from etcdtui.ops.engine.data_checks import foreign_data
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
-    Changed,
     Context,
     Executor,
     cancellable_by,
@@ -127,6 +126,8 @@ class Progress:
     """Changes when a failed plan is undone automatically."""
     is_routine: bool = False
     """Whether the text only announces the guards or repeats the step's call."""
+    fraction: float | None = None
+    """The completed share of the step, from 0 to 1, if the step reports it."""
 
 
 class _PlanStopped(Exception):
@@ -410,11 +411,11 @@ class _Run:
             with (
                 extended_timeouts(),
                 cancellable_by(self.cancel),
-                reporting_to(lambda text: self._report(StepPhase.RUN, text), self._register),
+                reporting_to(partial(self._report, StepPhase.RUN), self._register),
             ):
                 result = execute(step, self.context, self.executors)
-            summary = sanitize(result)
-            if isinstance(result, Changed):
+            summary = sanitize(result.text)
+            if result.args:
                 step = self.plan.steps[self.index]
                 updated = replace(step, args={**step.args, **result.args})
                 self._update((*self.plan.steps[: self.index], updated, *self.plan.steps[self.index + 1 :]))
@@ -521,8 +522,11 @@ class _Run:
         undo = [step.title for step in undos if step is not None and step.title not in done]
         return f"{text}; to undo: {', '.join(undo)}" if undo else text
 
-    def _report(self, phase: StepPhase, text: str, *, is_routine: bool = False) -> None:
+    def _report(
+        self, phase: StepPhase, text: str, fraction: float | None = None, *, is_routine: bool = False
+    ) -> None:
         if self.progress is not None:
             end = end_if_cancelled(self.plan, self.index + (phase is not StepPhase.GUARD), self.idle)
             titles = self.plan.steps[self.index].title, self.plan.title
-            self.progress(Progress(self.index, len(self.plan.steps), phase, text, end, *titles, is_routine))
+            total = len(self.plan.steps)
+            self.progress(Progress(self.index, total, phase, text, end, *titles, is_routine, fraction))

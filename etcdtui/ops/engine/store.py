@@ -109,7 +109,7 @@ def _start_time(pid: int) -> str | None:
         return None
 
 
-FORMAT = 2
+FORMAT = 3
 """Plan file format. Increment it when fields change, so that older versions report "newer", not "damaged"."""
 MAX_FINISHED = 50
 """Maximum number of plans kept in the ``finished`` directory."""

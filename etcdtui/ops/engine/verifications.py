@@ -8,12 +8,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from functools import partial
+from typing import Any, overload
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import count_are, sanitize
-from etcdtui.ops.engine.guards import describe_node, node_detail
-from etcdtui.ops.engine.plan import Args, Check
+from etcdtui.ops.arguments.base import CheckArgs
+from etcdtui.ops.engine.guards import C, describe_node, node_detail, register
+from etcdtui.ops.engine.plan import AnyCheck, Args, Check
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,23 +28,28 @@ class CheckResult:
     """Whether the verification has failed permanently, so that waiting longer cannot help."""
     stable_for: float = 0.0
     """Seconds for which `done` or `lost` must stay true before the step finishes."""
+    final: bool = False
+    """For a failure: whether repeating the step cannot help, so that the plan is not offered for resuming."""
 
 
 Verification = Callable[[Args, ClusterState], CheckResult]
 VERIFICATIONS: dict[str, Verification] = {}
 
 
-def verification(name: str) -> Callable[[Verification], Verification]:
+@overload
+def verification(
+    name: type[C],
+) -> Callable[[Callable[[C, ClusterState], CheckResult]], Callable[[C, ClusterState], CheckResult]]: ...
+@overload
+def verification(name: str) -> Callable[[Verification], Verification]: ...
+def verification(name: type[CheckArgs] | str) -> Callable[[Any], Any]:
+    """Register a verification, in the same ways as a `guard`."""
+    return partial(register, VERIFICATIONS, name)
 
-    def enter(function: Verification) -> Verification:
-        VERIFICATIONS[name] = function
-        return function
 
-    return enter
-
-
-def run_check(check: Check, state: ClusterState) -> CheckResult:
+def run_check(check: AnyCheck, state: ClusterState) -> CheckResult:
     """Evaluate a verification. An unknown verification name fails permanently."""
+    check = Check.of(check)
     function = VERIFICATIONS.get(check.name)
     if function is None:
         return CheckResult(

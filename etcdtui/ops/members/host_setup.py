@@ -14,6 +14,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.disk_space import copy_checks
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import AFTERWARDS, Args, Plan, Step, with_guard
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode, has_hosts
 from etcdtui.providers.host_setup import SetsUpHosts
@@ -48,7 +49,7 @@ def with_host_setup(request: Request, plan: Plan) -> Plan:
                 guards = plan.steps[0].guards
                 setups.append(Step(SET_UP, {**args, "ca_key": ca_key}, title, setup.call, guards, again=True))
         steps.append(step)
-    return replace(plan, steps=(*setups, *steps), consequences=tuple(dict.fromkeys(lines)))
+    return replace(plan, steps=(*setups, *steps), notes=notes_of(tuple(dict.fromkeys(lines))))
 
 
 def _new_node(args: Args) -> NewNode:

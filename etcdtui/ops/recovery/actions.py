@@ -25,6 +25,7 @@ from etcdtui.ops.backups.files import forget_steps, local_file
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import quorum_to_elect, unmounted
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import steps as recovery_steps
@@ -146,7 +147,7 @@ def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan
         raise GuardRefused(f"{problem}: {error.message}", hint) from None
     at = plan.steps.index(CLEAR_ALARMS)
     steps = (*plan.steps[:at], grant, *plan.steps[at:])
-    return replace(plan, steps=steps, consequences=(*plan.consequences, *notes))
+    return replace(plan, steps=steps, notes=notes_of((*plan.consequences, *notes)))
 
 
 def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:

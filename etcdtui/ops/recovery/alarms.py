@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 
 from etcdtui.errors import NotPermitted
+from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.values import DEFAULT_QUOTA
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, Lock, executor
@@ -78,4 +79,4 @@ def _free_space(context: Context) -> Iterator[str]:
     state = context.state()
     EXECUTORS["store.compact"]({"revision": current_revision(state), "physical": True}, context)
     for row in sorted(state.voters, key=lambda row: row.member_id == state.leader_id):
-        yield EXECUTORS["member.defrag"]({"member": row.member_id}, context)
+        yield StepResult.of(EXECUTORS["member.defrag"]({"member": row.member_id}, context)).text

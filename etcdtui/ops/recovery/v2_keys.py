@@ -27,6 +27,7 @@ from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasOfflineTools, managed, offline_tools
@@ -64,7 +65,7 @@ class V2Transfer:
         lines = (self.loss and f"warning: {self.loss}; {_PATRONI}", *plan.consequences, self.note)
         undone_before = plan.undone_before + (self.save is not None)
         return replace(
-            plan, steps=tuple(steps), consequences=tuple(filter(None, lines)), undone_before=undone_before
+            plan, steps=tuple(steps), notes=notes_of(tuple(filter(None, lines))), undone_before=undone_before
         )
 
 

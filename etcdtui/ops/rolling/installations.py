@@ -14,6 +14,7 @@ from etcdtui.ops.engine.action import Field, Kind, Request
 from etcdtui.ops.engine.audit import without_secrets
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import AFTERWARDS, Args, Check, Plan, with_guard
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.capabilities import HasInstallations, has_hosts, installations
 
 MAX_COMMAND_LENGTH = 700
@@ -112,7 +113,7 @@ def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
             reason = f"{text} and runs etcd {runs}, so it cannot restart with {target}; {way}"
             steps = with_guard(steps, Check("shared-binary", {"reason": reason}))
     afterwards = (AFTERWARDS + task for task in dict.fromkeys(tasks) if task)
-    return replace(plan, steps=steps, consequences=(*warnings, *plan.consequences, *afterwards))
+    return replace(plan, steps=steps, notes=notes_of((*warnings, *plan.consequences, *afterwards)))
 
 
 @guard("shared-binary")

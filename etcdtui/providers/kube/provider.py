@@ -53,6 +53,7 @@ from etcdtui.providers.kube.statefulset.password_secret import (
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.readiness import pod_readiness
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
+from etcdtui.providers.traits import Traits
 
 if TYPE_CHECKING:
     from etcdtui.providers.certs.layout import TlsLayout
@@ -404,6 +405,10 @@ class KubeProvider(KubePods):
 
     If pods of other StatefulSets are members of the cluster, they are included as nodes.
     """
+
+    traits = Traits(
+        restarts_nodes=True, starts_in_order=True, has_volumes=True, runs_images=True, mounts_files=True
+    )
 
     describe_start = _delegate(lambda kube: kube.lifecycle.describe_start)
     start_node = _delegate(lambda kube: kube.lifecycle.start_node)

@@ -18,7 +18,6 @@ from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.review import passed_checks, summary
-from etcdtui.providers.progress import fraction_done
 from etcdtui.ui.listing import Entry
 from etcdtui.ui.result_lines import TONES, result_lines
 from etcdtui.ui.screens.panel import Panel
@@ -347,6 +346,7 @@ class ProgressPanel(Panel[bool]):
         self._target = target
         self._at = 0
         self._note = ""
+        self._fraction: float | None = None
         self.end = FIRST
         """The point at which the plan stops if it is cancelled."""
         self.result: Result | None = None
@@ -354,14 +354,15 @@ class ProgressPanel(Panel[bool]):
     def on_mount(self) -> None:
         self._draw()
 
-    def advance(self, at: int, note: str = "", end: End = FIRST) -> None:
+    def advance(self, at: int, note: str = "", end: End = FIRST, fraction: float | None = None) -> None:
         """Mark step `at` (0-based) as running.
 
         Args:
             note: progress message of the step.
             end: the point at which the plan stops if it is cancelled now.
+            fraction: the completed share of the step, if it is known.
         """
-        self._at, self._note, self.end = at, sanitize(note), end
+        self._at, self._note, self.end, self._fraction = at, sanitize(note), end, fraction
         self._draw()
 
     def finish(self, result: Result, offer: str = "") -> None:
@@ -389,8 +390,8 @@ class ProgressPanel(Panel[bool]):
             elif n == done and self.result is None:
                 note = Span(f": {self._note}", "dim") if self._note else Span("")
                 lines.append((Span("▶ ", "leader"), title, note))
-                if (fraction := fraction_done(self._note)) is not None:
-                    bar = ("█" * round(fraction * BAR_WIDTH)).ljust(BAR_WIDTH, "░")
+                if self._fraction is not None:
+                    bar = ("█" * round(self._fraction * BAR_WIDTH)).ljust(BAR_WIDTH, "░")
                     lines.append((Span(f"  {bar}", "leader"),))
             elif n == done and self.result and self.result.outcome in (Outcome.FAILED, Outcome.UNKNOWN):
                 lines.append((Span("✖ ", "bad"), title))

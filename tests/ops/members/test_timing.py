@@ -298,7 +298,7 @@ def test_executor_checks_the_cluster_before_acting(cluster: Cluster, what: str) 
     verb, args, script, sent, message, seconds = ALONE[what]
     script(cluster)
     began, heard = cluster.clock.now, list[int]()
-    with reporting_to(lambda text: None, lambda urls, member: heard.append(member)):
+    with reporting_to(lambda text, fraction: None, lambda urls, member: heard.append(member)):
         if isinstance(message, Exception):
             with pytest.raises(type(message), match=str(message)):
                 EXECUTORS[verb](args, cluster)

@@ -1,0 +1,104 @@
+"""Notes for the operator, and the result of a step.
+
+Code decides on their fields. Their texts are only displayed, so they can be reworded freely.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from typing import Any
+
+from etcdtui.model.text import sanitize
+from etcdtui.suggestions import Command
+
+
+class NoteKind(StrEnum):
+    EFFECT = "effect"
+    """A consequence of a plan, for its review."""
+    WARNING = "warning"
+    TASK = "task"
+    """Work that is left to the operator. The summary repeats the tasks of the review."""
+    SUGGESTION = "suggestion"
+    """A usual next step. Only the summary shows it, and only if no task is left."""
+
+
+class Topic(StrEnum):
+    """Identifies the notes that other code replaces or acts on."""
+
+    NONE = ""
+    WATCHERS = "watchers"
+    """Clients with watches miss events after the revision has gone back."""
+    UNCERTAIN_BUMP = "uncertain-bump"
+    """The restore tool may not be able to bump the revision. The summary checks whether it did."""
+    OWNER = "owner"
+    """The general warning that Helm reverts changes. A specific warning replaces it."""
+    KEEP_CHANGE = "keep-change"
+    """Makes the runner ask the provider how to keep the change in its owner's source."""
+
+
+@dataclass(frozen=True, slots=True)
+class Note:
+    """One statement in a review, a summary or a diagnosis."""
+
+    kind: NoteKind
+    text: str
+    """With a command, this is its purpose, such as ``start it again``."""
+    command: Command | None = None
+    lines: tuple[str, ...] = ()
+    """Lines that are shown indented below the text, such as a diff."""
+    topic: Topic = Topic.NONE
+
+    def sentence(self, target: Sequence[str] = ()) -> str:
+        """Return the text and the command, safe to print. `target` has the cluster's arguments."""
+        return sanitize(f"{self.text}: `{self.command.line(target)}`" if self.command else self.text)
+
+
+def effect(text: str, *, lines: Sequence[str] = (), topic: Topic = Topic.NONE) -> Note:
+    return Note(NoteKind.EFFECT, text, None, tuple(lines), topic)
+
+
+def warning(text: str, command: Command | None = None, *, topic: Topic = Topic.NONE) -> Note:
+    return Note(NoteKind.WARNING, text, command, topic=topic)
+
+
+def task(text: str, command: Command | None = None, *, topic: Topic = Topic.NONE) -> Note:
+    return Note(NoteKind.TASK, text, command, topic=topic)
+
+
+def suggestion(text: str, command: Command | None = None) -> Note:
+    return Note(NoteKind.SUGGESTION, text, command)
+
+
+@dataclass(frozen=True, slots=True)
+class StepResult:
+    """The result of an executor or of a provider's operation. Its texts are untrusted."""
+
+    text: str
+    notes: tuple[Note, ...] = ()
+    """Warnings and tasks for the summary."""
+    archive: str = ""
+    """The place to which the step has moved a node's data."""
+    args: Mapping[str, Any] = field(default_factory=dict)
+    """Replaces arguments of the stored step, for its undo and for later checks."""
+    closing: str = ""
+    """Replaces `Plan.closing`, if the step knows better what the plan has changed."""
+
+    @classmethod
+    def of(cls, result: StepResult | str) -> StepResult:
+        return result if isinstance(result, StepResult) else cls(result)
+
+    def then(self, later: StepResult | str) -> StepResult:
+        """Combine the results of two parts of a step."""
+        other = StepResult.of(later)
+        return StepResult(
+            "; ".join(filter(None, (self.text, other.text))),
+            (*self.notes, *other.notes),
+            other.archive or self.archive,
+            {**self.args, **other.args},
+            other.closing or self.closing,
+        )
+
+    def with_args(self, **args: Any) -> StepResult:
+        return replace(self, args={**self.args, **args})

@@ -1,0 +1,1 @@
+"""Steps and checks for users, roles and the access of API servers."""

@@ -1,0 +1,1 @@
+"""Steps and checks for keys: writing, purging and undeleting."""

@@ -1,0 +1,1 @@
+"""Steps and checks for starting and stopping nodes."""

@@ -1,0 +1,1 @@
+"""Steps and checks for restores, quorum recoveries and salvage."""

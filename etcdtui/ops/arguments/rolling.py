@@ -1,0 +1,1 @@
+"""Steps and checks for rolling restarts and version changes."""

@@ -1,0 +1,1 @@
+"""Steps and checks for changes of settings and addresses."""

@@ -1,0 +1,40 @@
+"""The etcdtui commands that messages suggest."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+
+class Invocation:
+    """How this process was started. The command line sets it for `sudo etcdtui --this-host`."""
+
+    program: Sequence[str] = ("etcdtui",)
+    target: Sequence[str] = ()
+    """The arguments without which no command would find the cluster."""
+
+
+@dataclass(frozen=True, slots=True)
+class Command:
+    """A command for the current cluster. The arguments that select the cluster are added for display."""
+
+    name: str
+    """For example ``start`` or ``snapshot save``."""
+    arguments: tuple[str, ...] = ()
+    flags: tuple[str, ...] = ()
+    """The words after the cluster's arguments."""
+
+    def line(self, target: Sequence[str] = ()) -> str:
+        """Return the command line, quoted for a shell. It may have control characters."""
+        words = (*self.name.split(), *self.arguments, *(Invocation.target or target), *self.flags)
+        return shlex.join((*Invocation.program, *words))
+
+    def __str__(self) -> str:
+        return f"`{self.line()}`"
+
+
+def is_plain_word(name: str) -> bool:
+    """Return whether an untrusted name is safe to suggest: neither a shell nor argparse interprets it."""
+    return bool(re.fullmatch(r"\w[\w.-]*", name, re.ASCII))
