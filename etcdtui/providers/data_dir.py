@@ -43,6 +43,10 @@ MAX_UNIX_TIME = 253402300799
 """Unix seconds at the end of the year 9999."""
 
 
+class DataDamaged(NodeError):
+    """The files in a data directory cannot be parsed."""
+
+
 @dataclass(frozen=True, slots=True)
 class StoredData:
     """A summary of a stopped member's data directory. All numbers are 0 if it has no member data."""
@@ -241,7 +245,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
     Args:
         wal_members: whether to include members that are only in the WAL. This reads all unapplied entries.
 
-    Raises ProviderError if it cannot be read, or NodeError if it is damaged.
+    Raises ProviderError if it cannot be read, or DataDamaged.
     """
     listing = files.list()
     logs = sorted(name for name in listing if name.startswith("wal/") and name.endswith(".wal"))
@@ -261,7 +265,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         commit = commit_record(wal, logs[-1], committed) if log[-1] > committed else None
     except DAMAGED as error:
         hint = "keep that directory, and run `etcdtui diagnose`: the fix depends on the other members"
-        raise NodeError(f"{node}: {sanitize(files.path)}/member is damaged: {error}", hint) from None
+        raise DataDamaged(f"{node}: {sanitize(files.path)}/member is damaged: {error}", hint) from None
     latest = max(modified, listing[logs[-1]][1])
     unapplied = log[-1] - database.applied
     writes, start = max(0, unapplied), LogStart(is_purged=FIRST_WAL not in listing)
