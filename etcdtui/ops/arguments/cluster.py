@@ -1,1 +1,99 @@
 """Steps and checks for every plan: waiting, the cluster's identity and its dependents."""
+
+from __future__ import annotations
+
+from msgspec import Struct
+
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
+
+
+class Wait(StepArgs, frozen=True):
+    """Only wait for the step's verification."""
+
+    verb = "wait"
+    lock = Lock.NONE
+
+
+class RepeatClosingCheck(StepArgs, frozen=True):
+    """The step that is added to a stored plan if its closing check has failed."""
+
+    verb = "closing.check"
+    lock = Lock.CLUSTER
+    required: tuple[tuple[str, str], ...]
+    """The name and node of each `Subject` that must work."""
+
+
+class AwaitedDependent(Struct, frozen=True):
+    name: str
+    node: str
+    unknown: bool
+    """Whether the check was already impossible at planning time."""
+    required: bool
+    """Whether the plan fails unless it becomes ready."""
+
+
+class WaitForDependents(StepArgs, frozen=True):
+    verb = "dependents.wait"
+    lock = Lock.CLUSTER
+    dependents: tuple[AwaitedDependent, ...]
+
+
+class RestartDependents(StepArgs, frozen=True):
+    verb = "dependents.restart"
+    node: str
+
+
+class ResetDependents(StepArgs, frozen=True):
+    """Restart everything on these nodes that has cached the old data."""
+
+    verb = "dependents.reset"
+    nodes: tuple[str, ...]
+
+
+# -- guards --------------------------------------------------------------------------------
+
+
+class SameCluster(CheckArgs, frozen=True):
+    """The fields are those of `Plan`."""
+
+    check = "same-cluster"
+    cluster_id: int | None
+    founds: int | None = None
+    place: str = ""
+
+
+class MembersPresent(CheckArgs, frozen=True):
+    check = "member-present"
+    members: tuple[int, ...]
+
+
+class SameMembers(CheckArgs, frozen=True):
+    check = "same-members"
+    members: tuple[int, ...]
+
+
+class Settled(CheckArgs, frozen=True):
+    check = "settled"
+    timeout: str = ""
+    """Describes the results that were missing at planning time."""
+
+
+class OnlyCopy(CheckArgs, frozen=True):
+    check = "only-copy"
+
+
+class OnlyControlPlane(CheckArgs, frozen=True):
+    check = "only-control-plane"
+    endpoint: str
+    """The address of the Kubernetes API."""
+
+
+# -- verifications -------------------------------------------------------------------------
+
+
+class HasQuorum(CheckArgs, frozen=True):
+    check = "quorum"
+
+
+class ClusterHealthy(CheckArgs, frozen=True):
+    check = "cluster-healthy"

@@ -1,1 +1,136 @@
 """Steps and checks for starting and stopping nodes."""
+
+from __future__ import annotations
+
+from msgspec import UNSET, UnsetType
+
+from etcdtui.ops.arguments.base import CheckArgs, StepArgs
+
+
+class StartNode(StepArgs, frozen=True):
+    verb = "node.start"
+    node: str
+    member: int | UnsetType | None = UNSET
+    """The member that the node must belong to. None until the member with `peer_urls` has been added."""
+    peer_urls: tuple[str, ...] | UnsetType = UNSET
+    raft_index: int | UnsetType = UNSET
+    """The raft index of outdated data that the operator has accepted."""
+
+
+class StopNode(StepArgs, frozen=True):
+    verb = "node.stop"
+    node: str
+    timeout: float
+    member: int | UnsetType | None = UNSET
+    """The member that the node must belong to."""
+
+
+class RestartNode(StepArgs, frozen=True):
+    """Restart a node in one step, unless it has restarted since planning."""
+
+    verb = "node.restart"
+    node: str
+    run: str
+    """`Node.run` at planning time."""
+
+
+class KillNode(StepArgs, frozen=True):
+    verb = "node.kill"
+    node: str
+
+
+class StopAll(StepArgs, frozen=True):
+    """Stop all nodes with a single provider call."""
+
+    verb = "nodes.stop"
+
+
+class StartAll(StepArgs, frozen=True):
+    """Start all nodes with a single provider call."""
+
+    verb = "nodes.start"
+
+
+# -- guards --------------------------------------------------------------------------------
+
+
+class NodeRunning(CheckArgs, frozen=True):
+    check = "node-running"
+    node: str
+
+
+class NodeStopped(CheckArgs, frozen=True):
+    check = "node-stopped"
+    node: str
+
+
+class Loss(CheckArgs, frozen=True):
+    """The members and nodes that go down together."""
+
+    members: tuple[int, ...] = ()
+    nodes: tuple[str, ...] = ()
+    doing: str = "losing"
+    """The verb for the message, for example ``stopping``."""
+
+
+class QuorumAfterLoss(Loss, frozen=True):
+    check = "quorum-after-loss"
+
+
+class KeepsData(Loss, frozen=True, kw_only=True):
+    check = "keeps-data"
+    reason: str
+
+
+class DataProblem(CheckArgs, frozen=True):
+    """A problem with a node's data that was found at planning time."""
+
+    node: str
+    reason: str
+    loses_data: bool = False
+
+
+class DataIsOlder(DataProblem, frozen=True):
+    check = "data-is-older"
+
+
+class DataIsNewer(DataProblem, frozen=True, kw_only=True):
+    check = "data-is-newer"
+    raft_index: int
+    """The index at which the node was last seen."""
+
+
+class HasDiskSpace(CheckArgs, frozen=True):
+    check = "room-for-restore"
+    reason: str
+    """The lack of space that was found at planning time."""
+
+
+# -- verifications -------------------------------------------------------------------------
+
+
+class OfNode(CheckArgs, frozen=True):
+    node: str
+    member: int | None = None
+
+
+class MemberHealthy(OfNode, frozen=True):
+    check = "member-healthy"
+
+
+class MemberDown(OfNode, frozen=True):
+    check = "member-down"
+    pid: int | None = None
+    """The old process, if it is known."""
+    run: str | UnsetType = UNSET
+    """`Node.run` before a kill, after which the service manager may restart etcd."""
+
+
+class NodeRunState(OfNode, frozen=True, kw_only=True):
+    check = "node-run-state"
+    states: tuple[str, ...]
+    """The accepted values of `RunState`."""
+
+
+class NodesDown(CheckArgs, frozen=True):
+    check = "nodes-down"
