@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from etcdtui.model.text import sanitize
+from etcdtui.suggestions import Command
 
 POD = "pod"
 """The name of the dependent that is the member's own pod, as its Service sees it."""
@@ -36,6 +37,8 @@ class Dependent:
     """Whether waiting cannot make it ready, for example because its certificate has expired."""
     repair: str = ""
     """An instruction for the operator, if the provider knows the cause. Untrusted."""
+    command: Command | None = None
+    """The etcdtui command that carries out `repair`."""
     is_disconnected: bool = False
     """Whether it is running and reports that it cannot reach etcd."""
     was_denied: bool = False

@@ -13,6 +13,7 @@ from etcdtui.model.facts import Role
 from etcdtui.model.findings import certificates
 from etcdtui.model.findings.base import critical, not_checked, ok
 from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.notes import Note, task
 from etcdtui.model.text import sanitize
 
 CHECK, ACCESS = "API server", "client access"
@@ -30,9 +31,14 @@ def readiness(row: EndpointRow, server: Dependent) -> Finding:
     return critical(CHECK, server.sentence(), row=row.key, manual=instruction(server))
 
 
-def instruction(server: Dependent) -> str:
+def fix_of(server: Dependent) -> Note:
     """Return the manual fix for an API server that is not ready although its etcd runs."""
-    return f"on {sanitize(server.node)}, {sanitize(server.repair, 400) or _instruction(server)}"
+    text = f"on {sanitize(server.node)}, {sanitize(server.repair, 400) or _instruction(server)}"
+    return task(text, server.command)
+
+
+def instruction(server: Dependent) -> str:
+    return fix_of(server).sentence()  # transitional
 
 
 def _instruction(server: Dependent) -> str:
