@@ -1,1 +1,73 @@
-"""Steps and checks for snapshots and backups."""
+"""Steps and checks for snapshots, backups and undeleting keys."""
+
+from __future__ import annotations
+
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
+
+
+class _Save(StepArgs, frozen=True):
+    lock = Lock.NONE
+    member: int
+    cluster: str
+    """The cluster's name."""
+    keep: int
+    days: int
+
+
+class SaveSnapshot(_Save, frozen=True):
+    """Save a snapshot of a member to a file, and apply the retention."""
+
+    verb = "snapshot.save"
+    path: str
+
+
+class SaveToStore(_Save, frozen=True):
+    """Save a snapshot of a member to object storage or in encrypted form, and apply the retention."""
+
+    verb = "backup.save"
+    place: str
+    """An address or a directory."""
+    recipient: str = ""
+
+
+class SaveStoppedNode(StepArgs, frozen=True):
+    """Save the database of a stopped node as a snapshot."""
+
+    verb = "data.salvage"
+    node: str
+    path: str
+    cluster: str
+    """The cluster's name."""
+    cluster_id: str
+    """In hex; empty if unknown."""
+
+
+class DeleteCachedSnapshot(StepArgs, frozen=True):
+    verb = "backup.forget"
+    lock = Lock.CLUSTER
+    name: str
+
+
+class UndeleteKeys(StepArgs, frozen=True):
+    """Write deleted keys back."""
+
+    verb = "keys.undelete"
+    lock = Lock.CLUSTER
+    chosen: str
+    """The name of the file with the keys."""
+    keys: int
+    bytes: int = 0
+
+
+class SnapshotOfCluster(CheckArgs, frozen=True):
+    """Refuses a snapshot of another cluster, unless the operator overrides it."""
+
+    check = "snapshot-of-cluster"
+    reason: str
+
+
+class UndeleteFits(CheckArgs, frozen=True):
+    """The keys do not raise the alarm NOSPACE."""
+
+    check = "undelete-fits"
+    bytes: int

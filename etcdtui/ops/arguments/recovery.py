@@ -1,1 +1,205 @@
-"""Steps and checks for restores, quorum recoveries and salvage."""
+"""Steps and checks for restores, quorum recoveries, salvage and changes of addresses."""
+
+from __future__ import annotations
+
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
+
+REVISION_BUMP = 1_000_000_000
+"""Default revision bump of a restore, so that watchers never see the revision go back. From the etcd docs."""
+
+
+class CheckSnapshot(StepArgs, frozen=True, omit_defaults=True):
+    """Verify a snapshot file again, and that `nodes` have space for `size` bytes."""
+
+    verb = "snapshot.check"
+    lock = Lock.NONE
+    path: str
+    sha256: str
+    copy_of: str = ""
+    """A file without a checksum, which is copied to `path` with one."""
+    nodes: tuple[str, ...] = ()
+    size: int = 0
+
+
+class DryRunRestore(StepArgs, frozen=True):
+    """Check that a restore is possible, without stopping or changing any node."""
+
+    verb = "restore.rehearse"
+
+
+class _Archive(StepArgs, frozen=True):
+    node: str
+    shelf: str
+    """The archive ID."""
+
+
+class ArchiveData(_Archive, frozen=True):
+    verb = "data.shelve"
+
+
+class UnarchiveData(_Archive, frozen=True):
+    verb = "data.unshelve"
+
+
+class CopyData(_Archive, frozen=True):
+    """Copy archived data back as the data of a single-member cluster."""
+
+    verb = "data.copy"
+    keep: bool = True
+    """Whether to leave the archive intact."""
+    bump: int = REVISION_BUMP
+    v2: str = ""
+    """The file with the saved v2 keys, if any."""
+    revision: int | None = None
+    """The new cluster's initial revision. The executor records it for the guard of the undo."""
+
+
+class _Restore(StepArgs, frozen=True, omit_defaults=True):
+    node: str
+    snapshot: str
+    initial_cluster: dict[str, str]
+    token: str
+    bump: int
+
+
+class StageRestore(_Restore, frozen=True):
+    """Restore a snapshot into a temporary directory, while the node may still run."""
+
+    verb = "restore.stage"
+
+
+class UnstageRestore(StepArgs, frozen=True):
+    verb = "restore.unstage"
+    node: str
+
+
+class RestoreNode(_Restore, frozen=True):
+    """Restore a snapshot on a node. `v2` and `revision` are as in `CopyData`."""
+
+    verb = "node.restore"
+    staged: bool = False
+    v2: str = ""
+    revision: int | None = None
+
+
+class ForceNewCluster(StepArgs, frozen=True):
+    """Start a node as the only member. Only plans from older etcdtui versions have this step."""
+
+    verb = "node.force-new"
+    node: str
+
+
+class UpdateSoleMember(StepArgs, frozen=True):
+    """Set the peer URLs of the only member."""
+
+    verb = "member.update-sole"
+    lock = Lock.CLUSTER
+    node: str
+    peer_urls: tuple[str, ...]
+
+
+class ClearAlarms(StepArgs, frozen=True):
+    """Make a new cluster accept writes. Its members have one copy of the data, so no old alarm applies."""
+
+    verb = "alarm.clear"
+    lock = Lock.CLUSTER
+
+
+class SaveV2Keys(StepArgs, frozen=True, omit_defaults=True):
+    """Write the v2 store of stopped nodes to a file."""
+
+    verb = "v2.save"
+    nodes: tuple[str, ...]
+    path: str
+    recovery: str
+    """The archive ID if the cluster is recovered from the only node, otherwise empty."""
+    accept_damage: bool = False
+    """Whether the review has warned of damage."""
+
+
+class ConfirmSalvage(StepArgs, frozen=True):
+    """Fail if a node has accepted writes since the review."""
+
+    verb = "salvage.confirm"
+    node: str
+    revision: int
+    keys: int
+    directory: str
+    """For temporary files."""
+
+
+class CheckNewestData(StepArgs, frozen=True):
+    """Check that none of the stopped `nodes` has committed more than `node`."""
+
+    verb = "data.check-newest"
+    node: str
+    nodes: tuple[str, ...]
+
+
+class NodesStopped(CheckArgs, frozen=True):
+    """All nodes are stopped (not just failed and restarting), and no endpoint responds."""
+
+    check = "nodes-stopped"
+
+
+class NodesRunning(CheckArgs, frozen=True):
+    """The nodes are running and stay up briefly."""
+
+    check = "nodes-run"
+    nodes: tuple[str, ...]
+
+
+class NewClusterHealthy(CheckArgs, frozen=True):
+    check = "cluster-founded"
+    cluster_id: int
+    members: int
+    """The expected number of members."""
+
+
+class ServesAlone(CheckArgs, frozen=True):
+    """The node's member is the only member and is the leader."""
+
+    check = "alone"
+    node: str
+
+
+class QuorumLost(CheckArgs, frozen=True, omit_defaults=True):
+    """The quorum is lost, and starting nodes cannot restore it."""
+
+    check = "quorum-gone"
+    old: tuple[str, ...] = ()
+    """Nodes that must not be started, because they are empty or lack writes."""
+
+
+class NoQuorum(CheckArgs, frozen=True):
+    """The cluster has not regained its quorum since the plan was made."""
+
+    check = "no-quorum"
+
+
+class SalvageNeeded(CheckArgs, frozen=True):
+    """The cluster has no quorum, and cannot have one without a salvage."""
+
+    check = "salvage-needed"
+    node: str
+    intact: tuple[str, ...] = ()
+    """The other nodes in whose data no damage was found."""
+
+
+class NewClusterUnused(CheckArgs, frozen=True):
+    """The new cluster has accepted no writes, which an undo would discard."""
+
+    check = "new-cluster-unused"
+    cluster_id: int | None
+    nodes: tuple[str, ...]
+    changes: int | None
+    """The writes at planning time; None if unknown."""
+    revision: int
+    """The cluster's revision at planning time; 0 if it did not respond."""
+
+
+class OldClusterUnused(CheckArgs, frozen=True):
+    """Refuses unless the loss of the writes since the plan started is accepted."""
+
+    check = "old-cluster-unused"
+    changes: int
