@@ -5,11 +5,14 @@ from __future__ import annotations
 import shlex
 import time
 from collections.abc import Callable, Generator, Iterator, Sequence
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
+from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import LineReader
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts
@@ -105,6 +108,35 @@ class Background:
     def close(self) -> None:
         """Close the command's stdin, which makes it exit."""
         self._channel.close()
+
+
+@dataclass(frozen=True, slots=True)
+class HostCommand:
+    """A command that changes a host. A review shows `line`, and `run` sends the same arguments."""
+
+    shell: Shell
+    argv: Sequence[str]
+    root: bool = True
+    timeout: float = TIMEOUT
+
+    @property
+    def line(self) -> str:
+        """The exact command line, after ``sudo`` if it needs that. It may have control characters."""
+        return ("sudo " if self.root and self.shell.uses_sudo else "") + shlex.join(self.argv)
+
+    def call(self, stdin: bytes = b"") -> CommandResult:
+        """Run the command without checking its exit code."""
+        send = self.shell.sudo if self.root else self.shell.run
+        return send(self.argv, stdin=stdin, timeout=self.timeout)
+
+    def run(self, stdin: bytes = b"") -> str:
+        """Run the command and return its output, stripped and untrusted. Raises NodeError if it fails."""
+        return checked(self.call(stdin), self.shell.name).text.strip()
+
+
+def script(text: str, *args: str) -> list[str]:
+    """Return the command that runs a shell script with arguments."""
+    return ["sh", "-c", text, "sh", *args]
 
 
 class Shell:
@@ -300,9 +332,20 @@ class Shell:
         """Prompt for the sudo password if needed, and return whether commands can now run as root."""
         return self._sudo.unlock()
 
-    def describe(self, command: str, *, root: bool = True) -> str:
+    @property
+    def uses_sudo(self) -> bool:
+        return self.root is not Root.IS and self._sudo.allowed
+
+    def operation(
+        self, summary: str, perform: Callable[[], StepResult | str], *commands: HostCommand
+    ) -> Operation:
+        """Return an operation on this host. `perform` makes its changes by running `commands`."""
+        lines = tuple(command.line for command in commands)
+        return Operation(f"{self.connection.hop.label}: {sanitize(summary, MAX_DESCRIPTION)}", perform, lines)
+
+    def describe(self, command: str, *, root: bool = True) -> str:  # transitional
         """Format a command for a review, prefixed with the SSH login and sudo."""
-        sudo = "sudo " if root and self.root is not Root.IS and self._sudo.allowed else ""
+        sudo = "sudo " if root and self.uses_sudo else ""
         return f"{self.connection.hop.label}: {sudo}{sanitize(command, MAX_DESCRIPTION)}"
 
     # -- files -------------------------------------------------------------------------------------

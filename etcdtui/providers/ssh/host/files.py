@@ -14,8 +14,9 @@ from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError, os_errors
 from etcdtui.model.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.node_files import MIN_FREE_BYTES, mode_of_new_file
+from etcdtui.providers.progress import report_progress
 from etcdtui.providers.ssh.connection.result import CommandResult
-from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.connection.shell import HostCommand, checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.writer import CHECK, READ, REPLACE, RESTORE, WRITER
@@ -50,6 +51,13 @@ class Files:
         detected = self.host.etcd
         return detected.manager is not ServiceManager.PROCESS or detected.uid not in (-1, self.host.shell.uid)
 
+    def command(self, argv: Sequence[str], timeout: float = MOVE_TIMEOUT) -> HostCommand:
+        """Return a command that runs as root if `need_root`."""
+        shell = self.host.shell
+        if self.host.etcd.manager is ServiceManager.PROCESS:
+            shell.has_passwordless_root()  # Determines the login account's user ID, which `need_root` uses.
+        return HostCommand(shell, argv, self.need_root, timeout)
+
     def run(self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = MOVE_TIMEOUT) -> CommandResult:
         """Run a command, as root if `need_root`. Raises NodeError if the command fails."""
         return checked(self.call(argv, stdin=stdin, timeout=timeout), self.host.name)
@@ -58,10 +66,7 @@ class Files:
         self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = MOVE_TIMEOUT
     ) -> CommandResult:
         """Run a command, as root if `need_root`, without checking its exit code."""
-        shell = self.host.shell
-        shell.has_passwordless_root()  # Also determines the login account's user ID, which `need_root` uses.
-        call: Callable[..., CommandResult] = shell.sudo if self.need_root else shell.run
-        return call(argv, stdin=stdin, timeout=timeout)
+        return self.command(argv, timeout).call(stdin)
 
     def write(self, path: str, text: str, mode: int = 0o644, owner: str = "") -> bool:
         """Write a file, keeping a backup of the previous version. Returns whether the file changed.
@@ -111,7 +116,7 @@ class Files:
         """Append a suffix to the names of the files that exist, so that they are no longer used."""
         self.run(["sh", "-c", _RENAME, ending, *paths])
 
-    def upload(self, local: Path, path: str, digest: str, report: Callable[[str], None]) -> str:
+    def upload(self, local: Path, path: str, digest: str, report: object = None) -> str:
         """Upload a file to the login account's home unless it is already there. Returns its absolute path.
 
         Args:
@@ -123,16 +128,14 @@ class Files:
             ProviderError: if the connection is lost.
         """
         host, destination = self.host, self.in_home(path)
-        size, reported = local.stat().st_size, 0
+        del report  # transitional
+        size = local.stat().st_size
         if self.sha256(destination, size) == digest:
             return destination
 
         def progress(done: int, _total: int) -> None:
-            nonlocal reported
-            quarter = 4 * done // max(1, size)
-            if size >= PROGRESS_STEP and quarter > reported:
-                reported = quarter
-                report(f"{host.name}: copied {quarter * 25} % of {si_bytes(size)}")
+            if size >= PROGRESS_STEP:
+                report_progress(f"{host.name}: copied {si_bytes(done)} of {si_bytes(size)}", done, size)
 
         host.connection.upload(local, destination, progress)
         if (actual := self.sha256(destination, size)) != digest:
