@@ -1,1 +1,176 @@
 """Steps and checks for rolling restarts and version changes."""
+
+from __future__ import annotations
+
+from msgspec import UNSET, UnsetType, field
+
+from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs
+
+
+class Transfer(Arguments, frozen=True):
+    """A transfer of leadership between two member IDs."""
+
+    source: int | None = field(name="from")
+    """If it is set, the transfer is complete as soon as any other member leads."""
+    target: int
+
+
+class MoveLeader(Transfer, StepArgs, frozen=True):
+    verb = "leader.move"
+    lock = Lock.CLUSTER
+
+
+class CanLead(Transfer, CheckArgs, frozen=True):
+    check = "leader-target"
+
+
+class LeaderMoved(Transfer, CheckArgs, frozen=True):
+    check = "leader-moved"
+
+
+# -- health --------------------------------------------------------------------------------
+
+
+class OthersHealthy(CheckArgs, frozen=True):
+    check = "others-well"
+    apart: tuple[int, ...] = ()
+    """IDs of the members to ignore."""
+
+
+class HealthyAgain(CheckArgs, frozen=True):
+    """A member and all others have been healthy for some seconds. A verification only."""
+
+    check = "settled"
+    node: str
+    member: int | None
+    apart: tuple[int, ...]
+    """IDs of the members to ignore."""
+    hold: float
+    """The seconds."""
+    version: str | None = None
+    """The version that the member must run."""
+    run: str | None = None
+    """The `Node.run` that must have exited."""
+
+
+class Restarted(CheckArgs, frozen=True):
+    check = "renewed"
+    node: str
+    member: int | None
+    run: str
+    """The `Node.run` that must have exited."""
+
+
+# -- version changes -----------------------------------------------------------------------
+
+
+class InstallVersion(StepArgs, frozen=True):
+    """Install an etcd version on the nodes that lack it."""
+
+    verb = "release.install"
+    version: str
+    source: str
+    """The path or URL of the tarball; empty if the version must be installed already."""
+    sha256: str
+
+
+class PullImage(StepArgs, frozen=True):
+    verb = "image.pull"
+    lock = Lock.NONE
+    beside: str
+    """Any node of the StatefulSet."""
+    image: str
+    version: str
+
+
+class CheckV2Store(StepArgs, frozen=True):
+    verb = "data.check-v2"
+    lock = Lock.NONE
+    node: str
+
+
+class VersionChange(StepArgs, frozen=True, omit_defaults=True):
+    node: str
+    version: str
+    member: int | UnsetType | None = UNSET
+    """The member that the node must belong to."""
+    image: str = ""
+
+
+class SwitchVersion(VersionChange, frozen=True):
+    """Set the version for the next start of a stopped node."""
+
+    verb = "release.switch"
+    start: bool = False
+    """Whether to start the node with its old version if the switch fails."""
+
+
+class RestartWithVersion(VersionChange, frozen=True):
+    verb = "node.renew"
+    command: str = ""
+    """The operator's command that installs the version on a host."""
+
+
+class CanUpgrade(CheckArgs, frozen=True, omit_defaults=True):
+    check = "upgrade-gates"
+    version: str
+    stopped: bool = False
+    """Whether all nodes are stopped, so that their health is not checked."""
+
+
+class CanDowngrade(CheckArgs, frozen=True):
+    check = "downgrade-gates"
+    version: str
+
+
+class CanSwitchBack(CheckArgs, frozen=True):
+    check = "way-back"
+    version: str
+
+
+class SharesBinary(CheckArgs, frozen=True):
+    check = "shared-binary"
+    reason: str
+    """Why another etcd on the host would fail with the new binary."""
+
+
+class VersionSwitched(CheckArgs, frozen=True):
+    check = "release-switched"
+    node: str
+    version: str
+
+
+class AllRunVersion(CheckArgs, frozen=True):
+    check = "all-run"
+    version: str
+    apart: tuple[int, ...]
+    """IDs of the members to ignore."""
+
+
+# -- the downgrade API of 3.6 and newer, whose versions are major.minor ---------------------
+
+
+class ValidateDowngrade(StepArgs, frozen=True):
+    verb = "downgrade.validate"
+    lock = Lock.CLUSTER
+    version: str
+
+
+class EnableDowngrade(StepArgs, frozen=True):
+    verb = "downgrade.enable"
+    lock = Lock.CLUSTER
+    version: str
+
+
+class CancelDowngrade(StepArgs, frozen=True):
+    verb = "downgrade.cancel"
+    lock = Lock.CLUSTER
+
+
+class DowngradeReady(CheckArgs, frozen=True, omit_defaults=True):
+    check = "downgrade-ready"
+    version: str
+    enabled: bool
+    """False to wait until a cancellation has taken effect."""
+    apart: tuple[int, ...] = ()
+    """IDs of the members to ignore."""
