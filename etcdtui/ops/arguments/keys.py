@@ -1,1 +1,58 @@
-"""Steps and checks for keys: writing, purging and undeleting."""
+"""Steps and checks for writing, deleting and purging keys."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
+
+
+class ChangeKey(StepArgs, frozen=True):
+    lock = Lock.CLUSTER
+    key: str
+    mod_revision: int
+    """The revision that the key must still have; 0 for a new key."""
+
+
+class PutKey(ChangeKey, frozen=True):
+    verb = "key.put"
+    kept: str
+    """The ID of the value in memory, from `executors.put_secret`."""
+    lease: int
+
+
+class DeleteKey(ChangeKey, frozen=True):
+    verb = "key.delete"
+
+
+class Purge(StepArgs, frozen=True):
+    """The selection of a purge, as it was reviewed."""
+
+    lock = Lock.CLUSTER
+    file: str
+    options: dict[str, Any]
+    """The prefix and the filters."""
+    revision: int
+    keys: int
+    risks: dict[str, int]
+    """The number of keys for each risk."""
+
+
+class SavePurged(Purge, frozen=True):
+    verb = "purge.save"
+
+
+class DeletePurged(Purge, frozen=True):
+    verb = "purge.delete"
+
+
+class WritesAccepted(CheckArgs, frozen=True):
+    check = "writes-accepted"
+    grows: bool
+    """Whether the write needs more space."""
+
+
+class PurgeIsSafe(CheckArgs, frozen=True):
+    check = "purge-is-safe"
+    risks: tuple[str, ...]
+    """A sentence for each risk that was found at planning time."""

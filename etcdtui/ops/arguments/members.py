@@ -1,1 +1,238 @@
 """Steps and checks for membership changes."""
+
+from __future__ import annotations
+
+from typing import Literal, TypedDict
+
+from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs
+
+
+class MemberRef(TypedDict):
+    """The fields of `OfMember`, which the steps and checks for one member share."""
+
+    member: int | None
+    peer_urls: tuple[str, ...]
+    node: str | None
+
+
+class OfMember(Arguments, frozen=True):
+    """Identifies a member by its ID or, until it has been added, by its peer URLs, which are unique."""
+
+    member: int | None = None
+    peer_urls: tuple[str, ...] = ()
+    node: str | None = None
+    """None if the profile has no node for the member."""
+
+    @property
+    def ref(self) -> MemberRef:
+        return {"member": self.member, "peer_urls": self.peer_urls, "node": self.node}
+
+
+class OnNode(Arguments, frozen=True):
+    """Identifies a node, and the member that it must belong to; see `OfMember`."""
+
+    node: str
+    member: int | None = None
+    peer_urls: tuple[str, ...] = ()
+
+
+# -- the membership ------------------------------------------------------------------------
+
+
+class AddMember(OfMember, StepArgs, frozen=True, kw_only=True):
+    verb = "member.add"
+    lock = Lock.CLUSTER
+    learner: bool
+
+
+class PromoteMember(OfMember, StepArgs, frozen=True):
+    verb = "member.promote"
+    lock = Lock.CLUSTER
+
+
+class RemoveMember(OfMember, StepArgs, frozen=True):
+    verb = "member.remove"
+    lock = Lock.CLUSTER
+    halt: bool = False
+    """Whether to halt its node too, whose scripts would add the member again."""
+
+
+class UpdatePeerUrls(StepArgs, frozen=True):
+    verb = "member.update"
+    lock = Lock.CLUSTER
+    member: int
+    peer_urls: tuple[str, ...]
+
+
+# -- the nodes -----------------------------------------------------------------------------
+
+
+class PrepareNode(OnNode, StepArgs, frozen=True, kw_only=True):
+    """Write the settings with which a node joins the current members."""
+
+    verb = "node.prepare"
+    peer_url: str
+    client_url: str
+    member_name: str = ""
+
+
+class RequireData(OnNode, StepArgs, frozen=True):
+    """Configure a node to refuse to start without its data."""
+
+    verb = "node.require-data"
+
+
+class DecommissionNode(OnNode, StepArgs, frozen=True):
+    """Stop a node if it runs, remove it from the provider's nodes and archive its data."""
+
+    verb = "node.retire"
+
+
+class ArchiveOldData(StepArgs, frozen=True):
+    """Archive the data of a stopped node whose member is removed."""
+
+    verb = "node.set-aside"
+    node: str
+
+
+class HaltNode(StepArgs, frozen=True):
+    """Keep a pod's scripts from changing the member list."""
+
+    verb = "node.halt"
+    node: str
+
+
+class SetSize(StepArgs, frozen=True):
+    """Set the number of pods."""
+
+    verb = "nodes.size"
+    size: int
+    node: str
+    """The pod that is added or removed."""
+
+
+class DiscardData(StepArgs, frozen=True):
+    """Delete the volumes of a removed pod."""
+
+    verb = "node.discard"
+    node: str
+
+
+class ReplaceVolume(StepArgs, frozen=True):
+    verb = "node.empty"
+    node: str
+    marks: dict[str, str]
+    """The UIDs of the volumes to delete."""
+    peer_urls: tuple[str, ...]
+    registers_itself: bool = False
+    """Whether the pod adds its own member after this step."""
+
+
+class SetMinAvailable(StepArgs, frozen=True):
+    """Set ``minAvailable`` of the PodDisruptionBudget."""
+
+    verb = "nodes.keep"
+    keep: int
+
+
+# -- guards --------------------------------------------------------------------------------
+
+Change = Literal["add", "remove", "promote", "update"]
+
+
+class MembershipChange(OfMember, CheckArgs, frozen=True, kw_only=True):
+    change: Change
+    learner: bool = False
+    """Whether the member is added as a learner."""
+    max_learners: int | None = 1
+    """The number of learners that etcd allows; None if it is unknown."""
+
+
+class EtcdAllows(MembershipChange, frozen=True):
+    """Also a verification, which waits until the members have been connected for long enough."""
+
+    check = "etcd-allows"
+
+
+class QuorumAfterChange(MembershipChange, frozen=True):
+    check = "quorum-after-change"
+
+
+class VotersAsPlanned(MembershipChange, frozen=True, kw_only=True):
+    check = "voters-as-planned"
+    voters: int
+    """The number of voters before the change."""
+
+
+class QuorumIfCutOff(CheckArgs, frozen=True):
+    check = "quorum-if-cut-off"
+    member: int
+
+
+class HoldsNoVote(OfMember, CheckArgs, frozen=True):
+    check = "holds-no-vote"
+
+
+class JoinIsCertain(CheckArgs, frozen=True):
+    check = "join-is-certain"
+    reason: str
+    """Why the pod may bootstrap its own cluster, as found at planning time."""
+
+
+class NoMember(CheckArgs, frozen=True):
+    check = "no-member"
+    node: str
+    peer_urls: tuple[str, ...]
+
+
+# -- verifications -------------------------------------------------------------------------
+
+
+class MemberListed(OfMember, CheckArgs, frozen=True, kw_only=True):
+    check = "member-listed"
+    voter: bool
+    """Whether it must be a voter."""
+
+
+class MemberGone(OfMember, CheckArgs, frozen=True):
+    check = "member-gone"
+
+
+class NodeDecommissioned(CheckArgs, frozen=True):
+    check = "node-retired"
+    node: str
+
+
+class LearnerInSync(OfMember, CheckArgs, frozen=True):
+    check = "learner-in-sync"
+
+
+class Joined(OfMember, CheckArgs, frozen=True, kw_only=True):
+    check = "joined"
+    hold: float
+    """Seconds for which all members must be healthy."""
+    apart: tuple[int, ...] = ()
+    """IDs of the members that may be unhealthy."""
+    is_new: bool = False
+    """Whether the time in which the member responded as a learner counts too."""
+
+
+class JoinedByScript(OfMember, CheckArgs, frozen=True, kw_only=True):
+    """A pod has added its own member. For `hold`, see `Joined`."""
+
+    check = "joined-by-itself"
+    hold: float
+
+
+class StaysHealthy(CheckArgs, frozen=True):
+    """The fields are those of `Joined`."""
+
+    check = "steady"
+    hold: float
+    apart: tuple[int, ...]
+
+
+class HasPeerUrls(CheckArgs, frozen=True):
+    check = "peer-urls-set"
+    member: int
+    peer_urls: tuple[str, ...]
