@@ -125,7 +125,7 @@ def _read_port(provider: Provider, member: _Member, role: Role, url: str, timeou
         try:
             certificate = reader.certificate(timeout)
         except EtcdtuiError as error:
-            if _LOAD_FAILURE not in error.message:
+            if _LOAD_FAILURE not in error.message:  # text of OpenSSL
                 raise
             member.tls.served[role] = (url, b"")
             return

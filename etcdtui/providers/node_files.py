@@ -47,7 +47,9 @@ def require_reviewed(node: str, edits: Sequence[FileEdit], paths: Sequence[str])
     """Raise NodeError if an edit concerns a file that was not in the review."""
     for edit in edits:
         if edit.path not in paths:
-            raise NodeError(f"{node}: {edit.path} has changed since the plan was made", "make a new plan")
+            raise NodeError(
+                f"{node}: {edit.path} has changed since the plan was made", "make a new plan", final=True
+            )
 
 
 def mode_of_new_file(content: bytes) -> int:

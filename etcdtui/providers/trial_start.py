@@ -79,7 +79,7 @@ def run_trial(etcd: str, launch: Launch, changes: Changes, run: Callable[[bytes]
                 raise NodeError(f"its settings are only partly known, and etcd rejects those: {reason}")
             run_trial(etcd, launch, {}, run)
         return reason
-    if "request is too large" in reason:
+    if "request is too large" in reason:  # text of etcd
         # Since 3.6, etcd retries this forever instead of serving.
         return f"max-request-bytes is too small: {reason}"
     if not re.search(_SERVING, log):

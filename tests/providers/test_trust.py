@@ -89,6 +89,6 @@ def test_release_download_trusts_the_system_cas(
     digest = hashlib.sha256(RELEASE).hexdigest()
     plan = ReleasePlan("3.5.1", Source.URL, f"{url}/etcd-v3.5.1.tar.gz", digest)
     with pytest.raises(ProviderError, match="certificate verify failed"):
-        local_tarball(plan, tmp_path / "cache", print)
+        local_tarball(plan, tmp_path / "cache")
     monkeypatch.setenv("SSL_CERT_FILE", str(pki.ca))
-    assert local_tarball(plan, tmp_path / "cache", print)[0].is_file()
+    assert local_tarball(plan, tmp_path / "cache")[0].is_file()

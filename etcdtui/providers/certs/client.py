@@ -105,7 +105,7 @@ def _check_pair(cert: str, key: str, read: ClientTls) -> None:
     try:
         read.load_into(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
     except ssl.SSLError as error:
-        if error.reason == "KEY_VALUES_MISMATCH":
+        if error.reason == "KEY_VALUES_MISMATCH":  # text of OpenSSL
             raise UsageError(f"{key}: this key does not belong to the certificate {cert}") from None
         raise UsageError(f"{cert}, {key}: damaged certificate or key: {_reason(error)}") from None
     except OSError as error:
@@ -113,4 +113,4 @@ def _check_pair(cert: str, key: str, read: ClientTls) -> None:
 
 
 def _reason(error: ssl.SSLError) -> str:
-    return (error.reason or "not readable").lower().replace("_", " ")
+    return (error.reason or "not readable").lower().replace("_", " ")  # text of OpenSSL

@@ -17,6 +17,7 @@ from cryptography.x509.oid import NameOID
 from etcdtui.errors import ProviderError
 from etcdtui.model.advertised import parse_ip
 from etcdtui.providers.certs.parse import USAGES, extension, load, pem
+from etcdtui.suggestions import Command
 
 PrivateKey = rsa.RSAPrivateKey | ec.EllipticCurvePrivateKey | ed25519.Ed25519PrivateKey
 Signer = Callable[[bytes], bytes]
@@ -64,7 +65,9 @@ def issue(ca: Pair, names: Names, now: datetime.datetime) -> Pair:
     """Issue a certificate that does not outlive its CA. Raises ProviderError if the CA cannot be used."""
     issuer, key = next(iter(load(ca.cert)), None), ec.generate_private_key(ec.SECP256R1())
     if issuer is None or issuer.not_valid_after_utc <= now:
-        raise ProviderError("the cluster's CA is damaged or has expired", "run `etcdtui certs rotate-ca`")
+        raise ProviderError(
+            "the cluster's CA is damaged or has expired", "replace it", command=Command("certs rotate-ca")
+        )
     until = min(now + LEAF_LIFETIME, issuer.not_valid_after_utc)
     builder = _builder(common_name(names.common), key.public_key(), now, until, general_names(names.hosts))
     usages = x509.ExtendedKeyUsage(USAGES.values() if names.server else [USAGES["clientAuth"]])

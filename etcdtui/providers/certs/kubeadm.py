@@ -8,6 +8,7 @@ from typing import NamedTuple, Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.facts import Role
+from etcdtui.providers.operation import Operation
 
 ETCD_CA, KUBELET = "etcd/ca", "kubelet"
 LEAVES = {
@@ -88,9 +89,12 @@ class Kubeadm(Protocol):
     def start_etcd(self) -> str:
         """Make the kubelet start etcd's static pod now, unless it runs or an operator stopped it."""
 
-    def describe_restart(self, pods: Sequence[str]) -> str: ...
+    def plan_restart(self, pods: Sequence[str]) -> Operation:
+        """Restart the containers of these static pods."""
 
-    def restart(self, pods: Sequence[str]) -> str: ...
+    def describe_restart(self, pods: Sequence[str]) -> str: ...  # transitional
+
+    def restart(self, pods: Sequence[str]) -> str: ...  # transitional
 
     def check_kubectl(self) -> str:
         """Wait until a request with kubectl and admin.conf succeeds."""

@@ -14,6 +14,7 @@ from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.model.versions import version_key
 from etcdtui.providers.capabilities import Installation, Release
 from etcdtui.providers.node_files import FileEdit
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.connection.hop import Status
 
 if TYPE_CHECKING:
@@ -48,11 +49,13 @@ class NodeCapabilities:
 
     name: str
 
+    plan_start = _delegate(lambda host: host.service.plan_start)
+    plan_stop = _delegate(lambda host: host.service.plan_stop)
+    plan_restart = _delegate(lambda host: host.service.plan_restart)
+    plan_kill = _delegate(lambda host: host.service.plan_kill)
     start_node = _delegate(lambda host: host.service.start)
     stop_node = _delegate(lambda host: host.service.stop)
-    restart_node = _delegate(lambda host: host.service.restart)
-    describe_restart = _delegate(lambda host: host.service.describe_restart)
-    kill_node = _delegate(lambda host: host.service.kill)
+    restart_node = _delegate(lambda host: host.service.restart)  # transitional
     log_tail = _delegate(lambda host: host.log.tail)
     log_from = _delegate(lambda host: host.log.since)
     log_follow = _delegate(lambda host: host.log.follow)
@@ -78,10 +81,8 @@ class NodeCapabilities:
     running_settings = _delegate(lambda host: host.reconfiguration.running)
     resolve_on = _delegate(lambda host: host.reconfiguration.resolve)
 
-    describe_switch = _delegate(lambda host: host.releases.describe_switch)
-    switch_release = _delegate(lambda host: host.releases.switch)
-    describe_v2_check = _delegate(lambda host: host.releases.describe_v2_check)
-    check_v2_store = _delegate(lambda host: host.releases.check_v2_store)
+    plan_switch = _delegate(lambda host: host.releases.plan_switch)
+    plan_v2_check = _delegate(lambda host: host.releases.plan_v2_check)
 
     def hosts(self) -> dict[str, EtcdHost]:
         raise NotImplementedError
@@ -110,22 +111,10 @@ class NodeCapabilities:
     # -- StartStop, Killable ---------------------------------------------------------------------------
 
     def describe_start(self, node: str) -> str:
-        return self._describe(node, "start")
-
-    def describe_start_with(self, node: str, version: str) -> str:
-        """Describe the start command. The path of etcd is the same for every version."""
-        del version
-        return self.describe_start(node)
+        return self.plan_start(node).summary
 
     def describe_stop(self, node: str) -> str:
-        return self._describe(node, "stop")
-
-    def describe_kill(self, node: str) -> str:
-        return self._describe(node, "kill")
-
-    def _describe(self, node: str, verb: str) -> str:
-        host = self._host(node)
-        return host.service.describe_command(verb, host.latest.pid)
+        return self.plan_stop(node).summary
 
     def require_kubelet(self, node: str) -> None:
         from etcdtui.providers.ssh.host.kubelet import require_working
@@ -150,17 +139,11 @@ class NodeCapabilities:
     def start_dependents(self, node: str) -> str:
         return self._control_plane(node).start()
 
-    def describe_restart_dependents(self, node: str) -> str:
-        return self._control_plane(node).describe_restart()
+    def plan_restart_dependents(self, node: str) -> Operation:
+        return self._control_plane(node).plan_restart()
 
-    def restart_dependents(self, node: str) -> str:
-        return self._control_plane(node).restart()
-
-    def describe_reset_dependents(self, node: str) -> str:
-        return self._control_plane(node).describe_reset()
-
-    def reset_dependents(self, node: str) -> str:
-        return self._control_plane(node).reset()
+    def plan_reset_dependents(self, node: str) -> Operation:
+        return self._control_plane(node).plan_reset()
 
     def tasks_after_rebuild(self, node: str, lost: Sequence[str]) -> tuple[str, ...]:
         return tuple(self._control_plane(node).tasks_after_rebuild(lost))
@@ -254,23 +237,12 @@ class NodeCapabilities:
     def _installed(self) -> list[Releases]:
         return [host.releases for host in self._connected_hosts()]
 
-    def describe_install(self, version: str, source: str, sha256: str) -> str:
-        from etcdtui.providers.ssh.host.releases import release_at
+    def plan_install(self, version: str, source: str, sha256: str) -> Operation:
+        from etcdtui.providers.ssh.host.releases import plan_install, release_at
 
-        release, names = (
-            release_at(version, source, sha256),
-            ", ".join(host.name for host in self._connected_hosts()),
+        return plan_install(
+            self._installed(), release_at(version, source, sha256), paths.data_dir() / "releases"
         )
-        if not source:
-            return f"{names}: look for etcd {version} next to the current version"
-        checksum = f", SHA-256 {release.sha256}" if release.sha256 else ""
-        return f"{names}: copy {source}{checksum} over SFTP; tar -xzf it next to the current version"
-
-    def install_release(self, version: str, source: str, sha256: str, report: Callable[[str], None]) -> str:
-        from etcdtui.providers.ssh.host.releases import install_everywhere, release_at
-
-        cache = paths.data_dir() / "releases"
-        return install_everywhere(self._installed(), release_at(version, source, sha256), cache, report)
 
     def installation(self, node: str) -> Installation:
         from etcdtui.providers.ssh.host.installation import HostInstallation
@@ -317,3 +289,48 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host.trial_start import try_settings
 
         return try_settings(self._host(node), changes)
+
+    # transitional: all of the following methods
+
+    def describe_start_with(self, node: str, version: str) -> str:
+        return self.plan_start(node, version).summary
+
+    def describe_restart(self, node: str) -> str:
+        return restart.summary if (restart := self.plan_restart(node)) else ""
+
+    def describe_install(self, version: str, source: str, sha256: str) -> str:
+        return self.plan_install(version, source, sha256).summary
+
+    def install_release(self, version: str, source: str, sha256: str, report: object) -> str:
+        del report
+        return self.plan_install(version, source, sha256).run().text
+
+    def describe_kill(self, node: str) -> str:
+        return self.plan_kill(node).summary
+
+    def kill_node(self, node: str) -> str:
+        return self.plan_kill(node).run().text
+
+    def describe_switch(self, node: str, version: str) -> str:
+        return self.plan_switch(node, version).summary
+
+    def switch_release(self, node: str, version: str) -> str:
+        return self.plan_switch(node, version).run().text
+
+    def describe_v2_check(self, node: str) -> str:
+        return self.plan_v2_check(node).summary
+
+    def check_v2_store(self, node: str) -> str:
+        return self.plan_v2_check(node).run().text
+
+    def describe_restart_dependents(self, node: str) -> str:
+        return self.plan_restart_dependents(node).summary
+
+    def restart_dependents(self, node: str) -> str:
+        return self.plan_restart_dependents(node).run().text
+
+    def describe_reset_dependents(self, node: str) -> str:
+        return self.plan_reset_dependents(node).summary
+
+    def reset_dependents(self, node: str) -> str:
+        return self.plan_reset_dependents(node).run().text

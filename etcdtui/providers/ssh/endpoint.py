@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import threading
 import time
 from collections.abc import Callable, Generator, Iterator, Sequence
@@ -36,6 +37,11 @@ from etcdtui.providers.ssh.connection.shell import SAFELY
 from etcdtui.providers.ssh.connection.tunnel import Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
 
+_NEEDS_TLS_FILES = re.compile(
+    r"certificate[_ ]required|CERTIFICATE_REQUIRED|BAD_CERTIFICATE|ALERT_UNKNOWN_CA|Unwrap failed"
+    r"|unable to get local issuer|self.signed certificate|unknown authority|certificate signature failure"
+)
+"""The errors of gRPC and etcdctl that another CA or client certificate solves."""
 CONNECT_WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""
 TUNNEL_TIMEOUT = 2.5
@@ -228,7 +234,7 @@ class TunneledEndpoint:
                 "host_tls, or allow forwarding"
             )
         has_local_files = self._provider.profile.tls is not None or host.connection.is_local
-        if isinstance(error, TlsFailed) and "--c" in error.hint and not has_local_files:
+        if isinstance(error, TlsFailed) and _NEEDS_TLS_FILES.search(error.details) and not has_local_files:
             # The hint names flags for local files, but this connection uses files on the host.
             error = type(error)(error.message, host_tls_hint(host.given_name), error.details)
         if isinstance(error, CertificateRefused):

@@ -29,6 +29,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.host_setup import HostSetup
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -687,20 +688,33 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def available_nodes(self) -> tuple[NewNode, ...]:
         return self._provisioning.available()
 
-    def describe_prepare(self, node: NewNode) -> str:
-        """Describe the files that will be written, and name the host that serves as their template."""
+    def check_prepare(self, node: NewNode) -> None:
+        """Raise NodeError if the host cannot run a member. Only for planning: it fails once etcd runs."""
         host = self._configurable_host(node.name)
-        return self._provisioning.describe_prepare(host, self._advertising(host, node))
+        self._provisioning.check(host, self._advertising(host, node))
 
-    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
         """Write the files that etcd needs on the host to join the cluster."""
         host = self._host(node.name)
-        if not host.probed or host.available:
-            host.refresh()
-        return self._provisioning.prepare(host, self._advertising(host, node), initial_cluster)
+
+        def prepare() -> str:
+            if not host.probed or host.available:
+                host.refresh()
+            return self._provisioning.prepare(host, self._advertising(host, node), initial_cluster)
+
+        return host.shell.operation(
+            self._provisioning.summarize(host, self._advertising(host, node)), prepare
+        )
+
+    def describe_prepare(self, node: NewNode) -> str:  # transitional
+        self.check_prepare(node)
+        return self.plan_prepare(node, {}).summary
+
+    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:  # transitional
+        return self.plan_prepare(node, initial_cluster).run().text
 
     def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
-        # With a `bootstrap` section, `prepare_node` installs everything.
+        # With a `bootstrap` section, `plan_prepare` installs everything.
         return HostSetup() if self.profile.bootstrap else self._setup(node, ca_key, taken).describe()
 
     def set_up(self, node: NewNode, ca_key: str) -> str:
@@ -723,17 +737,16 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def describe_require_data(self, node: str) -> str:
         return f"set initial-cluster of {node} to list only itself, unless that needs a restart"
 
-    def describe_decommission(self, node: str) -> str:
-        from etcdtui.providers.ssh.host.provisioning import describe_decommission
+    def plan_decommission(self, node: str) -> Operation:
+        from etcdtui.providers.ssh.host.provisioning import plan_decommission
 
-        return describe_decommission(self._configurable_host(node))
+        return plan_decommission(self._configurable_host(node))
 
-    def decommission_node(self, node: str) -> str:
-        """Archive a stopped node's data and the files that start its etcd."""
-        from etcdtui.providers.ssh.host.provisioning import decommission
+    def describe_decommission(self, node: str) -> str:  # transitional
+        return self.plan_decommission(node).summary
 
-        host = self._configurable_host(node)
-        return f"{node}: already decommissioned" if host.available else decommission(host)
+    def decommission_node(self, node: str) -> str:  # transitional
+        return self.plan_decommission(node).run().text
 
     def describe_archive_old_data(self, node: str) -> str:
         return self._configurable_host(node).data_dir.describe_archive("aside-<time>")

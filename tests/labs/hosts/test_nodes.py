@@ -130,7 +130,7 @@ def test_start_succeeds_while_systemd_is_restarting_a_killed_unit(
         for _ in range(3):
             # Reset the start limit, because systemd gives up after five starts in 10 s.
             lab["n1"].run("systemctl", "reset-failed", "kvstore")
-            assert "again" in seen.provider.kill_node("n1")
+            assert "again" in seen.provider.plan_kill("n1").run().text
             assert seen.provider.start_node("n1")
         seen.settled()
 
@@ -320,7 +320,7 @@ def test_upgrade_from_34_to_37_and_downgrade_to_35_lose_no_writes(hosts: Lab, tm
         for machine in lab.nodes:
             assert machine.run("readlink", "/opt/etcd").strip().endswith(f"etcd-v{BUILT['3.5']}")
         for name in ("n1", "n2", "n3"):
-            assert "No custom content found" in seen.provider.check_v2_store(name)
+            assert "No custom content found" in seen.provider.plan_v2_check(name).run().text
         flagged = "/^ExecStart/s/$/ --enable-v2=true/"
         lab["n1"].run("sed", "-i", flagged, "/etc/systemd/system/kvstore.service")
         lab["n1"].run("systemctl", "daemon-reload")

@@ -340,7 +340,7 @@ def test_missing_data_dir_is_both_a_warning_and_a_finding() -> None:
     detected = DetectedService(manager=ServiceManager.PROCESS, settings={"data-dir": "/srv/etcd"})
     seen = parse_probe("data absent"), detected, SshHost(), ""
     assert mismatches(*seen) == ("its data directory /srv/etcd is missing",)
-    assert describe(*seen)[1].endswith("; warning: its data directory /srv/etcd is missing")
+    assert describe(*seen)[1].endswith("; its data directory /srv/etcd is missing")
 
 
 @pytest.mark.timeout(120)

@@ -10,6 +10,7 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.providers.ssh.connection.result import CommandResult
+from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.host import installation
 from etcdtui.providers.ssh.host.detect import DetectedService
 from etcdtui.providers.ssh.host.packages import PACKAGE_OF
@@ -19,7 +20,7 @@ from tests.support.releases import DEBIAN
 from tests.support.tools import etcd
 
 
-def run(argv, timeout=None):
+def run(argv, stdin=b"", timeout=None):
     result = subprocess.run(argv, capture_output=True, check=False)
     return CommandResult(result.returncode, result.stdout, result.stderr.decode())
 
@@ -27,7 +28,8 @@ def run(argv, timeout=None):
 def releases_in(directory):
     directory.mkdir(0o755)
     service = DetectedService(argv=(shutil.copy(etcd(DEBIAN), directory),))
-    shell = SimpleNamespace(sudo=run, run_privileged=run)
+    shell = Shell("n1", SimpleNamespace(hop=SimpleNamespace(label="n1")), None)
+    shell.sudo = shell.run_privileged = run
     return Releases(SimpleNamespace(host=SimpleNamespace(name="n1", probed=True, etcd=service, shell=shell)))
 
 
@@ -63,7 +65,7 @@ def test_pinned_or_exposed_binary_is_not_replaced(tmp_path, name, mode, words):
     releases = releases_in(tmp_path / name)
     (tmp_path / name).chmod(mode)
     with pytest.raises(NodeError, match=words):
-        releases.switch("3.5.32")
+        releases.plan_switch("3.5.32")
 
 
 @pytest.mark.skipif(not shutil.which("dpkg-query"), reason="needs dpkg")
@@ -86,4 +88,4 @@ def test_command_that_does_not_install_the_version_fails(tmp_path, monkeypatch, 
     monkeypatch.setattr(installation, "JOB_DIR", str(tmp_path / "job"))
     monkeypatch.setattr(installation, "POLL_INTERVAL", 0.1)
     with pytest.raises(NodeError, match=words):
-        installation.HostInstallation(releases_in(tmp_path / "bin")).run_command(command, "3.5.32", print)
+        installation.HostInstallation(releases_in(tmp_path / "bin")).plan_command(command, "3.5.32").run()

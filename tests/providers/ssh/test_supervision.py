@@ -375,9 +375,11 @@ def test_exited_unit_without_etcd_is_started_with_restart() -> None:
     runs = f"{PROCESS}/proc/20/cgroup:0::/system.slice/kv.service\n"
     states = [describe(parse_probe(text + more), detected, SshHost(), "")[0] for more in ("", runs)]
     assert states == [RunState.STOPPED, RunState.RUNNING]
-    host: Any = SimpleNamespace(etcd=detected, require=lambda _: None, unit_property=lambda _: "exited")
+    host: Any = SimpleNamespace(
+        etcd=detected, shell=None, require=lambda _: None, unit_property=lambda _: "exited"
+    )
     service = Service(host, cast("Any", None))
-    assert service.command("start").argv[1] == "restart"
+    assert service.command("start").command.argv[1] == "restart"
 
 
 def test_stop_is_refused_for_a_transient_unit() -> None:

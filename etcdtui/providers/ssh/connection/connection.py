@@ -126,9 +126,9 @@ def describe_error(error: BaseException) -> str:
     if isinstance(error, IncompatiblePeer):
         return no_algorithm(str(error))
     text = sanitize(str(error), 160)
-    if "Timeout opening" in text:
+    if "Timeout opening" in text:  # text of paramiko
         return "no answer in time"
-    if "banner" in text.lower():
+    if "banner" in text.lower():  # text of paramiko
         return NO_BANNER_MESSAGE
     return text or type(error).__name__
 

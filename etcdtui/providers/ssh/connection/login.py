@@ -129,7 +129,7 @@ class _Conversation:
                     f"{self._hop.label}: login refused: no password was given",
                     "reconnect to be prompted again",
                 ) from None
-            if self._late or "timeout" in str(error).lower():
+            if self._late or "timeout" in str(error).lower():  # text of paramiko
                 raise SSHException("the server timed out waiting for the answer") from None
             if not isinstance(error, AuthenticationException):
                 raise

@@ -77,7 +77,7 @@ def log_in(transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: lis
 
 def _require_connected(transport: paramiko.Transport, hop: Hop, tried: list[str], error: Exception) -> None:
     """Raise SSHException if the connection broke, ProviderError if it was closed for too many keys."""
-    if transport.is_active() and "timeout" not in str(error).lower():
+    if transport.is_active() and "timeout" not in str(error).lower():  # text of paramiko
         return
     if len(tried) > 1 and not transport.is_active():
         raise ProviderError(f"{hop.label}: closed by the server after {len(tried)} keys (MaxAuthTries?)",

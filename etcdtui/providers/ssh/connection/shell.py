@@ -75,6 +75,18 @@ privileges.
 """
 
 
+class CommandLost(OutcomeUnknown):
+    """A command was sent, but its exit status was not received.
+
+    Args:
+        ending: the rest of the message, after the host and the command.
+    """
+
+    def __init__(self, label: str, ending: str, hint: str = "") -> None:
+        super().__init__(label + ending, hint)
+        self.ending = ending
+
+
 class Background:
     """A background command. Its stdin stays open until `close` is called or the connection is lost."""
 
@@ -203,15 +215,15 @@ class Shell:
             if not channel.status_event.wait(max(0.0, deadline - time.monotonic())):
                 raise TimeoutError
         except TimeoutError:
-            raise OutcomeUnknown(
-                f"{label} was sent but timed out", "check the host before trying again"
+            raise CommandLost(
+                label, " was sent but timed out", "check the host before trying again"
             ) from None
         except (SSHException, EOFError, OSError) as error:
-            raise OutcomeUnknown(f"{label}: the connection broke: {sanitize(str(error), 80)}") from None
+            raise CommandLost(label, f": the connection broke: {sanitize(str(error), 80)}") from None
         code = channel.recv_exit_status()
         if code == -1:
-            raise OutcomeUnknown(
-                f"{label}: the connection was lost before it finished", "check the host before trying again"
+            raise CommandLost(
+                label, ": the connection was lost before it finished", "check the host before trying again"
             )
         return CommandResult(code, out, err.decode("utf-8", "replace"))
 
@@ -371,7 +383,7 @@ def _read_all(
             return b"".join(parts)
         size += len(data)
         if size > MAX_OUTPUT:
-            raise OutcomeUnknown(f"{command} printed more than {MAX_OUTPUT >> 20} MiB", "check the host")
+            raise CommandLost(command, f" printed more than {MAX_OUTPUT >> 20} MiB", "check the host")
         parts.append(data)
     raise TimeoutError
 

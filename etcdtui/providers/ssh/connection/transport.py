@@ -133,6 +133,6 @@ _ALGORITHMS = {
 def no_algorithm(message: str) -> str:
     """Translate paramiko's "no acceptable ..." error into a message that names the sshd option to change."""
     for word, (option, examples) in _ALGORITHMS.items():
-        if f"no acceptable {word}" in message:
+        if f"no acceptable {word}" in message:  # text of paramiko
             return f"none of the server's {option} is supported here; allow {examples} there"
     return sanitize(message, 160)

@@ -20,12 +20,14 @@ from etcdtui.model.settings.config_file import load
 from etcdtui.polling import wait_until
 from etcdtui.providers.certs.parse import alternative_names, common_name_of
 from etcdtui.providers.certs.parse import load as load_chain
-from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.ssh.connection.shell import HostCommand, script
 from etcdtui.providers.ssh.host import kubelet, readyz
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.manifest import MANIFEST, command_of
 from etcdtui.providers.ssh.host.node_config import host_addresses
 from etcdtui.providers.ssh.host.probe import Process, parse_probe
+from etcdtui.suggestions import Command
 
 API_SERVER = "kube-apiserver"
 COMPONENTS = (API_SERVER, "kube-controller-manager", "kube-scheduler")
@@ -36,15 +38,8 @@ _PRINT_JOIN_COMMAND = (
     "--certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -n 1)"
 )
 _KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
-# Prints the processes in the format of the probe. Then follow, each after a NUL: the last error, etcd's
-# last denial in the log, and the manifests.
+# Prints, each after a NUL: the last error, etcd's last denial in the log, and the manifests.
 _FIND = r"""
-for p in $(grep -lx kube-apiserver /proc/[0-9]*/comm); do
-    p=${p%/comm}
-    echo "proc ${p#/proc/}"
-    grep -aE '^(State|Uid):|^[0-9]+:[[:print:]]*$' $p/status $p/cgroup /proc/1/cgroup
-    grep -azH '' $p/cmdline | tr '\000-\037' '\n '
-done
 printf '\0'
 log=$(ls -t /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log | head -n 1)
 [ -z "$log" ] || tail -n 1 -- "$log" | sed -nE 's/^[^ ]+ stderr F ([EF][0-9]{4} [^]]*\]|Error:) //p'
@@ -54,6 +49,8 @@ for file in "$1"/*; do
     if [ -f "$file" ] && grep -q -e --etcd-servers -- "$file"; then printf '\0'; cat -- "$file"; fi
 done
 """
+# A unit of Type=notify does not finish its start without etcd.
+_RESET_UNIT = 'systemctl kill -s KILL -- "$1"; systemctl restart --no-block -- "$1"'
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,38 +109,43 @@ class ControlPlane:
         host, unit = self._host, kubelet.require_working(self._host)
         is_starting = unit.is_running and unit.age < kubelet.STARTUP_TIME
         if not is_starting:
-            self._restart_kubelet()
+            kubelet.require_restart(host)
         return f"{host.name}: the kubelet is starting {API_SERVER}"
 
-    def describe_restart(self) -> str:
-        if unit := self._unit():
-            return self._host.shell.describe(f"systemctl restart {unit}")
-        return kubelet.describe_restart_pods(self._host, [API_SERVER])
-
-    def restart(self) -> str:
+    def plan_restart(self) -> Operation:
         """Restart only the API server."""
-        host = self._host
         if unit := self._unit():
-            checked(host.shell.sudo(["systemctl", "restart", "--", unit], timeout=UNIT_TIMEOUT), host.name)
-            return f"{host.name}: restarted {unit}"
-        return kubelet.restart_pods(host, [API_SERVER])
+            command = HostCommand(
+                self._host.shell, ["systemctl", "restart", "--", unit], timeout=UNIT_TIMEOUT
+            )
+            return self._operation(command.line, command, f"restarted {unit}")
+        return kubelet.plan_restart_pods(self._host, [API_SERVER])
 
-    def describe_reset(self) -> str:
-        if unit := self._unit():
-            return self._host.shell.describe(_reset_command(unit))
-        return self._host.shell.describe(f"kill -KILL {', '.join(COMPONENTS)}; {kubelet.RESTART}")
-
-    def reset(self) -> str:
+    def plan_reset(self) -> Operation:
         """Kill the components that have cached etcd's data. Without etcd, they have nothing to finish."""
+        host, server = self._host, self._find()
+        if server is not None and (unit := server.unit):
+            command = HostCommand(host.shell, script(_RESET_UNIT, unit))
+            return self._operation(f"kill {unit} and start it again", command, f"restarting {unit}")
+        summary = f"kill {', '.join(COMPONENTS)}, and restart the kubelet"
+        return host.shell.operation(summary, self._reset_pods, kubelet.restart_command(host))
+
+    def _operation(self, summary: str, command: HostCommand, result: str) -> Operation:
+        def perform() -> str:
+            command.run()
+            return f"{self._host.name}: {result}"
+
+        return self._host.shell.operation(summary, perform, command)
+
+    def _reset_pods(self) -> str:
         host = self._host
         host.shell.unlock()
         pods = kubelet.read_pods(host, COMPONENTS)
-        if not pods.is_running(API_SERVER) and (unit := self._unit()):
-            checked(host.shell.sudo(["sh", "-c", _reset_command(unit)]), host.name)
-            return f"{host.name}: restarting {unit}"
+        if not pods.is_running(API_SERVER):
+            self._unit()  # Raises NodeError if the host has no API server.
         old = pods.pids
         kubelet.send_signal(host, "KILL", old)
-        self._restart_kubelet()
+        kubelet.require_restart(host)
 
         def have_exited() -> bool:
             return not old & kubelet.read_pods(host, COMPONENTS).pids
@@ -172,11 +174,6 @@ class ControlPlane:
                 "run `kubeadm reset`, which deletes it, and the printed `kubeadm join` command"
             )
 
-    def _restart_kubelet(self) -> None:
-        if not kubelet.restart_kubelet(self._host):
-            reason = kubelet.read_unit(self._host).obstacle or "there is no kubelet.service"
-            raise NodeError(f"{self._host.name}: the kubelet was not restarted, because {reason}")
-
     def _unit(self) -> str:
         """Return the API server's unit; empty for a static pod. Raises NodeError if it is neither."""
         server = self._find()
@@ -188,7 +185,9 @@ class ControlPlane:
         host = self._host
         directory = posixpath.dirname(host.etcd.manifest or MANIFEST)
         try:
-            output = host.shell.run_privileged(["sh", "-c", _FIND, "sh", directory]).text
+            output = host.shell.run_privileged(
+                script(kubelet.LIST_PROCESSES + _FIND, API_SERVER, directory)
+            ).text
         except OutcomeUnknown as error:
             raise ProviderError(error.message) from None
         processes, last_error, denial, *manifests = f"{output}\0\0".split("\0")
@@ -270,20 +269,14 @@ def _endpoints(flags: Mapping[str, str]) -> tuple[str, ...]:
     return tuple(filter(None, flags.get("etcd-servers", "").split(",")))
 
 
-def _reset_command(unit: str) -> str:
-    # A unit of Type=notify does not finish its start without etcd.
-    return (
-        f"systemctl kill -s KILL -- {shlex.quote(unit)}; systemctl restart --no-block -- {shlex.quote(unit)}"
-    )
-
-
 def _with_response(dependent: Dependent, response: readyz.Response) -> Dependent:
     if response.expires is not None and response.expires < time.time():
-        repair = (
-            "renew that certificate and restart it; with kubeadm, run `etcdtui certs renew-kubeadm PROFILE`"
-        )
         return replace(
-            dependent, detail="its serving certificate has expired", needs_repair=True, repair=repair
+            dependent,
+            detail="its serving certificate has expired",
+            needs_repair=True,
+            repair="renew that certificate and restart it; with kubeadm, run",
+            command=Command("certs renew-kubeadm"),
         )
     if response.status == 200:
         return replace(dependent, readiness=Readiness.READY)

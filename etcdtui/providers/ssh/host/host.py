@@ -10,7 +10,7 @@ import time
 from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
-from etcdtui.errors import ManagedElsewhere, NodeError, OutcomeUnknown, ProviderError
+from etcdtui.errors import ManagedElsewhere, NodeError, ProviderError
 from etcdtui.model.formats import newer
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.effective import ReadFile, read_settings
@@ -18,7 +18,7 @@ from etcdtui.model.settings.environment import read_environment_file
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.ssh.connection.connection import Connection
-from etcdtui.providers.ssh.connection.shell import TAKE, Shell, Watch, checked
+from etcdtui.providers.ssh.connection.shell import TAKE, CommandLost, Shell, Watch, checked
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.host import detect
 from etcdtui.providers.ssh.host.detect import (
@@ -153,9 +153,8 @@ class Host:
                             self._last_change = now
                     if self._has_new_process(before, self._last_probe):
                         self._last_probe = self._probe_fully(timeout)
-            except OutcomeUnknown as error:
-                ending = error.message.rpartition("`")[2]
-                raise ProviderError(f"{self.name}: its probe{ending}") from None
+            except CommandLost as error:
+                raise ProviderError(f"{self.name}: its probe{error.ending}") from None
             return self._last_probe
 
     def stop_probing(self) -> None:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable, Collection
+from functools import partial
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
-from etcdtui.providers.ssh.connection.shell import SAFELY, checked
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.progress import report_progress
+from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, checked, script
 from etcdtui.providers.ssh.host.detect import running_process
 from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT
 from etcdtui.providers.ssh.host.releases import FIND_TIMEOUT, Releases
@@ -102,10 +104,20 @@ class HostInstallation:
             return False
         return not host.shell.sudo(["test", f"/proc/{process.pid}/exe", "-ef", program]).code
 
-    def describe_command(self, command: str) -> str:
-        return self._host.shell.describe(shlex.join(["sh", "-c", command]))
+    def plan_command(
+        self, command: str, version: str, waiting: Callable[[str], None] = report_progress
+    ) -> Operation:
+        start = HostCommand(self._host.shell, script(_START, JOB_DIR, command))
+        summary = f"run `{command}` as root, with its output in {JOB_DIR}/log"
+        return self._host.shell.operation(summary, partial(self._run, start, version, waiting), start)
 
-    def run_command(self, command: str, version: str, waiting: Callable[[str], None]) -> str:
+    def describe_command(self, command: str) -> str:  # transitional
+        return self.plan_command(command, "").summary
+
+    def run_command(self, command: str, version: str, waiting: Callable[[str], None]) -> str:  # transitional
+        return self.plan_command(command, version, waiting).run().text
+
+    def _run(self, start: HostCommand, version: str, waiting: Callable[[str], None]) -> str:
         name = self._host.name
         status, _ = self._status()
         if status == _RUNNING:
@@ -113,7 +125,7 @@ class HostInstallation:
             status, _ = self._wait(waiting)
         if status == "0" and self._releases.find().current == version:
             return f"{name}: etcd {version} is already installed"
-        checked(self._host.shell.sudo(["sh", "-c", _START, "sh", JOB_DIR, command]), name)
+        start.run()
         status, lines = self._wait(waiting)
         hint = f"its output is in {JOB_DIR}/log on {name}"
         if status != "0":

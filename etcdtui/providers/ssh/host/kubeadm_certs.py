@@ -11,6 +11,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.certs.kubeadm import KUBELET, KubeadmFile, KubeadmPki
 from etcdtui.providers.certs.parse import load
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host import kubelet
 from etcdtui.providers.ssh.host.files import Files
@@ -102,9 +103,7 @@ class KubeadmCerts:
             raise NodeError(f"{error.message}; the previous files were restored") from error
 
     def restart_kubelet(self) -> str:
-        if not kubelet.restart_kubelet(self._host):
-            reason = kubelet.read_unit(self._host).obstacle or "it has no systemd unit"
-            raise NodeError(f"{self._host.name}: cannot restart the kubelet: {reason}")
+        kubelet.require_restart(self._host)
         return f"restarted the kubelet of {self._host.name}"
 
     def start_etcd(self) -> str:
@@ -114,11 +113,14 @@ class KubeadmCerts:
             return f"etcd is running on {self._host.name}"
         return kubelet.start_pods(self._host, ["etcd"])
 
-    def describe_restart(self, pods: Sequence[str]) -> str:
-        return kubelet.describe_restart_pods(self._host, pods)
+    def plan_restart(self, pods: Sequence[str]) -> Operation:
+        return kubelet.plan_restart_pods(self._host, pods)
 
-    def restart(self, pods: Sequence[str]) -> str:
-        return kubelet.restart_pods(self._host, pods)
+    def describe_restart(self, pods: Sequence[str]) -> str:  # transitional
+        return self.plan_restart(pods).summary
+
+    def restart(self, pods: Sequence[str]) -> str:  # transitional
+        return self.plan_restart(pods).run().text
 
     def check_kubectl(self) -> str:
         for _ in attempts(LOAD_BALANCER_WAIT, 1.0):
@@ -132,7 +134,9 @@ class KubeadmCerts:
 
     def _require_pki(self) -> KubeadmPki:
         if (pki := self.read()) is None:
-            raise NodeError(f"{self._host.name}: kubeadm's certificates are gone", "make a new plan")
+            raise NodeError(
+                f"{self._host.name}: kubeadm's certificates are gone", "make a new plan", final=True
+            )
         return pki
 
     def _run(self, what: str, script: str, *args: str) -> str:

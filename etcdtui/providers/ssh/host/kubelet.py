@@ -12,18 +12,20 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from typing import NamedTuple
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts, wait_until
 from etcdtui.providers.certs.parse import load
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
-from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.connection.shell import HostCommand, checked, script
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.probe import Process, parse_probe
+from etcdtui.suggestions import Command
 
-RESTART = "systemctl restart kubelet"
 POLL = 0.25
 REACTION_TIMEOUT = 3.0
 """Seconds within which a kubelet starts a container, unless it is blocked or backs off."""
@@ -37,8 +39,7 @@ BACK_OFF_TTL = 600.0
 """Seconds after which the kubelet forgets that it has restarted a container."""
 _COMM_LENGTH = 15
 
-# Prints processes in the format of the probe. The first line of a container's log starts with the time.
-_PODS = r"""
+LIST_PROCESSES = r"""
 for p in $(grep -lxF "$1" /proc/[0-9]*/comm); do
     p=${p%/comm}
     echo "proc ${p#/proc/}"
@@ -46,6 +47,10 @@ for p in $(grep -lxF "$1" /proc/[0-9]*/comm); do
     grep -azH '' $p/cmdline | tr '\000-\037' '\n '
 done
 shift
+"""
+"""Prints processes in the format of the probe. Consumes the first argument: their names, one per line."""
+# The first line of a container's log starts with the time.
+_RUNS = r"""
 for name; do for log in /var/log/pods/*_"$name"-*_????????????????????????????????/"$name"/*.log; do
     if read -r at _ < "$log"; then printf 'run %s %s %s\n' "$name" "${log##*/}" "$at"; fi
 done; done
@@ -126,7 +131,7 @@ def require_working(host: Host) -> Unit:
         reason = unit.obstacle or _last_error(host, "command failed|^F[0-9]|^Error") or "it exits at startup"
         raise NodeError(
             f"{host.name}: the kubelet is not running, so static pods cannot start: {reason}",
-            "repair the kubelet first; see `etcdtui diagnose` and `journalctl -u kubelet`",
+            f"repair the kubelet first; see {Command('diagnose')} and `journalctl -u kubelet`",
         )
     return unit
 
@@ -136,12 +141,23 @@ def _last_error(host: Host, pattern: str, seconds: float = 60) -> str:
     return sanitize(host.shell.run_privileged(argv).text.strip(), 300)
 
 
+def restart_command(host: Host) -> HostCommand:
+    return HostCommand(host.shell, ["systemctl", "restart", "kubelet"], timeout=100)
+
+
 def restart_kubelet(host: Host) -> bool:
     """Restart the kubelet. Return False, and leave it alone, if it has no unit or would not start again."""
     if not read_unit(host).can_restart:
         return False
-    checked(host.shell.sudo(RESTART.split(), timeout=100), f"{host.name}: {RESTART}")
+    checked(restart_command(host).call(), f"{host.name}: systemctl restart kubelet")
     return True
+
+
+def require_restart(host: Host) -> None:
+    """Like `restart_kubelet`, but raise NodeError if the kubelet is left alone."""
+    if not restart_kubelet(host):
+        reason = read_unit(host).obstacle or "there is no kubelet.service"
+        raise NodeError(f"{host.name}: the kubelet was not restarted, because {reason}")
 
 
 class Run(NamedTuple):
@@ -177,7 +193,7 @@ class Pods:
 
 def read_pods(host: Host, programs: Sequence[str]) -> Pods:
     names = "\n".join(program[:_COMM_LENGTH] for program in programs)
-    text = host.shell.run_privileged(["sh", "-c", _PODS, "sh", names, *programs]).text
+    text = host.shell.run_privileged(script(LIST_PROCESSES + _RUNS, names, *programs)).text
     return Pods(
         tuple(process for process in parse_probe(text).processes if process.in_pod),
         frozenset(_runs(text)),
@@ -238,14 +254,16 @@ def await_start(
     raise NodeError(f"timed out after {START_TIMEOUT:g} s: {waiting}", "see `journalctl -u kubelet`")
 
 
-def describe_restart_pods(host: Host, programs: Sequence[str]) -> str:
-    return host.shell.describe(
-        f"kill -TERM {', '.join(programs)} (-KILL after {GRACE_PERIOD:g} s); {RESTART} if it delays the start"
+def plan_restart_pods(host: Host, programs: Sequence[str]) -> Operation:
+    """Restart the containers of static pods. They may have exited again when the operation ends."""
+    summary = (
+        f"send SIGTERM to {', '.join(programs)}, and SIGKILL after {GRACE_PERIOD:g} s; "
+        "restart the kubelet if it delays the start"
     )
+    return host.shell.operation(summary, partial(_restart_pods, host, programs))
 
 
-def restart_pods(host: Host, programs: Sequence[str]) -> str:
-    """Restart the containers of static pods. They may have exited again when this returns."""
+def _restart_pods(host: Host, programs: Sequence[str]) -> str:
     unit, before = require_working(host), read_pods(host, programs)
     is_prompt = all(map(before.is_running, programs)) and not before.will_back_off(unit, *programs)
 

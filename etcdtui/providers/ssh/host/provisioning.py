@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
+from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -12,11 +13,13 @@ from etcdtui.errors import EtcdtuiError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.advertised import is_loopback, parse_ip
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.environment import parse_environment_file
 from etcdtui.model.text import plural
 from etcdtui.model.tls_settings import FILE_KINDS
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.ssh.connection.shell import SAFELY, shown
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, shown
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
@@ -162,16 +165,12 @@ class Provisioning:
 
     # -- setting up --------------------------------------------------------------------------------------
 
-    def describe_prepare(self, host: EtcdHost, node: NewNode) -> str:
-        """Describe the setup that `prepare` will do. Raises NodeError if the host cannot run a member."""
-        how = "etcd with its previous configuration"
+    def check(self, host: EtcdHost, node: NewNode) -> None:
+        """Raise NodeError if the host cannot run a member."""
         if host.available and not is_remembered(host):
             sibling = self.sibling(host)
-            how = f"a {sibling.etcd.manager} as on {sibling.name}"
             pattern, changes, _ = like_sibling(host, sibling, node, {}, self.member_names(host))
-            if pattern.manager is ServiceManager.STATIC_POD:
-                how += f" with the image {image_of(pattern, host.name)}"
-            elif pattern.manager is ServiceManager.PROCESS:
+            if pattern.manager is ServiceManager.PROCESS:
                 command_like(pattern, changes, host.name)
             settings = {**pattern.settings, **changes}
             _require_program(host, program_of(pattern), _account(host, sibling, pattern))
@@ -188,9 +187,18 @@ class Provisioning:
             check_host(host, others[0] if others else host, program, str(memo.get("data_dir", "")), ())
         else:
             check_host(host, host, program_of(read(host)), host.data_dir.path(), ())
+
+    def summarize(self, host: EtcdHost, node: NewNode) -> str:
+        """Return the summary of `prepare`."""
+        how = "etcd with its previous configuration"
+        if host.available and not is_remembered(host):
+            sibling = self.sibling(host)
+            how = f"a {sibling.etcd.manager} as on {sibling.name}"
+            if sibling.etcd.manager is ServiceManager.STATIC_POD:
+                how += f" with the image {image_of(read(sibling), host.name)}"
         how += f", named {node.member}" if node.member else ""
         urls = f"peer {node.peer_url}, client {node.client_url}"
-        return host.shell.describe(f"set up {how}: {urls}, to join an existing cluster")
+        return f"set up {how}: {urls}, to join an existing cluster"
 
     def prepare(self, host: EtcdHost, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
         """Configure a host to join, reusing its previous setup or else copying a sibling's.
@@ -416,23 +424,35 @@ def _require_program(host: EtcdHost, program: str, account: str) -> None:
 _RESTORE_FILES_SCRIPT = 'for f; do [ -e "$f" ] || [ ! -e "$f.$0" ] || mv -nT -- "$f.$0" "$f" || exit 1; done'
 
 
-def describe_decommission(host: EtcdHost) -> str:
-    detected = host.etcd
+def plan_decommission(host: EtcdHost) -> Operation:
+    """Archive a stopped node's data and rename the files that start its etcd."""
+    detected, commands = host.etcd, []
+    # For the undo of a setup that has not run yet, the paths are unknown.
+    data = f"{detected.data_dir}/member" if detected.data_dir and not host.available else "its data"
+    service = "mark the files that start etcd as retired"
+    match ServiceManager.UNKNOWN if host.available else detected.manager:
+        case ServiceManager.SYSTEMD:
+            service = f"disable {detected.unit}, and mark its unit and environment files as retired"
+            commands.append(_disable(host, detected.unit))
+        case ServiceManager.STATIC_POD:
+            service = f"mark {stopped_manifest(detected.manifest)} as retired"
+        case ServiceManager.PROCESS:
+            service = "forget its command line"
+    summary = f"move {data} to a timestamped archive; {service}"
+    return host.shell.operation(summary, partial(_decommission, host), *commands)
+
+
+def decommission(host: EtcdHost) -> str:  # transitional
+    return plan_decommission(host).run().text
+
+
+def _disable(host: EtcdHost, unit: str) -> HostCommand:
+    return host.files.command(["systemctl", "-q", "disable", unit])
+
+
+def _decommission(host: EtcdHost) -> StepResult | str:
     if host.available:
-        # This is the undo of a setup that has not run yet, so the paths are unknown.
-        return "archive the data directory; rename the files that start etcd to FILE.retired-<time>"
-    data = f"mv {detected.data_dir}/member {detected.data_dir}.aside-<time>/"
-    if detected.manager is ServiceManager.SYSTEMD:
-        files = "its unit and environment files"
-        return f"systemctl disable {detected.unit}; {data}; mv {files} FILE.retired-<time>"
-    if detected.manager is ServiceManager.STATIC_POD:
-        aside = stopped_manifest(detected.manifest)
-        return f"{data}; mv {aside} {aside}.retired-<time>"
-    return f"{data}; forget its command line"
-
-
-def decommission(host: EtcdHost) -> str:
-    """Archive a stopped node's data and rename the files that start its etcd. Raises NodeError."""
+        return f"{host.name}: already decommissioned"
     if host.configured.command and not host.configured_file:
         raise NodeError(
             f"{host.name}: its command line is set in the profile", "remove the host from the profile"
@@ -447,16 +467,15 @@ def decommission(host: EtcdHost) -> str:
     memo = _retirement_record(host, before, files, f"retired-{ending}")
     host.keep(RETIRED, {**memo, "beside": sorted(beside - {before.unit})})
     if before.manager is ServiceManager.SYSTEMD:
-        host.files.run(["systemctl", "-q", "disable", before.unit])
+        _disable(host, before.unit).run()
     host.files.rename(files, f"retired-{ending}")
     if before.manager is ServiceManager.SYSTEMD:
         host.files.run(["systemctl", "daemon-reload"])
     if before.manager is ServiceManager.PROCESS:
         host.drop_command(ending)
     host.refresh()
-    return f"{host.name}: decommissioned" + (
-        f"; its data is in {archive}" if archive else "; it held no data"
-    )
+    data = f"its data is in {archive}" if archive else "it held no data"
+    return StepResult(f"{host.name}: decommissioned; {data}", archive=archive)
 
 
 def _files(before: Source, fragment: str) -> list[str]:

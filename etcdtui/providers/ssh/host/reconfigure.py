@@ -188,4 +188,4 @@ def remarks(edits: Sequence[FileEdit]) -> tuple[str, ...]:
         elif tool := _MANAGED.search(edit.before):
             notes.append(f"{tool[1].capitalize()} manages {edit.path}: also change its template or variables")
     probes = (line for edit in edits for line in describe_moved_probes(edit.before, edit.after))
-    return (*map(sanitize, probes), *(f"warning: {sanitize(note)}" for note in notes))
+    return tuple(map(sanitize, (*probes, *notes)))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import http.client
 import lzma
 import posixpath
@@ -10,9 +11,11 @@ import tarfile
 import urllib.error
 import urllib.request
 import zlib
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path, PurePosixPath
 
 from etcdtui.errors import NodeError, OptionNeeded, ProviderError
@@ -22,7 +25,9 @@ from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import parse_version, version_key
 from etcdtui.providers import v2store
 from etcdtui.providers.certs.client import client_context
-from etcdtui.providers.ssh.connection.shell import SAFELY, checked
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.progress import report_progress
+from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, checked, script
 from etcdtui.providers.ssh.host.detect import ServiceManager
 from etcdtui.providers.ssh.host.files import Files, InstallRecord, sha256
 from etcdtui.providers.ssh.host.packages import PACKAGE_OF, example_command
@@ -227,35 +232,49 @@ class Releases:
         """Return the cached result of `find`."""
         return self._found or self.find()
 
-    def describe_v2_check(self) -> str:
-        """Return the command of `check_v2_store`, without the script around it."""
-        return self.host.shell.describe(v2store.describe(self.host.etcd.data_dir))
-
-    def check_v2_store(self) -> str:
-        """Return etcdutl's verdict on the data in the v2 store; see `etcdtui.providers.v2store`."""
+    def plan_v2_check(self) -> Operation:
+        """Get etcdutl's verdict on the data in the v2 store; see `etcdtui.providers.v2store`."""
         host = self.host
         data, binary = host.etcd.data_dir, PurePosixPath(host.etcd.binary or "/usr/bin/etcd")
         wal = host.etcd.settings.get("wal-dir") or f"{data}/member/wal"
-        script, etcdutl = PROGRAM + _TRUSTED + v2store.SCRIPT, str(binary.with_name("etcdutl"))
-        result = host.shell.sudo(["sh", "-c", script, "sh", etcdutl, data, wal], timeout=v2store.TIMEOUT)
-        return v2store.judge(host.name, result.code, result.text)
+        argv = script(PROGRAM + _TRUSTED + v2store.SCRIPT, str(binary.with_name("etcdutl")), data, wal)
+        command = HostCommand(host.shell, argv, timeout=v2store.TIMEOUT)
 
-    def describe_switch(self, version: str) -> str:
-        """Describe the command that `switch` runs, based on the last result of `find`."""
-        folder = self.last_found()
-        if folder.current == version and not (folder.link or folder.binary):
-            return f"nothing, {self.host.name} already starts with etcd {version}"
+        def check() -> str:
+            result = command.call()
+            return v2store.judge(host.name, result.code, result.text)
+
+        return host.shell.operation(f"run `etcdutl check v2store` on a copy of {data}", check, command)
+
+    def plan_switch(self, version: str) -> Operation:
+        """Point the link to another version, or replace a plain binary. The running etcd is not restarted."""
+        with contextlib.suppress(NodeError):
+            return self._plan_switch(self.last_found(), version)
+        # The operator may have fixed the problem since the last `find`.
+        return self._plan_switch(self.find(), version)
+
+    def _plan_switch(self, folder: ReleaseFolder, version: str) -> Operation:
         self.require_switchable(folder, version)
+        summary = f"nothing, {self.host.name} already starts with etcd {version}"
         if folder.binary:
-            return self.host.shell.describe(
-                f"cp and mv etcd, etcdctl and etcdutl from {folder.directory_for(version)} to "
+            summary = (
+                f"copy etcd, etcdctl and etcdutl from {folder.directory_for(version)} to "
                 f"{posixpath.dirname(folder.binary)}, unless etcd has this version; the replaced files are "
                 f"kept in {VERSIONS_DIR}"
             )
-        return self.host.shell.describe(f"ln -sfn {folder.target_for(version)} {folder.link}")
+        elif folder.link:
+            summary = f"point the symlink {folder.link} to {folder.target_for(version)}"
+        # An undo returns to the current version. Its command depends on the step that it undoes.
+        known = () if folder.current == version else (self._switch_command(folder, version),)
+        return self.host.shell.operation(summary, partial(self._switch, version), *known)
 
-    def switch(self, version: str) -> str:
-        """Point the link to another version, or replace a plain binary. The running etcd is not restarted."""
+    def _switch_command(self, folder: ReleaseFolder, version: str) -> HostCommand:
+        argv = script(_SWITCH, folder.target_for(version), folder.link)
+        if folder.binary:
+            argv = script(REPLACE, folder.binary, *map(folder.directory_for, (version, folder.current)))
+        return HostCommand(self.host.shell, argv, timeout=UNPACK_TIMEOUT)
+
+    def _switch(self, version: str) -> str:
         name, folder = self.host.name, self.find()
         if folder.current == version:
             return f"{name}: already starts with etcd {version}"
@@ -266,14 +285,10 @@ class Releases:
                 f"{name}: there is no etcd {version} beside {folder.link or folder.binary}",
                 f"found: {installed}",
             )
+        self._switch_command(folder, version).run()
         if folder.binary:
             old = folder.directory_for(folder.current)
-            argv = ["sh", "-c", REPLACE, "sh", folder.binary, folder.releases[version], old]
-            checked(self.host.shell.sudo(argv, timeout=UNPACK_TIMEOUT), name)
             return f"{name}: {folder.binary} is etcd {version} now; the previous version is in {old}"
-        checked(
-            self.host.shell.sudo(["sh", "-c", _SWITCH, "sh", folder.releases[version], folder.link]), name
-        )
         return f"{name}: {folder.link} points to etcd {version} now"
 
     def require_switchable(self, folder: ReleaseFolder, version: str) -> None:
@@ -312,7 +327,7 @@ class Releases:
         link: str,
         tarball: tuple[Path, str] | None,
         record: InstallRecord,
-        report: Callable[[str], None],
+        _report: object = None,  # transitional
     ) -> str:
         """Unpack a release and point the link to it.
 
@@ -329,7 +344,7 @@ class Releases:
         *versions, linked = installed()
         changes = []
         if version not in versions:
-            file = self._transfer(release, tarball, report)
+            file = self._transfer(release, tarball)
             record.script(_UNPACK, file, target, version, about=file, timeout=UNPACK_TIMEOUT)
             if version not in installed()[:-1]:
                 raise NodeError(f"{name}: {target}/etcd is not etcd {version}")
@@ -339,18 +354,16 @@ class Releases:
             changes.append(f"{link} points to it")
         return f"{name}: {', '.join(changes) or f'etcd {version} is already installed'}"
 
-    def _transfer(
-        self, release: ReleasePlan, tarball: tuple[Path, str] | None, report: Callable[[str], None]
-    ) -> str:
+    def _transfer(self, release: ReleasePlan, tarball: tuple[Path, str] | None) -> str:
         """Upload or download the tarball, verify it, and return its path on the host."""
         host, name = self.host, tarball_name(release)
         if tarball is not None:
-            return self.files.upload(tarball[0], f"{TARBALL_DIR}/{name}", tarball[1], report)
+            return self.files.upload(tarball[0], f"{TARBALL_DIR}/{name}", tarball[1])
         _require_checksum(release)
         path, digest = self.files.in_home(f"{TARBALL_DIR}/{name}"), release.sha256
         if self.files.sha256(path) == digest:
             return path
-        report(f"{host.name}: downloading {name}")
+        report_progress(f"{host.name}: downloading {name}")
         fetch = ["sh", "-c", _FETCH, "sh", release.where, path]
         result = host.shell.run(fetch, timeout=HOST_FETCH_TIMEOUT)
         checked(result, f"{host.name}: {sanitize(release.where)}")
@@ -373,7 +386,9 @@ def tarball_name(release: ReleasePlan) -> str:
     return release.where.rstrip("/").rpartition("/")[2].partition("?")[0] or "etcd.tar.gz"
 
 
-def local_tarball(release: ReleasePlan, cache: Path, report: Callable[[str], None]) -> tuple[Path, str]:
+def local_tarball(
+    release: ReleasePlan, cache: Path, _report: object = None
+) -> tuple[Path, str]:  # transitional
     """Return the local tarball and its SHA-256, downloading it if necessary.
 
     Raises ProviderError if it is missing, cannot be downloaded, or does not match the checksum.
@@ -381,7 +396,7 @@ def local_tarball(release: ReleasePlan, cache: Path, report: Callable[[str], Non
     _require_checksum(release)
     path = Path(release.where) if release.source is ReleaseSource.TARBALL else cache / tarball_name(release)
     if release.source is ReleaseSource.URL and not (path.exists() and release.sha256 == sha256(path)):
-        _fetch(release.where, path, report)
+        _fetch(release.where, path)
     digest = sha256(path)
     if not release.sha256:
         _check_tarball(path)
@@ -415,17 +430,24 @@ def find_everywhere(hosts: Sequence[Releases]) -> dict[Releases, ReleaseFolder]:
         return dict(zip(hosts, pool.map(Releases.find, hosts), strict=True))
 
 
-def install_everywhere(
-    hosts: Sequence[Releases], release: ReleasePlan, cache: Path, report: Callable[[str], None]
-) -> str:
+def plan_install(hosts: Sequence[Releases], release: ReleasePlan, cache: Path) -> Operation:
     """Install a release next to the current one on all hosts, without switching or restarting etcd.
 
     Args:
         release: if its `where` is empty, it must already be installed.
         cache: the local download directory.
 
-    Raises ProviderError, naming the host, if the release is missing or a host's version cannot be switched.
+    The operation fails, naming the host, if the release is missing or a host's version cannot be switched.
     """
+    what = f"look for etcd {release.version}"
+    if release.where:
+        checksum = f", SHA-256 {release.sha256}" if release.sha256 else ""
+        what = f"copy {release.where}{checksum} over SFTP, and unpack it"
+    summary = f"{', '.join(releases.host.name for releases in hosts)}: {what} next to the current version"
+    return Operation(summary, partial(_install_everywhere, hosts, release, cache))
+
+
+def _install_everywhere(hosts: Sequence[Releases], release: ReleasePlan, cache: Path) -> str:
     version, folders = release.version, find_everywhere(hosts)
     for releases, folder in folders.items():
         releases.require_switchable(folder, version)
@@ -435,15 +457,17 @@ def install_everywhere(
         return f"etcd {version} is installed on {names}"
     if not release.where:
         raise NodeError(f"{names}: etcd {version} is not installed", "give its tarball or URL as --release")
-    tarball = local_tarball(release, cache, report)
+    tarball = local_tarball(release, cache)
 
     def install(releases: Releases) -> str:
         record = InstallRecord(releases.host, "", releases.host.shell.sudo)
         target = folders[releases].directory_for(version)
-        return releases.install(release, target, "", tarball, record, report)
+        return releases.install(release, target, "", tarball, record)
 
     with ThreadPoolExecutor(len(lacking), thread_name_prefix="etcdtui-release") as pool:
-        return "; ".join(pool.map(install, lacking))
+        # The context carries the listener for progress reports.
+        jobs = [pool.submit(copy_context().run, install, releases) for releases in lacking]
+        return "; ".join(job.result() for job in jobs)
 
 
 def _check_tarball(path: Path) -> None:
@@ -459,7 +483,7 @@ def _check_tarball(path: Path) -> None:
         raise ProviderError(f"{path}: {several if binaries else 'there is no etcd in it'}")
 
 
-def _fetch(url: str, path: Path, report: Callable[[str], None]) -> None:
+def _fetch(url: str, path: Path) -> None:
     if not url.startswith(("http://", "https://")):
         raise ProviderError(f"{sanitize(url)}: expected an http or https URL")
     part = path.with_name(path.name + ".part")
@@ -471,7 +495,7 @@ def _fetch(url: str, path: Path, report: Callable[[str], None]) -> None:
             while chunk := answer.read(CHUNK):
                 size += file.write(chunk)
                 total = f" of {si_bytes(whole)}" if whole else ""
-                report(f"downloading {path.name}: {si_bytes(size)}{total}")
+                report_progress(f"downloading {path.name}: {si_bytes(size)}{total}", size, whole)
         if whole and size != whole:
             raise ProviderError(f"{sanitize(url)}: the download ended after {size} of {whole} bytes")
         part.replace(path)

@@ -7,12 +7,16 @@ import re
 import shlex
 import time
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
 from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.ssh.connection.shell import TIMEOUT, checked, shown
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.ssh.connection.hop import Status
+from etcdtui.providers.ssh.connection.shell import HostCommand, script
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager, is_configured
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.log import Log
@@ -21,6 +25,9 @@ from etcdtui.providers.ssh.host.shell_command import is_server
 from etcdtui.providers.ssh.host.static_pod import StaticPod
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action, supervisor_of
+
+if TYPE_CHECKING:
+    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 PROBE_WAIT = 15.0
 """Timeout in seconds for a probe during a change. It is long so that a busy host does not abort it."""
@@ -50,18 +57,19 @@ echo $pid
 """
 
 
-@dataclass(frozen=True, slots=True)
-class Command:
-    """A command to run on the host, with its description for a review."""
+class Control(NamedTuple):
+    """The command that starts, stops or kills etcd."""
 
-    argv: list[str]
-    root: bool
-    description: str = ""
-    """Text to show instead of the argv if the command is a script."""
-    timeout: float = TIMEOUT
+    command: HostCommand
+    prose: str = ""
+    """Stands in for a command that earlier steps of a plan can change, for example because it has a PID."""
+
+    @property
+    def summary(self) -> str:
+        return self.prose or self.command.line
 
 
-def _start_process(host: Host) -> Command:
+def _start_process(host: Host) -> Control:
     detected = host.etcd
     if not detected.argv:
         raise NodeError(
@@ -69,21 +77,28 @@ def _start_process(host: Host) -> Command:
         )
     etcd_argv = _full_argv(detected)
     variables = [f"{key}={value}" for key, value in detected.env.items()]
-    files = [detected.log_file, detected.pid_file, detected.cwd]
-    argv = ["sh", "-c", _SPAWN, "sh", *files, *variables, "--", *etcd_argv]
-    description = f"nohup {shlex.join(etcd_argv)} >> {detected.log_file or '/dev/null'} &"
-    if variables:
-        description = f"env {shlex.join(variables)} {description}"
-    if not detected.data_dir.startswith("/") or not etcd_argv[0].startswith("/"):
-        description = f"cd {shlex.quote(detected.cwd or '.')} && {description}"
-    if _runs_as_other_user(host):
-        account = f"#{detected.uid}"
-        description = f"sudo -u '{account}' {description}"
-        return Command(["sudo", "-u", account, "--", *argv], root=True, description=description)
-    return Command(argv, root=False, description=description)
+    argv = script(_SPAWN, detected.log_file, detected.pid_file, detected.cwd, *variables, "--", *etcd_argv)
+    prose = f"start `{shlex.join([*variables, *etcd_argv])}`"
+    if detected.cwd and not (detected.data_dir.startswith("/") and etcd_argv[0].startswith("/")):
+        prose += f" in {detected.cwd}"
+    if root := _runs_as_other_user(host):
+        argv = ["sudo", "-u", f"#{detected.uid}", "--", *argv]
+        prose += f" as UID {detected.uid}"
+    prose += f", with its output in {detected.log_file or '/dev/null'}"
+    return Control(HostCommand(host.shell, argv, root), prose)
 
 
-def _supervisor_command(host: Host, verb: str) -> Command:
+def _signal(host: Host, verb: str, pid: int | None, *, root: bool = True) -> Control:
+    name = "KILL" if verb == "kill" else "TERM"
+    command = HostCommand(host.shell, ["kill", f"-{name}", str(pid)], root)
+    return Control(command, f"send SIG{name} to etcd" + (f" (pid {pid})" if pid else ""))
+
+
+def _systemctl(host: Host, *words: str) -> HostCommand:
+    return HostCommand(host.shell, ["systemctl", *words, host.etcd.unit])
+
+
+def _supervisor_command(host: Host, verb: str) -> Control:
     """Return the supervisor's or container runtime's command for an action."""
     detected = host.etcd
     if detected.supervisor is None:
@@ -92,21 +107,28 @@ def _supervisor_command(host: Host, verb: str) -> Command:
         )
     argv = detected.supervisor.argv(Action(verb), detected.service)
     # These commands block until etcd has exited, which can take the whole stop timeout.
-    return Command(argv, root=True, timeout=SUPERVISOR_TIMEOUT)
+    return Control(HostCommand(host.shell, argv, timeout=SUPERVISOR_TIMEOUT))
 
 
-def _end_stray(process: Process, verb: str, unit: str) -> Command:
+def _end_stray(host: Host, process: Process, verb: str) -> Control:
     """Return the command that stops or kills an etcd outside its unit, which systemctl does not reach."""
-    argv = ["kill", "-KILL" if verb == "kill" else "-TERM", str(process.pid)]
+    signal = _signal(host, verb, process.pid)
     if verb == "kill":
-        return Command(argv, root=True)
+        return signal
+    argv = signal.command.argv
     runtime, container = supervisor_of(replace(process, runner=""))
     if runtime is not None and runtime.container:
         # After a signal, the runtime would restart the container.
         argv = runtime.argv(Action.STOP, container)
     # Stop the unit too, because systemd may be about to restart it.
-    script = f"{shlex.join(['systemctl', 'stop', '--no-block', unit])} && {shlex.join(argv)}"
-    return Command(["sh", "-c", script], root=True, timeout=SUPERVISOR_TIMEOUT)
+    both = f"{shlex.join(_systemctl(host, 'stop', '--no-block').argv)} && {shlex.join(argv)}"
+    command = HostCommand(host.shell, ["sh", "-c", both], timeout=SUPERVISOR_TIMEOUT)
+    return Control(command, f"stop {host.etcd.unit}, and the etcd outside of it with `{shlex.join(argv)}`")
+
+
+def _if_changed(control: Control, planned: str) -> str:
+    """Return the end of a result text, if the last probe has led to another command than the planned one."""
+    return "" if planned in ("", control.summary) else f"; changed since the review: {control.summary}"
 
 
 def _runs_as_other_user(host: Host) -> bool:
@@ -138,10 +160,8 @@ class Service:
     Methods that contact the host raise ProviderError if it is unreachable.
     """
 
-    def __init__(self, host: Host, log: Log) -> None:
+    def __init__(self, host: EtcdHost, log: Log) -> None:
         self.host, self._log = host, log
-        self._planned: dict[str, str] = {}
-        """The commands that the review showed, by verb."""
 
     @property
     def is_static_pod(self) -> bool:
@@ -151,8 +171,43 @@ class Service:
         self.host.require(action)
         return StaticPod(self.host, self._log)
 
-    def start(self) -> str:
-        """Start etcd. If it exits immediately, the error includes etcd's last log message."""
+    def plan_start(self, version: str = "") -> Operation:
+        del version  # The path of etcd is the same for every version.
+        self._detect()
+        if self.is_static_pod:
+            return self._static_pod(Action.START).plan_start(self.start)
+        return self._plan("start", self.start)
+
+    def plan_stop(self, timeout: float = STOP_TIMEOUT) -> Operation:
+        self._detect()
+        if self.is_static_pod:
+            return self._static_pod(Action.STOP).plan_stop(partial(self.stop, timeout))
+        return self._plan("stop", partial(self.stop, timeout))
+
+    def plan_kill(self) -> Operation:
+        """Kill etcd and wait until the process has exited. A service manager may start a new one."""
+        self._detect()
+        return self._plan("kill", partial(self._end, "kill", KILL_WAIT))
+
+    def plan_restart(self) -> Operation | None:
+        """Restart the container of a static pod; None for other services. Does not contact the host."""
+        return self._static_pod(Action.STOP).plan_restart(self.restart) if self.is_static_pod else None
+
+    def _detect(self) -> None:
+        if not self.host.probed and self.host.connection.status is Status.UP:
+            self.host.probe(PROBE_WAIT)
+
+    def _plan(self, verb: str, perform: Callable[[str], str]) -> Operation:
+        control = self.command(verb, self.host.latest.pid)
+        known = () if control.prose else (control.command,)
+        return self.host.shell.operation(control.summary, partial(perform, control.summary), *known)
+
+    def start(self, planned: str = "") -> str:
+        """Start etcd. If it exits immediately, the error includes etcd's last log message.
+
+        Args:
+            planned: the summary of the operation, if there is one.
+        """
         host = self.host
         state, detail, pid = self._state()
         # A static pod without a process may be waiting for the kubelet's back-off.
@@ -169,12 +224,12 @@ class Service:
             with _unknown_if_disconnected(host, "the start"):
                 return self._static_pod(Action.START).start()
         # Build the command now, because the detected service may have changed since the plan was created.
-        command = self.command("start")
+        control = self.command("start")
         waits = self._restart_delay()
         ended = host.unit_property("ExecMainPID") if waits else ""
-        self.run(command)
+        control.command.run()
         with _unknown_if_disconnected(host, "the start"):
-            return self.started(waits, ended) + self._unplanned("start", command)
+            return self.started(waits, ended) + _if_changed(control, planned)
 
     def _restart_delay(self) -> float:
         """Return the seconds to wait for a pending systemd auto-restart, or 0 if none is pending."""
@@ -227,32 +282,25 @@ class Service:
             with contextlib.suppress(ProviderError, OutcomeUnknown):
                 host.shell.sudo(["env", "NOTIFY_SOCKET=/run/systemd/notify", *notify], ask=False)
 
-    def stop(self, timeout: float) -> str:
-        return self._end("stop", timeout)
-
-    def describe_restart(self) -> str:
-        """Describe `restart`. Empty unless etcd is a static pod."""
-        return self._static_pod(Action.STOP).describe("restart") if self.is_static_pod else ""
+    def stop(self, timeout: float, planned: str = "") -> str:
+        return self._end("stop", timeout, planned)
 
     def restart(self) -> str:
-        """Restart the container of a static pod."""
         self._state()
         if not self.is_static_pod:
-            raise NodeError(f"{self.host.name}: etcd is no longer a static pod", "make a new plan")
+            raise NodeError(
+                f"{self.host.name}: etcd is no longer a static pod", "make a new plan", final=True
+            )
         with _unknown_if_disconnected(self.host, "the restart"):
             return self._static_pod(Action.STOP).restart(STOP_TIMEOUT)
 
-    def kill(self) -> str:
-        """Kill etcd and wait until the process has exited. A service manager may start a new one."""
-        return self._end("kill", KILL_WAIT)
-
-    def _end(self, verb: str, timeout: float) -> str:
+    def _end(self, verb: str, timeout: float, planned: str) -> str:
         host = self.host
         state, _, pid = self._state()
         if self.is_static_pod and verb == "stop":
             with _unknown_if_disconnected(host, "the stop"):
                 return self._static_pod(Action.STOP).stop(timeout)
-        command = self.command(verb, pid)
+        control = self.command(verb, pid)
         if (state.has_ended or self.is_static_pod) and pid is None and verb == "kill":
             return f"{host.name}: not running"
         restarts = (
@@ -264,14 +312,14 @@ class Service:
         if needs_record and not host.configured.command:
             host.record()
         try:
-            self.run(command)
+            control.command.run()
         except NodeError:
             # `systemctl kill` fails if some of the unit's processes exit while it is killing them.
             if verb != "kill" or self._state()[2] == pid:
                 raise
         if state is RunState.FROZEN and pid is not None and host.etcd.manager is not ServiceManager.SYSTEMD:
             # A frozen process handles SIGTERM only after SIGCONT. systemd sends SIGCONT automatically.
-            self.run(Command(["kill", "-CONT", str(pid)], command.root))
+            HostCommand(host.shell, ["kill", "-CONT", str(pid)], control.command.root).run()
         with _unknown_if_disconnected(host, "the signal"):
             self._await(lambda _, p: p is None or p != pid, timeout)
             host.probe(full=True)
@@ -282,23 +330,10 @@ class Service:
         again = f"; started again: {detail}" if now is not None else ""
         if now is None and self._restart_delay():
             again = f"; systemd starts it again in {host.unit_property('RestartUSec')}"
-        ran, how = self._unplanned(verb, command), "stopped" if verb == "stop" else "killed"
-        return f"{host.name}: {how}" + (f" (pid {pid})" if pid else "") + again + ran
-
-    def _unplanned(self, verb: str, command: Command) -> str:
-        """Return a note with the command that was run, if it differs from the command in the review."""
-        ran = self._describe(command)
-        return f"; ran {ran}" if self._planned.get(verb, ran) != ran else ""
-
-    def _describe(self, command: Command) -> str:
-        root = command.root and not command.description.startswith("sudo ")
-        return self.host.shell.describe(command.description or shown(command.argv), root=root)
-
-    def run(self, command: Command) -> None:
-        """Run a command, as root if it requires that. Raises NodeError."""
-        host = self.host
-        call = host.shell.sudo if command.root else host.shell.run
-        checked(call(command.argv, timeout=command.timeout), host.name)
+        how = "stopped" if verb == "stop" else "killed"
+        return (
+            f"{host.name}: {how}" + (f" (pid {pid})" if pid else "") + again + _if_changed(control, planned)
+        )
 
     def _await(self, done: Callable[[RunState, int | None], bool], timeout: float) -> RunState:
         deadline = time.monotonic() + timeout
@@ -312,13 +347,13 @@ class Service:
         host = self.host
         return describe(host.probe(PROBE_WAIT), host.etcd, host.configured, "")
 
-    def command(self, verb: str, pid: int | None = None) -> Command:
+    def command(self, verb: str, pid: int | None = None) -> Control:
         """Return the command for ``start``, ``stop`` (SIGTERM) or ``kill`` (SIGKILL).
 
         `StaticPod` starts and stops static pods.
 
         Args:
-            pid: the process to signal. None if the command is only for display.
+            pid: etcd's process, if it is running.
 
         Raises NodeError if the service manager is unknown, or GuardRefused if the action is not supported
         there.
@@ -326,7 +361,7 @@ class Service:
         host, detected = self.host, self.host.etcd
         host.require(Action(verb))
         if verb != "start" and (stray := self._stray_process(pid)) is not None:
-            return _end_stray(stray, verb, detected.unit)
+            return _end_stray(host, stray, verb)
         match detected.manager, verb:
             case ServiceManager.UNKNOWN, _:
                 raise NodeError(
@@ -335,21 +370,19 @@ class Service:
                 )
             case ServiceManager.SYSTEMD, "kill" if detected.contained:
                 # A container's processes may not belong to the unit that runs the container.
-                return Command(["kill", "-KILL", str(pid or "PID")], root=True)
+                return _signal(host, verb, pid)
             case ServiceManager.SYSTEMD, "kill":
-                return Command(["systemctl", "kill", "--signal=KILL", detected.unit], root=True)
-            case ServiceManager.SYSTEMD, _:
+                return Control(_systemctl(host, "kill", "--signal=KILL"))
+            case ServiceManager.SYSTEMD, "start" if not pid and host.unit_property("SubState") == "exited":
                 # systemd treats a unit whose script has exited as active, so `start` would do nothing.
-                exited = verb == "start" and host.unit_property("SubState") == "exited"
-                return Command(
-                    ["systemctl", "restart" if exited else verb, "--no-block", detected.unit], root=True
-                )
+                return Control(_systemctl(host, "restart", "--no-block"), f"restart {detected.unit}")
+            case ServiceManager.SYSTEMD, _:
+                return Control(_systemctl(host, verb, "--no-block"))
             case ServiceManager.SUPERVISED, _:
                 return _supervisor_command(host, verb)
             case _, "start":
                 return _start_process(host)
-        root = self.is_static_pod or _runs_as_other_user(host)
-        return Command(["kill", "-KILL" if verb == "kill" else "-TERM", str(pid or "PID")], root)
+        return _signal(host, verb, pid, root=self.is_static_pod or _runs_as_other_user(host))
 
     def _stray_process(self, pid: int | None) -> Process | None:
         """Return the process if it uses the data directory of a unit that is not running.
@@ -366,13 +399,6 @@ class Service:
             if process.pid == pid and data_dir and data_dir == host.etcd.data_dir:
                 return process
         return None
-
-    def describe_command(self, verb: str, pid: int | None) -> str:
-        """Describe the command for ``start``, ``stop`` or ``kill`` in a review. Raises NodeError."""
-        if self.is_static_pod and verb != "kill":
-            return self._static_pod(Action(verb)).describe(verb)
-        self._planned[verb] = self._describe(self.command(verb, pid))
-        return self._planned[verb]
 
 
 @contextlib.contextmanager

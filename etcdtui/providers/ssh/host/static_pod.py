@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import re
+from collections.abc import Callable
 from urllib.parse import urlsplit
 
 from etcdtui.errors import NodeError
@@ -15,13 +16,15 @@ from etcdtui.model.advertised import parse_ip
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
-from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.ssh.connection.shell import HostCommand, script
 from etcdtui.providers.ssh.host import kubelet
 from etcdtui.providers.ssh.host.control_plane import API_SERVER, ControlPlane, uses_etcd
 from etcdtui.providers.ssh.host.detect import member_process
 from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.log import Log
 from etcdtui.providers.ssh.host.probe import Process, stopped_manifest
+from etcdtui.suggestions import Command
 
 POLL = 0.05
 FAILURE_WINDOW = 1.5
@@ -51,8 +54,8 @@ sleep 0.1
 for filter; do ss -K -t state established "$filter"; done >/dev/null 2>&1
 :
 """
-_STOPPING = "kill -TERM etcd; ss -K its client connections"
-_UNBLOCKING = f"kill -KILL {API_SERVER} if it blocks the kubelet; {kubelet.RESTART} if it delays the start"
+_STOPPING = "send SIGTERM to etcd and close its client connections"
+_UNBLOCKING = f"kill {API_SERVER} if it blocks the kubelet; restart the kubelet if it delays the start"
 
 
 def socket_filters(listen_urls: str) -> list[str]:
@@ -77,15 +80,21 @@ class StaticPod:
         self._host, self._log = host, log
         self._manifest, self._aside = host.etcd.manifest, stopped_manifest(host.etcd.manifest)
         self._listen_urls = host.etcd.settings.get("listen-client-urls", "")
+        self._move_in = HostCommand(host.shell, script(_MOVE, self._aside, self._manifest))
+        self._move_out = HostCommand(host.shell, script(_MOVE, self._manifest, self._aside))
 
-    def describe(self, verb: str) -> str:
-        """Describe ``start``, ``stop`` or ``restart``."""
-        if verb == "stop":
-            text = f"mv -n {self._manifest} {self._aside}; {_STOPPING}; {kubelet.RESTART} if it keeps the pod"
-        else:
-            first = f"mv -n {self._aside} {self._manifest}" if verb == "start" else _STOPPING
-            text = f"{first}; {_UNBLOCKING}"
-        return self._host.shell.describe(text)
+    def plan_start(self, perform: Callable[[], str]) -> Operation:
+        summary = f"move {self._aside} to {self._manifest}; {_UNBLOCKING}"
+        return self._host.shell.operation(summary, perform, self._move_in)
+
+    def plan_stop(self, perform: Callable[[], str]) -> Operation:
+        summary = (
+            f"move {self._manifest} to {self._aside}; {_STOPPING}; restart the kubelet if it keeps the pod"
+        )
+        return self._host.shell.operation(summary, perform, self._move_out)
+
+    def plan_restart(self, perform: Callable[[], str]) -> Operation:
+        return self._host.shell.operation(f"{_STOPPING}; {_UNBLOCKING}", perform)
 
     def start(self) -> str:
         host = self._host
@@ -96,7 +105,8 @@ class StaticPod:
         is_down = bool(blocking) or not (unit.is_new or before.is_running(API_SERVER))
         delay = 0 if is_down and before.will_back_off(unit, API_SERVER) else unit.reaction_time
         kubelet.send_signal(host, "KILL", blocking)
-        self._move(self._aside, self._manifest)
+        self._move_in.run()
+        host.note_manifest("present")
         return f"{host.name}: started{self._await_etcd(before, delay)}"
 
     def restart(self, timeout: float) -> str:
@@ -110,7 +120,9 @@ class StaticPod:
         wal = host.etcd.wal_dir or f"{host.etcd.data_dir}/member/wal"
         if host.etcd.data_dir.startswith("/") and host.shell.sudo(["test", "-d", wal]).code:
             problem = f"{host.name}: {sanitize(wal, 200)} is missing, so etcd would start without its data"
-            raise NodeError(problem, "save a snapshot if it still responds, then run `etcdtui diagnose`")
+            raise NodeError(
+                problem, "save a snapshot if it still responds, then run", command=Command("diagnose")
+            )
         unit = kubelet.require_working(host)
         before, process = kubelet.read_pods(host, ("etcd",)), self._process()
         if process is not None:
@@ -126,7 +138,8 @@ class StaticPod:
         if not has_manifest and process is None:
             return f"{host.name}: not running"
         if has_manifest:
-            self._move(self._manifest, self._aside)
+            self._move_out.run()
+            host.note_manifest("aside")
         if process is not None:
             self._terminate(process, timeout)
         # The kubelet may have ignored the removal, or may be blocked in the middle of starting the container.
@@ -149,14 +162,11 @@ class StaticPod:
     def _has_exited(self, process: Process) -> bool:
         return (current := self._process()) is None or current.pid != process.pid
 
-    def _move(self, source: str, target: str) -> None:
-        checked(self._host.shell.sudo(["sh", "-c", _MOVE, "sh", source, target]), self._host.name)
-        self._host.note_manifest("present" if target == self._manifest else "aside")
-
     def _terminate(self, process: Process, timeout: float) -> None:
         host = self._host
-        argv = ["sh", "-c", _TERMINATE, "sh", str(process.pid), *socket_filters(self._listen_urls)]
-        checked(host.shell.sudo(argv), host.name)
+        HostCommand(
+            host.shell, script(_TERMINATE, str(process.pid), *socket_filters(self._listen_urls))
+        ).run()
         if not wait_until(lambda: self._has_exited(process), timeout, POLL):
             raise NodeError(
                 f"{host.name}: pid {process.pid} is still running after {timeout:g} s", "wait, or kill it"

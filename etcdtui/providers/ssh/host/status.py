@@ -43,8 +43,7 @@ def describe(
         trouble: the reason why the member did not respond. Empty if it responded.
     """
     state, parts, process = _status(probe, detected, configured, trouble)
-    texts = [f"warning: {word}" if isinstance(word, Mismatch) else word for word in parts if word]
-    return state, sanitize("; ".join(texts)), process.pid if process else None
+    return state, sanitize("; ".join(filter(None, parts))), process.pid if process else None
 
 
 def mismatches(
@@ -72,7 +71,7 @@ def _status(
         parts.append(
             f"another etcd (pid {other.pid}) serves another cluster from {other.data_dir or 'other data'}"
         )
-    parts += [f"warning: {text}" for _, text in low_disks(probe.space)]
+    parts += [text for _, text in low_disks(probe.space)]
     if state is RunState.RUNNING and trouble:
         parts.append(Mismatch(f"it is running but not responding: {trouble}"))
     return state, parts, process

@@ -243,7 +243,7 @@ SUPERVISORS = (
     Supervisor(
         name="runit service", above="runsv",
         commands={Action.START: "sv up ID", Action.STOP: "sv down ID", Action.KILL: "sv kill ID"},
-        instead={Action.CONFIGURE: "edit its `run` script, then run `etcdtui rolling-restart`"},
+        instead={Action.CONFIGURE: "edit its `run` script, then do a rolling restart"},
         procedures=_plain_procedures("disable its `run` script", "write a `run` script"),
     ),
     # The kernel truncates process names to 15 characters.
