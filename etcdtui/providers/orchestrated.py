@@ -2,24 +2,40 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
 from etcdtui.providers.base import Provider, RestartsInPlace
 from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.operation import Operation
 
 RECOVER_HINT = "recover the quorum from a node that has its data"
 """The hint shown when nodes must not start because some of them have lost their data."""
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedOperation(Operation):
+    """An operation that a new plan may have to refuse, although it must stay possible in a running plan."""
+
+    check: Callable[[], None] = field(kw_only=True)
+    """Raises ProviderError if the operation would be harmful or forbidden in the current state."""
+
+
+def checked(operation: Operation) -> Operation:
+    """Return an operation of any provider for a new plan. Raises ProviderError if its check refuses it."""
+    if isinstance(operation, CheckedOperation):
+        operation.check()
+    return operation
 
 
 @runtime_checkable
 class Orchestrated(RestartsInPlace, Protocol):
     """A provider whose nodes are numbered, are started by an orchestrator and have volumes.
 
-    The ``describe_*`` methods return the exact calls for the review, and raise ProviderError if the call
-    would be harmful. Methods that change something are idempotent, do not wait unless documented, return a
-    summary, and raise ProviderError.
+    Planners pass the result of a ``plan_*`` method through `checked`. Operations are idempotent, do not wait
+    unless documented, and raise ProviderError.
     """
 
     # -- start, stop, restart --------------------------------------------------------------
@@ -27,20 +43,14 @@ class Orchestrated(RestartsInPlace, Protocol):
     def stop_blocked_reason(self, node: str) -> str:
         """Return the reason a node cannot be stopped, with an alternative; empty if it can be stopped."""
 
-    def describe_stop_all(self) -> str:
-        """Describe `stop_all`."""
-
-    def stop_all(self) -> str:
+    def plan_stop_all(self) -> Operation:
         """Stop all nodes and record their number."""
 
     def start_blocked_reason(self) -> str:
         """Return the reason stopped nodes must not start, such as missing volumes; empty if they may."""
 
-    def describe_start_all(self) -> str:
-        """Describe `start_all`."""
-
-    def start_all(self) -> str:
-        """Start as many nodes as there were before `stop_all`."""
+    def plan_start_all(self) -> Operation:
+        """Start as many nodes as there were before `plan_stop_all`."""
 
     # -- pods ------------------------------------------------------------------------------
 
@@ -56,11 +66,11 @@ class Orchestrated(RestartsInPlace, Protocol):
     def removal_remark(self) -> str:
         """Describe the effect of a removal on the node's volumes."""
 
-    def halt_node(self, node: str) -> None:
+    def plan_halt(self, node: str) -> Operation:
         """Stop a node's etcd and scripts until the node is recreated, and wait. Works for any node."""
 
     def quarantine_node(self, node: str) -> str:
-        """Stop a node that runs another cluster, wait, and protect its volumes from `discard_data`."""
+        """Stop a node that runs another cluster, wait, and protect its volumes from `plan_discard`."""
 
     def foreign_data_reason(self, node: str) -> str:
         """Describe the volumes that `quarantine_node` has protected; empty if there are none."""
@@ -76,13 +86,10 @@ class Orchestrated(RestartsInPlace, Protocol):
     def node_image(self, node: str, version: str = "") -> str:
         """Return the image that a node starts with, or the matching image for another version."""
 
-    def pull_image(self, node: str, image: str, version: str) -> str:
-        """Pull an image for a node's StatefulSet. Raises ProviderError unless it provides that version."""
+    def plan_pull(self, node: str, image: str, version: str) -> Operation:
+        """Pull an image for a node's StatefulSet. It fails unless the image provides that version."""
 
-    def describe_upgrade(self, node: str, version: str) -> str:
-        """Describe `upgrade_node`."""
-
-    def upgrade_node(self, node: str, version: str) -> str:
+    def plan_upgrade(self, node: str, version: str) -> Operation:
         """Restart a node with another version of etcd, or with a complete image reference."""
 
     # -- scaling ---------------------------------------------------------------------------
@@ -102,19 +109,13 @@ class Orchestrated(RestartsInPlace, Protocol):
     def join_doubt(self, node: str) -> str:
         """Return the reason a node without data may bootstrap its own cluster; empty if it cannot."""
 
-    def describe_size(self, nodes: int) -> str:
-        """Describe `set_size`."""
-
-    def set_size(self, nodes: int) -> str:
+    def plan_size(self, nodes: int) -> Operation:
         """Add one node, or remove the last one."""
 
     def min_available(self) -> int | None:
         """Return the number of nodes that must stay available during a drain; None if not managed here."""
 
-    def describe_min_available(self, nodes: int) -> str:
-        """Describe `set_min_available`."""
-
-    def set_min_available(self, nodes: int) -> str:
+    def plan_min_available(self, nodes: int) -> Operation:
         """Set the number of nodes that must stay available during a drain."""
 
     def budget_remarks(self, nodes: int) -> tuple[str, ...]:
@@ -123,27 +124,21 @@ class Orchestrated(RestartsInPlace, Protocol):
     def resize_remark(self, members: int) -> str:
         """Describe the profile change needed for this number of members; empty if none is needed."""
 
-    def describe_resize(self, members: int) -> str:
-        """Describe `resize`; empty if the profile does not define the nodes' settings."""
-
-    def resize(self, members: int) -> str:
-        """Update the settings of all nodes for this number of members."""
+    def plan_resize(self, members: int) -> Operation | None:
+        """Update the settings of all nodes for this number of members; None if the profile has none."""
 
     # -- data ------------------------------------------------------------------------------
 
-    def describe_discard(self, node: str) -> str:
-        """Describe `discard_data`; empty if the node has left no data."""
+    def has_old_data(self, node: str) -> bool:
+        """Return whether a previous node of this name has left data."""
 
-    def discard_data(self, node: str) -> str:
+    def plan_discard(self, node: str) -> Operation:
         """Delete the data of a removed node."""
 
     def volume_uids(self, node: str) -> dict[str, str]:
         """Return the UIDs of a node's current volumes. Replacement volumes get different UIDs."""
 
-    def describe_replace_volume(self, node: str) -> str:
-        """Describe `replace_volume`."""
-
-    def replace_volume(self, node: str, uids: Mapping[str, str]) -> str:
+    def plan_replace_volume(self, node: str, uids: Mapping[str, str]) -> Operation:
         """Delete the volumes with these UIDs and wait until the node starts with new ones."""
 
     def describe_dry_run(self) -> str:
@@ -161,6 +156,25 @@ class Orchestrated(RestartsInPlace, Protocol):
         Raises ProviderError if the node is running or has no data. The iterator raises it if the transfer is
         interrupted or the data is damaged.
         """
+
+    def describe_stop_all(self) -> str: ...  # transitional
+    def stop_all(self) -> str: ...  # transitional
+    def describe_start_all(self) -> str: ...  # transitional
+    def start_all(self) -> str: ...  # transitional
+    def halt_node(self, node: str) -> object: ...  # transitional
+    def pull_image(self, node: str, image: str, version: str) -> str: ...  # transitional
+    def describe_upgrade(self, node: str, version: str) -> str: ...  # transitional
+    def upgrade_node(self, node: str, version: str) -> str: ...  # transitional
+    def describe_size(self, nodes: int) -> str: ...  # transitional
+    def set_size(self, nodes: int) -> str: ...  # transitional
+    def describe_min_available(self, nodes: int) -> str: ...  # transitional
+    def set_min_available(self, nodes: int) -> str: ...  # transitional
+    def describe_resize(self, members: int) -> str: ...  # transitional
+    def resize(self, members: int) -> str: ...  # transitional
+    def describe_discard(self, node: str) -> str: ...  # transitional
+    def discard_data(self, node: str) -> str: ...  # transitional
+    def describe_replace_volume(self, node: str) -> str: ...  # transitional
+    def replace_volume(self, node: str, uids: Mapping[str, str]) -> str: ...  # transitional
 
 
 def orchestrated(provider: Provider) -> Orchestrated:

@@ -18,6 +18,8 @@ class PodState(NamedTuple):
     run_state: RunState
     summary: str
     """Short description, e.g. ``Running, ready``."""
+    phase: str
+    """The pod's phase, with the reason if it has failed; ``exited`` if only its container has."""
     ready: bool
     restarts: int
     last_exit: str

@@ -40,6 +40,7 @@ from etcdtui.providers.kube.siblings import (
     Siblings,
     concat_unique,
     discard_results,
+    join_operations,
     join_texts,
 )
 from etcdtui.providers.kube.statefulset.budgets import Budgets
@@ -53,6 +54,8 @@ from etcdtui.providers.kube.statefulset.password_secret import (
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.readiness import pod_readiness
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
+from etcdtui.providers.kube.transitional import OldNames, described  # transitional
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.traits import Traits
 
 if TYPE_CHECKING:
@@ -91,7 +94,7 @@ class PodLogs(KubeProviderBase):
         try:
             return tuple(self._log(node, {"tailLines": lines, "previous": "true"}))
         except NodeError as error:
-            if "previous terminated container" in error.message:
+            if "previous terminated container" in error.message:  # text of Kubernetes
                 return ()
             raise
 
@@ -339,6 +342,8 @@ class KubePods(PodLogs):
             # Kubernetes events may explain why the pods are missing.
             self.events.read(self.reader())
         self._nodes = tuple(self._with_reason(node, state) for node in nodes)
+        deleted = [name for name, pod in state.pods.items() if pod["metadata"].get("deletionTimestamp")]
+        self._terminating = tuple(node for node in self._nodes if node.name in deleted)
         return self._nodes
 
     def _with_reason(self, node: Node, state: StatefulSetState) -> Node:
@@ -400,7 +405,7 @@ def _delegate(
     return PartCall(select, merge)
 
 
-class KubeProvider(KubePods):
+class KubeProvider(KubePods, OldNames):
     """Provider for etcd in a StatefulSet. Implements `Orchestrated` and nearly all other capabilities.
 
     If pods of other StatefulSets are members of the cluster, they are included as nodes.
@@ -410,31 +415,22 @@ class KubeProvider(KubePods):
         restarts_nodes=True, starts_in_order=True, has_volumes=True, runs_images=True, mounts_files=True
     )
 
-    describe_start = _delegate(lambda kube: kube.lifecycle.describe_start)
-    start_node = _delegate(lambda kube: kube.lifecycle.start_node)
+    plan_start = _delegate(lambda kube: kube.lifecycle.plan_start)
     stop_blocked_reason = _delegate(lambda kube: kube.lifecycle.stop_blocked_reason)
-    describe_stop = _delegate(lambda kube: kube.lifecycle.describe_stop)
-    stop_node = _delegate(lambda kube: kube.lifecycle.stop_node)
-    describe_restart = _delegate(lambda kube: kube.lifecycle.describe_restart)
-    restart_node = _delegate(lambda kube: kube.lifecycle.restart_node)
-    describe_kill = _delegate(lambda kube: kube.lifecycle.describe_kill)
-    kill_node = _delegate(lambda kube: kube.lifecycle.kill_node)
-    describe_stop_all = _delegate(lambda kube: kube.lifecycle.describe_stop_all, join_texts)
-    stop_all = _delegate(lambda kube: kube.lifecycle.stop_all, join_texts)
+    plan_stop = _delegate(lambda kube: kube.lifecycle.plan_stop)
+    plan_restart = _delegate(lambda kube: kube.lifecycle.plan_restart)
+    plan_kill = _delegate(lambda kube: kube.lifecycle.plan_kill)
+    plan_stop_all = _delegate(lambda kube: kube.lifecycle.plan_stop_all, join_operations)
     start_blocked_reason = _delegate(lambda kube: kube.lifecycle.start_blocked_reason, join_texts)
-    describe_start_all = _delegate(lambda kube: kube.lifecycle.describe_start_all, join_texts)
-    start_all = _delegate(lambda kube: kube.lifecycle.start_all, join_texts)
+    plan_start_all = _delegate(lambda kube: kube.lifecycle.plan_start_all, join_operations)
     releases = _delegate(lambda kube: kube.lifecycle.releases)
     can_fetch = _delegate(lambda kube: kube.lifecycle.can_fetch)
     node_image = _delegate(lambda kube: kube.lifecycle.node_image)
     node_release = _delegate(lambda kube: kube.lifecycle.node_release)
     node_settings = _delegate(lambda kube: kube.reconfiguration.node_settings)
     try_settings = _delegate(lambda kube: kube.reconfiguration.try_settings)
-    describe_switch = _delegate(lambda kube: kube.lifecycle.describe_switch)
-    switch_release = _delegate(lambda kube: kube.lifecycle.switch_release)
-    describe_start_with = _delegate(lambda kube: kube.lifecycle.describe_start_with)
-    describe_upgrade = _delegate(lambda kube: kube.lifecycle.describe_upgrade)
-    upgrade_node = _delegate(lambda kube: kube.lifecycle.upgrade_node)
+    plan_switch = _delegate(lambda kube: kube.lifecycle.plan_switch)
+    plan_upgrade = _delegate(lambda kube: kube.lifecycle.plan_upgrade)
     loss_reason = _delegate(lambda kube: kube.lifecycle.loss_reason)
     return_blocked_reason = _delegate(lambda kube: kube.lifecycle.return_blocked_reason)
     owner_remarks = _delegate(lambda kube: kube.lifecycle.owner_remarks, concat_unique)
@@ -442,33 +438,26 @@ class KubeProvider(KubePods):
 
     budget_remarks = _delegate(lambda kube: kube.budgets.budget_remarks, lambda _: ())
     min_available = _delegate(lambda kube: kube.budgets.min_available, discard_results)
-    describe_min_available = _delegate(lambda kube: kube.budgets.describe_min_available)
-    set_min_available = _delegate(lambda kube: kube.budgets.set_min_available)
+    plan_min_available = _delegate(lambda kube: kube.budgets.plan_min_available)
 
     removal_order = _delegate(lambda kube: kube.scaling.removal_order, concat_unique)
     propose_nodes = _delegate(lambda kube: kube.scaling.propose_nodes)
     next_nodes = _delegate(lambda kube: kube.scaling.next_nodes)
-    describe_prepare = _delegate(lambda kube: kube.scaling.describe_prepare)
-    prepare_node = _delegate(lambda kube: kube.scaling.prepare_node)
-    describe_require_data = _delegate(lambda kube: kube.scaling.describe_require_data)
-    require_data = _delegate(lambda kube: kube.scaling.require_data)
-    describe_decommission = _delegate(lambda kube: kube.scaling.describe_decommission)
-    decommission_node = _delegate(lambda kube: kube.scaling.decommission_node)
-    describe_archive_old_data = _delegate(lambda kube: kube.scaling.describe_archive_old_data)
-    archive_old_data = _delegate(lambda kube: kube.scaling.archive_old_data)
+    plan_prepare = _delegate(lambda kube: kube.scaling.plan_prepare)
+    plan_require_data = _delegate(lambda kube: kube.scaling.plan_require_data)
+    plan_decommission = _delegate(lambda kube: kube.scaling.plan_decommission)
+    plan_archive_old_data = _delegate(lambda kube: kube.scaling.plan_archive_old_data)
     manages_members = _delegate(lambda kube: kube.scaling.manages_members)
     registers_itself = _delegate(lambda kube: kube.scaling.registers_itself)
     join_doubt = _delegate(lambda kube: kube.scaling.join_doubt)
-    halt_node = _delegate(lambda kube: kube.scaling.halting.halt_node)
+    plan_halt = _delegate(lambda kube: kube.scaling.halting.plan_halt)
     quarantine_node = _delegate(lambda kube: kube.scaling.halting.quarantine_node)
     foreign_data_reason = _delegate(lambda kube: kube.scaling.foreign_data_reason)
-    describe_size = _delegate(lambda kube: kube.scaling.describe_size)
-    set_size = _delegate(lambda kube: kube.scaling.set_size)
-    describe_discard = _delegate(lambda kube: kube.scaling.describe_discard)
-    discard_data = _delegate(lambda kube: kube.scaling.discard_data)
+    plan_size = _delegate(lambda kube: kube.scaling.plan_size)
+    has_old_data = _delegate(lambda kube: kube.scaling.has_old_data)
+    plan_discard = _delegate(lambda kube: kube.scaling.plan_discard)
     volume_uids = _delegate(lambda kube: kube.scaling.volume_uids)
-    describe_replace_volume = _delegate(lambda kube: kube.scaling.describe_replace_volume)
-    replace_volume = _delegate(lambda kube: kube.scaling.replace_volume)
+    plan_replace_volume = _delegate(lambda kube: kube.scaling.plan_replace_volume)
 
     read_file = _delegate(lambda kube: kube.reconfiguration.read_file)
     check_files = _delegate(lambda kube: kube.reconfiguration.check_files)
@@ -498,6 +487,18 @@ class KubeProvider(KubePods):
     restore_node = _delegate(lambda kube: kube.data_dir.restore_node)
     describe_read_database = _delegate(lambda kube: kube.data_dir.describe_read_database)
     read_database = _delegate(lambda kube: kube.data_dir.read_database)
+
+    def describe_start(self, node: str) -> str:
+        return described(self.plan_start(node))  # transitional: checked(...).summary
+
+    def describe_stop(self, node: str) -> str:
+        return described(self.plan_stop(node))  # transitional: checked(...).summary
+
+    def start_node(self, node: str) -> str:
+        return self.plan_start(node).run().text
+
+    def stop_node(self, node: str, timeout: float) -> str:
+        return self.plan_stop(node, timeout).run().text
 
     @cached_property
     def reconfiguration(self) -> Reconfiguration:
@@ -535,10 +536,10 @@ class KubeProvider(KubePods):
 
         return sign_with(managed(self).read_file(node, key_path) or b"", data)
 
-    def pull_image(self, node: str, image: str, version: str) -> str:
-        from etcdtui.providers.kube.statefulset.image_pull import pull_image
+    def plan_pull(self, node: str, image: str, version: str) -> Operation:
+        from etcdtui.providers.kube.statefulset.image_pull import plan_pull
 
-        return pull_image(self.siblings.of(node), image, version)
+        return plan_pull(self.siblings.of(node), image, version)
 
     def refresh_mounts(self, node: str) -> None:
         from etcdtui.providers.kube.statefulset.tls_files import refresh_mounts
@@ -669,12 +670,17 @@ class KubeProvider(KubePods):
         self.lifecycle.require_kept(members)
         return "; ".join(self.owner_remarks())
 
-    def describe_resize(self, members: int) -> str:
+    def plan_resize(self, members: int) -> Operation | None:
+        """Return None, because the profile has no node settings to update."""
+        del members
+        return None
+
+    def describe_resize(self, members: int) -> str:  # transitional
         """Return an empty string, because the profile has no node settings to update."""
         del members
         return ""
 
-    def resize(self, members: int) -> str:
+    def resize(self, members: int) -> str:  # transitional
         """Raise NotOffered, because the profile has no node settings to update."""
         del members
         raise NotOffered(f"{self.name}: the profile has no `bootstrap` mapping")

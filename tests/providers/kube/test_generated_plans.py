@@ -165,8 +165,10 @@ def seen(provider: KubeProvider, shape: Shape) -> ClusterState:
     return ClusterState("test", rows, members, True, nodes=nodes, taken_at=100.0, refresh=1e9)
 
 
-PATCH = re.compile(r"PATCH \S+/statefulsets/(\S+) (\{.*?\})(?=;|$)")
-DELETE = re.compile(r"DELETE \S+/(pods|persistentvolumeclaims)/([^\s;,]+)")
+REQUEST = re.compile(
+    r"(?:PATCH \S+/statefulsets|DELETE \S+/(pods|persistentvolumeclaims))/([^\s;]+)(?: (\{.*?\})(?=;|$))?"
+)
+SCALING_VERBS = ("node.start", "node.stop", "nodes.start", "nodes.stop", "nodes.size")
 
 
 class Controller:
@@ -201,15 +203,34 @@ class Controller:
         elif step.verb == "member.add":
             self.members.add(step.args["node"])
             self.joining.add(step.args["node"])
-        for kind, name in DELETE.findall(step.call):
-            if kind == "persistentvolumeclaims" or self.shape.volume:
+        requests = REQUEST.findall("; ".join((step.call, *step.commands)))
+        if step.verb in SCALING_VERBS and not requests:
+            self.wrong.append(f"{step.title}: shows no request")
+        for kind, name, body in requests:
+            if kind == "pods":
+                self.delete_pod(step, name)
+            elif kind:
                 self.lose(step, name.removeprefix("data-"))
-        for kind, name in DELETE.findall(step.call):
-            if kind == "pods" and any(name in self.pods(statefulset) for statefulset in self.shape.sets):
-                self.begin(step, name)
-        for name, body in PATCH.findall(step.call):
-            if "replicas" in (spec := json.loads(body).get("spec") or {}):
+            elif step.verb == "node.start":
+                self.start(step, name, json.loads(body)["spec"]["replicas"])
+            elif "replicas" in (spec := json.loads(body)["spec"]):
                 self.scale(step, name, spec["replicas"])
+        if step.verb == "node.empty":
+            # The requests for the pod depend on whether it is stopped, so the review has only the PVCs'.
+            name, _, ordinal = step.node.rpartition("-")
+            self.delete_pod(step, step.node)
+            self.start(step, name, int(ordinal) - self.shape.start + 1)
+
+    def delete_pod(self, step: Step, pod: str) -> None:
+        if self.shape.volume:
+            self.lose(step, pod)
+        if any(pod in self.pods(statefulset) for statefulset in self.shape.sets):
+            self.begin(step, pod)
+
+    def start(self, step: Step, name: str, replicas: int) -> None:
+        """Scale up. The patch of a start is not sent if the StatefulSet has that many replicas."""
+        if replicas > self.replicas[name]:
+            self.scale(step, name, replicas)
 
     def scale(self, step: Step, name: str, replicas: int) -> None:
         before = self.pods(name)

@@ -10,7 +10,7 @@ import functools
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
-from typing import Any
+from typing import Any, NoReturn
 
 import pytest
 import yaml
@@ -28,6 +28,7 @@ from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.resources import matches, runs_etcd
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
+from etcdtui.providers.orchestrated import checked
 from tests.labs.kube.support import documented_rules
 from tests.providers.kube.drift import drift
 from tests.support.kube import MANIFESTS
@@ -71,14 +72,15 @@ def test_pod_whose_prestop_hook_removes_its_member_cannot_be_restarted_or_stoppe
     provider = KubeProvider(KubeProfile(name="test"))
     running = {**pod(), "spec": {"containers": [container]}}
     provider._state = StatefulSetState(read_set(resource), {"etcd-0": running})
+    provider._reader = FakeReader(provider._state)  # type: ignore[assignment]
     assert "its preStop script removes its member: stopping is refused" in provider.stop_blocked_reason(
         "etcd-2"
     )
     way = "remove the preStop hook from its template first"
     with pytest.raises(ProviderError, match=way):
-        provider.describe_restart("etcd-0")
+        checked(provider.plan_restart("etcd-0"))
     with pytest.raises(ProviderError, match=way):
-        provider.describe_stop_all()
+        checked(provider.plan_stop_all())
     provider.close()
 
 
@@ -86,18 +88,25 @@ def test_unlistable_pvcs_are_not_assumed_to_be_deleted() -> None:
     """Uses a fake reader with a preset state instead of an API server."""
     provider = KubeProvider(KubeProfile(name="test"))
     unread = StatefulSetState(read_set(manifest("config-files", replicas=1)), {})
-    provider._state, provider._reader = unread, _Read(unread)  # type: ignore[assignment]
+    provider._state, provider._reader = unread, FakeReader(unread)  # type: ignore[assignment]
     with pytest.raises(ProviderError, match="etcd-1: its PVCs cannot be listed"):
-        provider.discard_data("etcd-1")
+        provider.plan_discard("etcd-1").run()
     provider._state, provider._reader = None, None
     provider.close()
 
 
-class _Read:
+class FakeReader:
     """A fake reader that returns a fixed state."""
+
+    core = "/api/v1/namespaces/shop"
+    set_path = "/apis/apps/v1/namespaces/shop/statefulsets/etcd"
 
     def __init__(self, picture: StatefulSetState) -> None:
         self._state = picture
+
+    @property
+    def access(self) -> NoReturn:
+        raise ProviderError("no command can run in a pod")
 
     def read_set(self) -> EtcdSet:
         return self._state.etcd
@@ -107,6 +116,9 @@ class _Read:
 
     def invalidate(self) -> None:
         """Nothing is read again."""
+
+    def close(self) -> None:
+        """There is no connection."""
 
     def refresh(self) -> StatefulSetState:
         return self._state

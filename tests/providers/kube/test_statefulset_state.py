@@ -19,9 +19,10 @@ from etcdtui.providers.kube.statefulset.resources import selector_text
 from etcdtui.providers.kube.statefulset.scaling import changed_file
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
+from etcdtui.providers.orchestrated import checked
 from tests.ops.worlds import simple
 from tests.providers.kube.drift import drift
-from tests.providers.kube.test_resources import READY, manifest, member, pod
+from tests.providers.kube.test_resources import READY, FakeReader, manifest, member, pod
 
 
 def controller_wants(spec: dict[str, Any]) -> list[int]:
@@ -56,6 +57,7 @@ def seen(provider: KubeProvider, etcd: EtcdSet, **more: Any) -> StatefulSetState
     """Set the provider's state to this StatefulSet, with every pod ready."""
     pods = {name: pod(name, conditions=READY) for name in etcd.wanted}
     provider._state = StatefulSetState(etcd, pods, **more)
+    provider._reader = FakeReader(provider._state)  # type: ignore[assignment]
     return provider._state
 
 
@@ -100,9 +102,9 @@ def test_non_persistent_data_volume_is_reported(
     assert len(messages) == bool(lost)
     if lost:
         with pytest.raises(ProviderError, match="etcd-0: "):
-            provider.describe_stop_all()
+            checked(provider.plan_stop_all())
         with pytest.raises(ProviderError, match="etcd-2: "):
-            provider.describe_upgrade("etcd-2", "3.6.17")
+            checked(provider.plan_upgrade("etcd-2", "3.6.17"))
 
 
 @pytest.mark.parametrize(
@@ -132,9 +134,9 @@ def test_ordered_ready_pod_waits_for_unready_lower_ordinals(provider: KubeProvid
 
 def test_pod_actions_are_refused_in_a_terminating_namespace(provider: KubeProvider) -> None:
     state = seen(provider, read_set(manifest("config-files")), ending="namespace shop is being deleted")
-    for describe in (provider.describe_restart, provider.describe_kill, provider.describe_start):
+    for plan in (provider.plan_restart, provider.plan_kill, provider.plan_start):
         with pytest.raises(ProviderError, match=r"^namespace shop is being deleted: "):
-            describe("etcd-2")
+            checked(plan("etcd-2"))
     (only,) = drift(state, ClusterState("t"))
     assert only.remedy == "snapshot-save" and "namespace shop is being deleted" in only.message
 
@@ -143,13 +145,13 @@ def test_stop_is_refused_if_scaling_down_deletes_pvcs(provider: KubeProvider) ->
     policy = {"whenScaled": "Delete", "whenDeleted": "Retain"}
     seen(provider, read_set(manifest("config-files", persistentVolumeClaimRetentionPolicy=policy)))
     with pytest.raises(NodeError, match="set its whenScaled to Retain"):
-        provider.describe_stop("etcd-2")
+        checked(provider.plan_stop("etcd-2"))
 
 
 def test_immutable_config_map_is_refused_before_the_first_step(provider: KubeProvider) -> None:
     seen(provider, read_set(manifest("config-files")), immutable=True)
     new = NewNode("etcd-3", "http://a:2380", "http://a:2379")
-    for describe in (lambda: provider.describe_prepare(new), provider.describe_dry_run):
+    for describe in (lambda: checked(provider.plan_prepare(new, {})), provider.describe_dry_run):
         with pytest.raises(NotOffered, match="with the pods' files is immutable"):
             describe()
 

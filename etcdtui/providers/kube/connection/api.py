@@ -13,6 +13,7 @@ import ssl
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlencode, urlsplit
 
@@ -47,6 +48,27 @@ ACCESS_REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews"
 
 Json = dict[str, Any]
 Query = Mapping[str, str | int] | None
+
+
+@dataclass(frozen=True, slots=True)
+class ApiRequest:
+    """A write request that is both shown in a review and sent.
+
+    Its sender adds what is known only at that moment: the precondition (a UID or a resourceVersion), and the
+    annotations in which etcdtui records the previous state.
+    """
+
+    method: str
+    path: str
+    body: Json = field(default_factory=dict)
+
+    def __str__(self) -> str:
+        return f"{self.method} {self.path}" + (f" {json.dumps(self.body)}" if self.body else "")
+
+
+def lines_of(*requests: ApiRequest) -> tuple[str, ...]:
+    """Return the requests as `Operation.commands`."""
+    return tuple(map(str, requests))
 
 
 class ApiError(ProviderError):
@@ -380,7 +402,7 @@ def _causes(body: Json) -> tuple[tuple[str, str], ...]:
 
 def _forbidden(reason: str) -> tuple[str, str]:
     """Return the message and hint for HTTP 403, which can mean RBAC, a quota or an admission policy."""
-    if "quota" in reason:
+    if "quota" in reason:  # text of Kubernetes
         return f"quota exceeded: {reason}", "raise the quota, or request less"
     policy = reason.partition("is forbidden:")[2].strip()
     if policy and " cannot " not in policy:

@@ -116,7 +116,7 @@ def _check_pair(cert_file: str, key_file: str, user: Stanza, key: str) -> None:
         # Pass an empty password. Otherwise OpenSSL prompts on the terminal for an encrypted key.
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_cert_chain(cert_file, key_file, password="")
     except ssl.SSLError as error:
-        if error.reason == "KEY_VALUES_MISMATCH":
+        if error.reason == "KEY_VALUES_MISMATCH":  # text of OpenSSL
             raise user.error(key, "the private key does not belong to the certificate") from None
         raise user.error(key, "certificate or private key are damaged or encrypted") from None
     except OSError as error:

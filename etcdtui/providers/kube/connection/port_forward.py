@@ -183,7 +183,7 @@ class PortForward:
 
     def _explain(self, reason: str) -> str:
         """Shorten the kubelet's port-forward error by removing pod IDs and network namespace paths."""
-        if "connection refused" in reason:
+        if "connection refused" in reason:  # text of Kubernetes
             return (
                 f"connection refused: nothing listens on port {self._port} of {self._path.rpartition('/')[2]}"
             )
@@ -218,7 +218,7 @@ def _is_pod_error(message: str) -> bool:
         "no such",
         "unable to upgrade",
     )
-    return any(phrase in message for phrase in phrases)
+    return any(phrase in message for phrase in phrases)  # text of Kubernetes
 
 
 class PortForwards:

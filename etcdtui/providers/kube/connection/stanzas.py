@@ -165,7 +165,7 @@ def parse(text: str) -> Any:
         line = error.problem_mark.line + 1 if error.problem_mark else 1
         raise ValueError(f"line {line}: {error.problem}") from None
     except yaml.YAMLError as error:
-        raise ValueError(str(error).replace('in "<unicode string>", ', "")) from None
+        raise ValueError(str(error).replace('in "<unicode string>", ', "")) from None  # text of PyYAML
     except RecursionError:
         raise ValueError("nested too deeply") from None
 

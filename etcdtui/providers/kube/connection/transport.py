@@ -98,7 +98,9 @@ def reason_of(error: Exception) -> str:
     if isinstance(error, urllib3.exceptions.ProxyError):
         return f"its proxy: {reason_of(error.original_error)}"
     if isinstance(error, urllib3.exceptions.NewConnectionError):
-        return sanitize(re.sub(r"^\[Errno -?\d+\] ", "", str(error).rpartition(": ")[2]), 200)
+        return sanitize(
+            re.sub(r"^\[Errno -?\d+\] ", "", str(error).rpartition(": ")[2]), 200
+        )  # text of urllib3
     if isinstance(error, urllib3.exceptions.ConnectTimeoutError | urllib3.exceptions.ReadTimeoutError):
         return "no answer in time"
     return sanitize(str(error), 200) or type(error).__name__

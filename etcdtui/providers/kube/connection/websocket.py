@@ -107,6 +107,10 @@ PING_INTERVAL = 20.0
 """Idle seconds after which a ping is sent, so that proxies do not close the connection."""
 
 
+class CommandNotFound(NodeError):
+    """The container's image does not have the command."""
+
+
 @dataclass(frozen=True, slots=True)
 class Container:
     access: Access
@@ -252,6 +256,6 @@ def exit_code(raw: bytes, what: str) -> int:
         reason = str(status.get("message", ""))
     except (ValueError, KeyError, TypeError):
         reason = text or "the connection closed without an exit status"
-    if "not found" in reason:
-        reason = COMMAND_NOT_FOUND
+    if "not found" in reason:  # text of Kubernetes
+        raise CommandNotFound(f"{what}: {COMMAND_NOT_FOUND}")
     raise NodeError(f"{what}: {sanitize(reason, 160)}")

@@ -9,9 +9,10 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import ApiError
-from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
+from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER, Json
+from etcdtui.providers.operation import Operation
 
 
 class Budgets:
@@ -28,33 +29,31 @@ class Budgets:
             return None
         return int(budget["spec"]["minAvailable"])
 
-    def describe_min_available(self, nodes: int) -> str:
-        budget = self._own_budget()
-        name = budget["metadata"]["name"] if budget is not None else self._client.state().etcd.name
-        return short_call("PATCH", self._budget_path(name), json.dumps(_budget_patch(nodes)))
+    def plan_min_available(self, nodes: int) -> Operation:
+        """Set ``minAvailable`` of etcdtui's budget, unless it already has that value."""
+        reader, known = self._client.reader(), self._own_budget()
+        name = sanitize(known["metadata"]["name"]) if known is not None else self._client.state().etcd.name
+        request = ApiRequest("PATCH", f"{reader.budgets_path}/{name}", _budget_patch(nodes))
 
-    def set_min_available(self, nodes: int) -> str:
-        """Set ``minAvailable`` of etcdtui's budget, unless it already has that value.
+        def perform() -> str:
+            if self._client.refresh_all().budgets is None:
+                raise ProviderError(
+                    "the PodDisruptionBudgets cannot be listed", "request that permission, or try again"
+                )
+            if (budget := self._own_budget()) is None:
+                return "etcdtui's PodDisruptionBudget no longer exists"
+            if (now := budget["spec"]["minAvailable"]) == nodes:
+                return f"PodDisruptionBudget {name} keeps {nodes} already"
+            try:
+                reader.api.patch(request.path, request.body, {"fieldManager": MANAGER})
+            except ApiError as error:
+                raise error.about(f"PodDisruptionBudget {name}") from None
+            reader.invalidate()
+            return f"PodDisruptionBudget {name} keeps {nodes} pods instead of {now}"
 
-        Raises ProviderError if PodDisruptionBudgets cannot be listed or the API server rejects the change.
-        """
-        if self._client.refresh_all().budgets is None:
-            raise ProviderError(
-                "the PodDisruptionBudgets cannot be listed", "request that permission, or try again"
-            )
-        budget = self._own_budget()
-        if budget is None:
-            return "etcdtui's PodDisruptionBudget no longer exists"
-        name, now = sanitize(budget["metadata"]["name"]), budget["spec"]["minAvailable"]
-        if now == nodes:
-            return f"PodDisruptionBudget {name} keeps {nodes} already"
-        try:
-            path = self._budget_path(budget["metadata"]["name"])
-            self._client.reader().api.patch(path, _budget_patch(nodes), {"fieldManager": MANAGER})
-        except ApiError as error:
-            raise error.about(f"PodDisruptionBudget {name}") from None
-        self._client.reader().invalidate()
-        return f"PodDisruptionBudget {name} keeps {nodes} pods instead of {now}"
+        return Operation(
+            f"set minAvailable of PodDisruptionBudget {name} to {nodes}", perform, lines_of(request)
+        )
 
     def budget_remarks(self, nodes: int) -> tuple[str, ...]:
         state, quorum, remarks = self._client.state(), quorum_of(nodes), []
@@ -94,9 +93,6 @@ class Budgets:
             return permissions.is_granted(reader.api, permissions.PATCH_BUDGET, reader.namespace)
         except ApiError:
             return True
-
-    def _budget_path(self, name: str) -> str:
-        return f"{self._client.reader().budgets_path}/{name}"
 
 
 def count_other_pods(budget: Json, replicas: int) -> int:

@@ -35,14 +35,16 @@ class DisasterRecovery:
         value = environment(self._client.state().etcd.template).get(DISASTER_RECOVERY, "")
         return value if value.lower() in ("yes", "true", "1") else ""
 
-    def describe(self) -> str:
-        """Describe `suspend` as the start of a list of calls; empty if disaster recovery is off."""
-        if not self._enabling_value():
-            return ""
-        self._client.require_permissions(permissions.PATCH_SET)
-        return (
-            f"unless the other pods are healthy: set {DISASTER_RECOVERY}=no until all pods run, "
-            "so that the start script does not restore an old snapshot; "
+    def require_permission(self) -> None:
+        """Raise ProviderError if `suspend` may be needed, but is forbidden."""
+        if self._enabling_value():
+            self._client.require_permissions(permissions.PATCH_SET)
+
+    def remark(self) -> str:
+        """Return the clause that names `suspend` at the end of a summary; empty if it is not needed."""
+        return self._enabling_value() and (
+            f"; unless the other pods are healthy, first set {DISASTER_RECOVERY}=no until all pods run, "
+            "so that the start script does not restore an old snapshot"
         )
 
     def suspend(self, node: str = "") -> None:
@@ -78,9 +80,8 @@ class DisasterRecovery:
         return False
 
     def _set(self, value: str, previous: str | None) -> None:
-        variables = [{"name": DISASTER_RECOVERY, "value": value}]
-        container = {"name": self._client.state().etcd.container, "env": variables}
-        self._client.patch_template({"spec": {"containers": [container]}}, with_format({SUSPENDED: previous}))
+        request = self._client.template_patch({"env": [{"name": DISASTER_RECOVERY, "value": value}]})
+        self._client.patch_template(request, with_format({SUSPENDED: previous}))
         # Until the controller has seen the change, it recreates a deleted pod from the old template.
         if not any(
             self._client.reader().read_set().revision for _ in attempts(EXEC_TIMEOUT, OBJECT_POLL_INTERVAL)

@@ -6,6 +6,7 @@ import contextlib
 import re
 
 from etcdtui.errors import ProviderError
+from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.kube.connection.api import TIMEOUT, ApiError, Json
@@ -13,6 +14,7 @@ from etcdtui.providers.kube.statefulset.helper_pod import ETCD, TOOLS_LIMITS, TO
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
 from etcdtui.providers.kube.statefulset.state import is_ready
 from etcdtui.providers.kube.statefulset.volumes import DataPlace
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
 
 PULL_TIMEOUT = 300.0
@@ -23,8 +25,15 @@ class _NotChecked(ProviderError):
     """The temporary pod cannot run, for a reason other than its image."""
 
 
-def pull_image(client: KubeProviderBase, image: str, version: str) -> str:
-    """See `Orchestrated.pull_image`."""
+def plan_pull(client: KubeProviderBase, image: str, version: str) -> Operation:
+    """See `Orchestrated.plan_pull`. The requests depend on the pods that are ready at that time."""
+    summary = (
+        f"run `etcd --version` of {sanitize(image, 200)} in a temporary pod on each member's Kubernetes node"
+    )
+    return Operation(summary, lambda: _pull(client, image, version))
+
+
+def _pull(client: KubeProviderBase, image: str, version: str) -> StepResult | str:
     reader = client.reader()
     data = reader.api.get(reader.set_path)
     # The kubelet of a pod that is not ready may be down. Without any ready pod, the scheduler picks a node.
@@ -37,7 +46,8 @@ def pull_image(client: KubeProviderBase, image: str, version: str) -> str:
         for pod in created:
             _check_output(_wait_for_output(client, pod["metadata"]["name"], image), image, version)
     except _NotChecked as error:
-        return f"warning: {sanitize(image, 200)} was not checked: {error.message}"
+        text = f"{sanitize(image, 200)} was not checked"
+        return StepResult(text, (warning(f"{text}: {error.message}"),))
     finally:
         for pod in created:
             with contextlib.suppress(ApiError):

@@ -7,10 +7,11 @@ affected.
 
 from __future__ import annotations
 
+import contextlib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
-from etcdtui.errors import NotOffered
+from etcdtui.errors import NotOffered, ProviderError
 from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.scripts import changed_script, script_values
@@ -19,7 +20,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.statefulset.join_command import bypass_blocked_reason, join_command
-from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase, short_call
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import (
     POD,
     Json,
@@ -211,22 +212,29 @@ class Joining:
             )
         return tuple(NewNode(n, url.replace(POD, n), etcd.client_url(n)) for n in names)
 
-    def describe(self) -> str:
-        """Describe the patch that lets a new pod join. Raises ProviderError if new pods cannot join."""
+    def check_prepare(self) -> None:
+        """Raise ProviderError if new pods cannot join."""
         self._client.require_permissions(permissions.PATCH_SET)
-        (data, files), path = self._read(), self._client.reader().set_path
-        etcd = self._client.state().etcd
+        (data, files), etcd = self._read(), self._client.state().etcd
         if value_of(data, files, FORCE_NEW_CLUSTER).lower() in ("1", "t", "true"):
             text = f"{etcd.name}: {FORCE_NEW_CLUSTER} is set, so a restarted pod would form its own cluster"
             raise NotOffered(text, "remove that setting first")
-        if bypasses_scripts(etcd):
-            return short_call("PATCH", path, f"command: the new pod runs etcd directly, {STATE}: existing")
-        change = change_settings(data, files, {STATE: "existing"})
-        if change.files:
+        if not bypasses_scripts(etcd) and change_settings(data, files, {STATE: "existing"}).files:
             self._client.require_permissions(permissions.PATCH_FILES)
-            path = self._path(next(iter(change.files)))
-        strategy = "" if change.files and not change.container else ", updateStrategy: OnDelete"
-        return short_call("PATCH", path, f"{CLUSTER}, {STATE}: existing{strategy}")
+
+    def prepare_summary(self) -> str:
+        if bypasses_scripts(self._client.state().etcd):
+            return f"make the new pod run etcd directly, with {STATE} existing, in {self._place()}"
+        return f"set {CLUSTER} to the members and {STATE} to existing in {self._place()}"
+
+    def _place(self) -> str:
+        """Name the object that holds the join settings."""
+        etcd = self._client.state().etcd
+        with contextlib.suppress(ProviderError):
+            # No file has this state, so the change names the ConfigMap even if it is up to date.
+            if not has_image_scripts(etcd) and (change := change_settings(*self._read(), {STATE: "-"})).files:
+                return change.sentence()
+        return f"the template of StatefulSet {etcd.namespace}/{etcd.name}, without a rollout"
 
     def prepare(self, node: NewNode, members: Mapping[str, str]) -> str:
         """Configure new pods to join the given members, and return a summary.
@@ -244,13 +252,10 @@ class Joining:
         cluster = {} if current_urls == member_urls else {CLUSTER: initial_cluster_flag(members)}
         return self._apply(change_settings(data, files, {**cluster, STATE: "existing"}), "join the cluster")
 
-    def describe_require_data(self) -> str:
-        return short_call("PATCH", self._client.reader().set_path, self.describe_settle())
-
-    def describe_settle(self) -> str:
+    def settle_summary(self) -> str:
         if has_image_scripts(self._client.state().etcd):
-            return f"original command, {CLUSTER}: the current pods"
-        return f"{STATE}: new"
+            return f"restore the original command and set {CLUSTER} to the current pods in {self._place()}"
+        return f"set {STATE} to new in {self._place()}"
 
     def require_data(self) -> str:
         """Prevent a member from joining with an empty data directory, and return a summary.
@@ -271,9 +276,8 @@ class Joining:
         for name, entries in change.files.items():
             reader.api.patch(self._path(name), {"data": dict(entries)})
         if change.container:
-            containers = [{"name": self._client.state().etcd.container, **change.container}]
             # Running pods need no restart, because etcd reads these settings only when it has no data.
-            self._client.patch_template({"spec": {"containers": containers}})
+            self._client.patch_template(self._client.template_patch(change.container))
         reader.invalidate()
         return f"configured {change.sentence()} to {purpose}"
 

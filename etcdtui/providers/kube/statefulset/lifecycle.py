@@ -2,34 +2,32 @@
 
 from __future__ import annotations
 
-import json
 import re
-from collections.abc import Iterable
-from typing import Any
+from collections.abc import Mapping
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.formats import with_format
-from etcdtui.model.text import sanitize
+from etcdtui.model.notes import StepResult
+from etcdtui.model.text import plural, sanitize
 from etcdtui.model.versions import version_key
+from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
 from etcdtui.providers.kube.statefulset.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.disaster_recovery import DisasterRecovery
 from etcdtui.providers.kube.statefulset.image_scripts import ImageScripts
 from etcdtui.providers.kube.statefulset.pre_stop import PreStop
 from etcdtui.providers.kube.statefulset.provider_base import (
+    MAX_PATCH_ATTEMPTS,
     POD_TERMINATION_GRACE,
     KubeProviderBase,
-    short_call,
 )
 from etcdtui.providers.kube.statefulset.resources import mentions_etcd
 from etcdtui.providers.kube.statefulset.spec import DATA_DIR, STOPPED_FROM, EtcdSet
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
-from etcdtui.providers.orchestrated import RECOVER_HINT
+from etcdtui.providers.orchestrated import RECOVER_HINT, CheckedOperation
 
-MAX_PATCH_ATTEMPTS = 5
-"""Maximum number of attempts for a patch that conflicts with the controller's status updates."""
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
 
 
@@ -39,6 +37,18 @@ def require_creation(state: StatefulSetState) -> None:
         raise ProviderError(
             f"{state.ending}: Kubernetes no longer creates pods there", "save a snapshot while etcd runs"
         )
+
+
+def require_next(etcd: EtcdSet, count: int) -> None:
+    """Raise NodeError if this replica count would start more than one node."""
+    if count > etcd.replicas + 1:
+        node, first = etcd.pod(etcd.start + count - 1), etcd.pod(etcd.end)
+        raise NodeError(f"{node}: a StatefulSet starts its pods in order", f"start {first} first")
+
+
+def _changed_meanwhile(etcd: EtcdSet) -> ProviderError:
+    text = f"StatefulSet {etcd.name} was changed by another client in the meantime"
+    return ProviderError(text, "check the cluster, and retry if the change is still needed")
 
 
 class Lifecycle:
@@ -59,48 +69,39 @@ class Lifecycle:
 
     # -- start -----------------------------------------------------------------------------
 
-    def describe_start(self, node: str) -> str:
-        """Describe the StatefulSet patch that starts a node.
+    def plan_start(self, node: str, version: str = "") -> CheckedOperation:
+        """Increase the replicas to include the node. The version is ignored: the template sets the image."""
+        del version
+        state, count = self._client.state(), self._client.count_with(node)
+        request = self.scale_request(count)
 
-        Raises NodeError if another node must be started first, or if the stopped node has lost its data.
-        """
-        state = self._client.state()
-        if node in state.etcd.stopped and (why := state.lost_data(node)):
-            raise NodeError(f"{node} has lost its data: {why}", "replace it while the others have a quorum")
-        return self.describe_creation(node)
+        def check() -> None:
+            if node in state.etcd.stopped and (why := state.lost_data(node)):
+                hint = "replace it while the others have a quorum"
+                raise NodeError(f"{node} has lost its data: {why}", hint)
+            self.check_creation(node)
 
-    def describe_creation(self, node: str) -> str:
-        """Describe the patch that creates a pod, regardless of the contents of its volume.
+        def perform() -> str:
+            require_creation(self._client.refresh())
+            self._disaster_recovery.suspend(node)
+            etcd = self._client.reader().read_set()
+            if count <= etcd.replicas:
+                return f"{node}: the StatefulSet is already starting it"
+            require_next(etcd, count)
+            self.scale(etcd, request, stopped_from=etcd.size)
+            return f"{node}: replicas raised from {etcd.replicas} to {count}"
 
-        Raises NodeError if another node must be started first.
-        """
+        unless = ", unless it starts that pod automatically" if count <= state.etcd.replicas else ""
+        summary = f"{self.scale_summary(count)} to start {node}{unless}{self._disaster_recovery.remark()}"
+        return CheckedOperation(summary, perform, lines_of(request), check=check)
+
+    def check_creation(self, node: str) -> None:
+        """Raise ProviderError if the pod cannot be created, regardless of the contents of its volume."""
         state, count = self._client.state(), self._client.count_with(node)
         require_creation(state)
-        if count < state.etcd.replicas:
-            return f"nothing: StatefulSet {state.etcd.name} starts {node} automatically"
-        self._require_next(state.etcd, count)
-        return self._disaster_recovery.describe() + self.describe_replicas(count, state.etcd.size)
-
-    def start_node(self, node: str) -> str:
-        """Increase the replicas to include the node, and return a summary.
-
-        Raises NodeError if a node with a lower ordinal must be started first.
-        """
-        require_creation(self._client.refresh())
-        self._disaster_recovery.suspend(node)
-        etcd, count = self._client.reader().read_set(), self._client.count_with(node)
-        if count <= etcd.replicas:
-            return f"{node}: the StatefulSet is already starting it"
-        self._require_next(etcd, count)
-        self.scale_to(etcd, count, stopped_from=etcd.size if count < etcd.size else None)
-        return f"{node}: replicas raised from {etcd.replicas} to {count}"
-
-    @staticmethod
-    def _require_next(etcd: EtcdSet, count: int) -> None:
-        """Raise NodeError if this replica count would start more than one node."""
-        if count > etcd.replicas + 1:
-            node, first = etcd.pod(etcd.start + count - 1), etcd.pod(etcd.end)
-            raise NodeError(f"{node}: a StatefulSet starts its pods in order", f"start {first} first")
+        if count >= state.etcd.replicas:
+            require_next(state.etcd, count)
+            self.check_scale(count)
 
     # -- stop ------------------------------------------------------------------------------
 
@@ -111,50 +112,49 @@ class Lifecycle:
             return str(error)
         return ""
 
-    def describe_stop(self, node: str) -> str:
-        """Describe the StatefulSet patch that stops a node.
+    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> CheckedOperation:
+        """Decrease the replicas by one and wait until the pod is gone. The member stays in the cluster."""
+        count = self._client.count_with(node)
+        request, deletions = self.scale_request(count - 1), self.deletions(node)
 
-        Raises NodeError if stopping would delete the node's PVC.
-        """
-        etcd = self._client.state().etcd
-        self.require_kept_pvcs(etcd)
-        patch = self.describe_replicas(self._client.count_with(node) - 1, etcd.size)
-        block = "" if self.stop_blocked_reason(node) else self.pre_stop.describe(node)
-        return block + patch + self._deletion(node)
+        def check() -> None:
+            self.require_kept_pvcs(self._client.state().etcd)
+            self._check_scale_down(count - 1)
 
-    def stop_node(self, node: str, timeout: float) -> str:
-        """Decrease the replicas by one and wait until the pod is gone. The member stays in the cluster.
+        def perform() -> str:
+            etcd = self._client.reader().read_set()
+            if count <= etcd.replicas:
+                self._require_stoppable(etcd, node)
+                self.pre_stop.block(node)
+                self.scale(etcd, request, stopped_from=etcd.size)
+            self.end_pods(deletions)
+            # etcd exits immediately, but the kubelet may take the whole grace period to report it.
+            self._client.wait_until_gone(node, max(timeout, etcd.grace + POD_TERMINATION_GRACE))
+            return f"{node}: stopped, replicas are {count - 1} of {etcd.size}"
 
-        Raises NodeError if the node does not have the highest ordinal, or if its pod still exists after
-        `timeout` seconds.
-        """
-        etcd, count = self._client.reader().read_set(), self._client.count_with(node)
-        if count <= etcd.replicas:
-            self._require_stoppable(etcd, node)
-            self.pre_stop.block(node)
-            self.scale_to(etcd, count - 1, stopped_from=etcd.size)
-        self.end_pods(etcd, (node,))
-        # etcd exits immediately, but the kubelet may take the whole grace period to report it.
-        self._client.wait_until_gone(node, max(timeout, etcd.grace + POD_TERMINATION_GRACE))
-        return f"{node}: stopped, replicas are {count - 1} of {etcd.size}"
+        summary = f"{self.scale_summary(count - 1)} to stop {node}{self.pre_stop.remark(node)}"
+        return CheckedOperation(summary, perform, lines_of(request, *deletions.values()), check=check)
 
-    def end_pods(self, etcd: EtcdSet, nodes: Iterable[str]) -> None:
-        """Delete scaled-down pods that Kubernetes might otherwise keep.
+    def deletions(self, *nodes: str) -> dict[str, ApiRequest]:
+        """Return, by node, the requests that delete scaled-down pods which Kubernetes might otherwise keep.
 
         With the ``OrderedReady`` policy, Kubernetes deletes no pod while a pod with a lower ordinal is not
         ready.
         """
-        pods = self._client.reader().pods() if etcd.in_order else {}
-        for node in nodes:
-            if node in pods and "deletionTimestamp" not in pods[node]["metadata"]:
-                self._client.delete_object(node, self._client.pod_path(node), pods[node]["metadata"]["uid"])
+        in_order = self._client.state().etcd.in_order
+        return {node: self._client.pod_deletion(node) for node in nodes if in_order}
 
-    def _deletion(self, *nodes: str) -> str:
-        """Describe the API calls of `end_pods`."""
-        if not self._client.state().etcd.in_order:
-            return ""
-        self._client.require_permissions(permissions.DELETE_POD)
-        return "".join(f"; {short_call('DELETE', self._client.pod_path(node))}" for node in nodes)
+    def end_pods(self, deletions: Mapping[str, ApiRequest]) -> None:
+        """Send the `deletions` of the pods that are not terminating or gone yet."""
+        for node, request in deletions.items():
+            pod = self._client.reader().pods().get(node)
+            if pod is not None and "deletionTimestamp" not in pod["metadata"]:
+                self._client.delete_object(node, request.path, pod["metadata"]["uid"])
+
+    def _check_scale_down(self, replicas: int) -> None:
+        self.check_scale(replicas)
+        if self._client.state().etcd.in_order:
+            self._client.require_permissions(permissions.DELETE_POD)
 
     def _require_stoppable(self, etcd: EtcdSet, node: str) -> None:
         if self._client.count_with(node) < etcd.replicas:
@@ -178,51 +178,36 @@ class Lifecycle:
 
     # -- restart and kill ------------------------------------------------------------------
 
-    def describe_restart(self, node: str) -> str:
-        """Describe the pod deletion that restarts a node.
+    def plan_restart(self, node: str) -> CheckedOperation:
+        """Delete the pod gracefully so that the StatefulSet recreates it."""
+        return self._plan_recreation(node, self._client.pod_deletion(node), "restarting")
 
-        Raises ProviderError if the pod's scripts would remove its member, or if the pod would not be
-        recreated.
-        """
-        return self._describe_recreation(node, "restarting") + "; the StatefulSet recreates it"
-
-    def restart_node(self, node: str) -> str:
-        """Delete the pod gracefully so that the StatefulSet recreates it.
-
-        Raises ProviderError if the pod does not exist, and in the same cases as `describe_restart`.
-        """
-        self._recreate(node)
-        return f"{node}: pod deleted"
-
-    def describe_kill(self, node: str) -> str:
-        """Describe the pod deletion with the shortest grace period.
-
-        Raises the same errors as `describe_restart`.
-        """
-        return self._describe_recreation(node, "killing", '{"gracePeriodSeconds": 1}')
-
-    def kill_node(self, node: str) -> str:
+    def plan_kill(self, node: str) -> CheckedOperation:
         """Delete the pod with a grace period of one second.
 
         With a grace period of zero, Kubernetes would remove the pod object immediately and create a new one,
         although the old pod may still be running on an unreachable machine.
-
-        Raises the same errors as `restart_node`.
         """
-        self._recreate(node, gracePeriodSeconds=1)
-        return f"{node}: pod deleted with a grace period of 1 s"
+        request = self._client.pod_deletion(node, gracePeriodSeconds=1)
+        return self._plan_recreation(node, request, "killing", " with a grace period of 1 s")
 
-    def _describe_recreation(self, node: str, doing: str, body: str = "") -> str:
-        before = self._disaster_recovery.describe() + self.pre_stop.describe(node, doing=doing)
-        require_creation(self._client.state())
-        self._client.require_permissions(permissions.DELETE_POD)
-        return before + short_call("DELETE", self._client.pod_path(node), body)
+    def _plan_recreation(self, node: str, request: ApiRequest, doing: str, how: str = "") -> CheckedOperation:
+        def check() -> None:
+            self._disaster_recovery.require_permission()
+            self.pre_stop.must_block(node, doing)
+            require_creation(self._client.state())
+            self._client.require_permissions(permissions.DELETE_POD)
 
-    def _recreate(self, node: str, **options: int) -> None:
-        require_creation(self._client.refresh_all())
-        self._disaster_recovery.suspend(node)
-        self.pre_stop.block(node)
-        self._client.delete_pod(node, **options)
+        def perform() -> str:
+            require_creation(self._client.refresh_all())
+            self._disaster_recovery.suspend(node)
+            self.pre_stop.block(node)
+            self._client.delete_pod(node, request)
+            return f"{node}: pod deleted{how}"
+
+        remarks = self._disaster_recovery.remark() + self.pre_stop.remark(node)
+        summary = f"delete pod {node}{how}; the StatefulSet recreates it{remarks}"
+        return CheckedOperation(summary, perform, lines_of(request), check=check)
 
     def loss_reason(self, node: str) -> str:
         return self._state_with_data_dir().loss_with_pod(node)
@@ -245,31 +230,37 @@ class Lifecycle:
 
     # -- all nodes -------------------------------------------------------------------------
 
-    def describe_stop_all(self) -> str:
-        """Describe the StatefulSet patch that stops all nodes.
-
-        Raises ProviderError if pod scripts would remove members, or if data would be lost.
-        """
-        state = self._state_with_data_dir()
-        self._require_all_stoppable(state)
-        block = self._disaster_recovery.describe() + self.pre_stop.describe(*state.etcd.wanted)
-        return block + self.describe_replicas(0, state.etcd.size) + self._deletion(*state.pods)
-
-    def stop_all(self) -> str:
+    def plan_stop_all(self) -> CheckedOperation:
         """Scale to 0 replicas, record the previous count, and wait until the pods are gone."""
-        self._client.refresh()
-        self._require_all_stoppable(state := self._state_with_data_dir())
-        # Someone else may start the pods again.
-        self._disaster_recovery.suspend()
-        etcd = self._client.reader().read_set()
-        if etcd.replicas:
-            self.pre_stop.block(*etcd.wanted)
-            self.scale_to(etcd, 0, stopped_from=etcd.size)
-        self.end_pods(etcd, state.pods)
-        self._client.wait_for_scale_down(state.pods, etcd.grace + POD_TERMINATION_GRACE)
-        if not etcd.replicas:
-            return f"{etcd.name}: already scaled to 0 replicas"
-        return f"{etcd.name}: replicas lowered from {etcd.replicas} to 0"
+        etcd, request = self._client.state().etcd, self.scale_request(0)
+        deletions = self.deletions(*etcd.wanted, *etcd.stopped)
+
+        def check() -> None:
+            self._require_all_stoppable(self._state_with_data_dir())
+            self._check_scale_down(0)
+
+        def perform() -> str:
+            self._client.refresh()
+            self._require_all_stoppable(state := self._state_with_data_dir())
+            # Someone else may start the pods again.
+            self._disaster_recovery.suspend()
+            etcd = self._client.reader().read_set()
+            if etcd.replicas:
+                self.pre_stop.block(*etcd.wanted)
+                self.scale(etcd, request, stopped_from=etcd.size)
+            # Pods from an earlier scale-down may be left too.
+            self.end_pods(self.deletions(*state.pods) | deletions)
+            self._client.wait_for_scale_down(state.pods, etcd.grace + POD_TERMINATION_GRACE)
+            if not etcd.replicas:
+                return f"{etcd.name}: already scaled to 0 replicas"
+            return f"{etcd.name}: replicas lowered from {etcd.replicas} to 0"
+
+        remarks = self._disaster_recovery.remark() + self.pre_stop.remark(*etcd.wanted)
+        summary = f"{self.scale_summary(0)}, and record its size of {etcd.size} in {STOPPED_FROM}{remarks}"
+        return CheckedOperation(summary, perform, lines_of(request, *deletions.values()), check=check)
+
+    def describe_stop_all(self) -> None:  # transitional
+        self.plan_stop_all().check()
 
     def _require_all_stoppable(self, state: StatefulSetState) -> None:
         etcd = state.etcd
@@ -299,46 +290,59 @@ class Lifecycle:
             return ""
         return f"{', '.join(lost)} would start without data: {next(iter(lost.values()))}"
 
-    def describe_start_all(self) -> str:
-        state = self._client.state()
-        empty = "; all PVCs are gone: etcd starts with an empty database" if state.all_lost else ""
-        return self._disaster_recovery.describe() + self.describe_replicas(state.etcd.size) + empty
+    def plan_start_all(self) -> CheckedOperation:
+        """Restore the previous number of replicas. It fails if some volumes are gone."""
+        state = self._client.refresh()
+        size = state.etcd.size
+        request = self.scale_request(size)
 
-    def start_all(self) -> str:
-        """Restore the previous number of replicas. Raises ProviderError if some volumes are gone."""
-        if why := self.start_blocked_reason():
-            raise ProviderError(why, RECOVER_HINT)
-        self._disaster_recovery.suspend()
-        etcd = self._client.reader().read_set()
-        if etcd.replicas >= etcd.size:
-            return f"{etcd.name}: already scaled to {etcd.replicas} replicas"
-        self.scale_to(etcd, etcd.size, stopped_from=None)
-        return f"{etcd.name}: replicas raised from {etcd.replicas} to {etcd.size}"
+        def perform() -> str:
+            if why := self.start_blocked_reason():
+                raise ProviderError(why, RECOVER_HINT)
+            self._disaster_recovery.suspend()
+            etcd = self._client.reader().read_set()
+            if etcd.replicas >= etcd.size:
+                return f"{etcd.name}: already scaled to {etcd.replicas} replicas"
+            if etcd.size != size:
+                raise _changed_meanwhile(etcd)
+            self.scale(etcd, request)
+            return f"{etcd.name}: replicas raised from {etcd.replicas} to {size}"
+
+        empty = "; all PVCs are gone: etcd starts with an empty database" if state.all_lost else ""
+        summary = self.scale_summary(size) + self._disaster_recovery.remark() + empty
+        return CheckedOperation(summary, perform, lines_of(request), check=lambda: self.check_scale(size))
 
     # -- replica count ---------------------------------------------------------------------
 
-    def scale_to(self, decided: EtcdSet, replicas: int, *, stopped_from: int | None) -> None:
-        """Set the replica count, and record in an annotation the count before nodes were stopped.
+    def scale_request(self, replicas: int) -> ApiRequest:
+        return ApiRequest("PATCH", self._client.reader().set_path, {"spec": {"replicas": replicas}})
+
+    def scale_summary(self, replicas: int) -> str:
+        etcd = self._client.state().etcd
+        return f"scale StatefulSet {etcd.namespace}/{etcd.name} to {plural(replicas, 'replica')}"
+
+    def scale(self, decided: EtcdSet, request: ApiRequest, *, stopped_from: int = 0) -> None:
+        """Send a `scale_request`, and record in an annotation the count before nodes were stopped.
 
         The patch includes the resourceVersion of `decided`, so it fails if another client has changed the
         StatefulSet since. It is retried if only the status has changed.
 
         Raises ProviderError if the StatefulSet was changed concurrently or the API server rejects the patch.
         """
+        reader, replicas = self._client.reader(), request.body["spec"]["replicas"]
         if replicas:
             # A new pod could not mount a volume that a helper pod is still using.
             self._client.delete_helpers()
-        reader = self._client.reader()
-        body = self._patch(replicas, stopped_from)
+        is_stopped = stopped_from > replicas
+        annotations = with_format({STOPPED_FROM: str(stopped_from) if is_stopped else None})
         if data_dir := self._client.state().etcd.known_data_dir:
             # Record the data directory for a later restore, because stopped pods cannot report it.
-            stopped = body["metadata"]["annotations"][STOPPED_FROM] is not None
-            body["metadata"]["annotations"][DATA_DIR] = data_dir if stopped else None
+            annotations[DATA_DIR] = data_dir if is_stopped else None
         version = decided.version
         for left in reversed(range(MAX_PATCH_ATTEMPTS)):
-            body["metadata"]["resourceVersion"] = version
+            meta = {"annotations": annotations, "resourceVersion": version}
             try:
-                reader.api.patch(reader.set_path, body)
+                reader.api.patch(request.path, {"metadata": meta, **request.body})
                 break
             except ApiError as error:
                 if error.status != 409 or not left:
@@ -346,14 +350,16 @@ class Lifecycle:
                 now = reader.api.get(reader.set_path)["metadata"]
                 # The generation changes with the spec, but not with the status.
                 if (now["uid"], now["generation"]) != (decided.uid, decided.generation):
-                    text = f"StatefulSet {decided.name} was changed by another client in the meantime"
-                    raise ProviderError(
-                        text, "check the cluster, and retry if the change is still needed"
-                    ) from None
+                    raise _changed_meanwhile(decided) from None
                 version = now["resourceVersion"]
         now = map(decided.pod, range(decided.start, decided.start + replicas))
         self._client.remember(now, decided.wanted)
         reader.invalidate()
+
+    def check_scale(self, replicas: int) -> None:
+        """Raise ProviderError if the user may not set this replica count, or it would be reverted."""
+        self.require_kept(replicas)
+        self._client.require_permissions(permissions.PATCH_SET)
 
     def require_kept(self, replicas: int) -> None:
         """Raise ProviderError if an autoscaler would revert this replica count."""
@@ -368,23 +374,6 @@ class Lifecycle:
         if self._client.state().etcd.deletes_pvcs:
             return "Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"
         return "their PVCs are kept, and deleted when nodes with these names are added again"
-
-    @staticmethod
-    def _patch(replicas: int, stopped_from: int | None) -> dict[str, Any]:
-        kept = str(stopped_from) if stopped_from is not None and stopped_from > replicas else None
-        return {
-            "metadata": {"annotations": with_format({STOPPED_FROM: kept})},
-            "spec": {"replicas": replicas},
-        }
-
-    def describe_replicas(self, replicas: int, stopped_from: int | None = None) -> str:
-        """Describe the API call of `scale_to`. Raises ProviderError if an autoscaler would revert it."""
-        self.require_kept(replicas)
-        self._client.require_permissions(permissions.PATCH_SET)
-        body = self._patch(replicas, stopped_from)
-        if not stopped_from:
-            body.pop("metadata")
-        return short_call("PATCH", self._client.reader().set_path, json.dumps(body))
 
     # -- versions --------------------------------------------------------------------------
 
@@ -419,57 +408,48 @@ class Lifecycle:
         etcd = self._client.state().etcd
         return self._image(etcd, version) if version else etcd.image
 
-    def describe_switch(self, node: str, version: str) -> str:
-        del node
-        self._client.require_permissions(permissions.PATCH_SET)
+    def plan_switch(self, node: str, version: str) -> CheckedOperation:
+        """Set the image of a version, or a complete image reference, in the template.
+
+        Existing pods keep their image until they are deleted.
+        """
         etcd = self._client.state().etcd
-        return short_call("PATCH", self._client.reader().set_path, json.dumps(self._switch(etcd, version)))
-
-    def describe_start_with(self, node: str, version: str) -> str:
-        """Describe the call that creates the pod.
-
-        The version is ignored because the template sets the image.
-        """
-        del version
-        return self.describe_start(node)
-
-    def switch_release(self, node: str, version: str) -> str:
-        """Set the image in the template.
-
-        Existing pods keep their image until they are deleted. Raises ProviderError.
-        """
-        reader = self._client.reader()
-        etcd = reader.read_set()
         image = self._image(etcd, version)
-        if etcd.image == image and etcd.on_delete:
-            return f"{node}: StatefulSet {etcd.name} already uses {image}"
-        self._client.patch_template(self._switch(etcd, version)["spec"]["template"])
-        return f"{node}: StatefulSet {etcd.name} now uses {image}"
+        request = self._client.template_patch({"image": image})
 
-    def describe_upgrade(self, node: str, version: str) -> str:
-        """Describe the template patch and the pod deletion.
+        def check() -> None:
+            self._client.require_permissions(permissions.PATCH_SET)
 
-        Raises ProviderError if the upgrade would lose the members' data, and in the same cases as
-        `describe_restart`.
-        """
-        if why := self.loss_reason(node):
-            raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
-        return f"{self.describe_switch(node, version)}; {self.describe_restart(node)}"
+        def perform() -> str:
+            now = self._client.reader().read_set()
+            if now.image == image and now.on_delete:
+                return f"{node}: StatefulSet {etcd.name} already uses {image}"
+            self._client.patch_template(request)
+            return f"{node}: StatefulSet {etcd.name} now uses {image}"
 
-    def upgrade_node(self, node: str, version: str) -> str:
-        """Set the image in the template and delete the pod, unless the pod already runs that image.
+        summary = f"set image {image} in StatefulSet {etcd.namespace}/{etcd.name}, without a rollout"
+        return CheckedOperation(summary, perform, lines_of(request), check=check)
 
-        Raises:
-            ProviderError: the StatefulSet cannot be changed.
-            NodeError: see `restart_node`.
-        """
-        result = self.switch_release(node, version)
-        pod = self._client.reader().pods().get(node)
-        etcd = self._client.reader().read_set()
-        images = [container["image"] for container in pod["spec"]["containers"]] if pod is not None else []
-        if pod is not None and etcd.image in images and "deletionTimestamp" not in pod["metadata"]:
-            return f"{result}; the pod already runs it"
-        return f"{result}; {self.restart_node(node)}"
+    def plan_upgrade(self, node: str, version: str) -> CheckedOperation:
+        """Like `plan_switch`, and then delete the pod, unless it already runs that image."""
+        switch, restart = self.plan_switch(node, version), self.plan_restart(node)
+
+        def check() -> None:
+            if why := self.loss_reason(node):
+                raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
+            switch.check()
+            restart.check()
+
+        def perform() -> StepResult:
+            result = StepResult.of(switch.perform())
+            pod, etcd = self._client.reader().pods().get(node), self._client.reader().read_set()
+            images = [container["image"] for container in pod["spec"]["containers"]] if pod else []
+            if pod and etcd.image in images and "deletionTimestamp" not in pod["metadata"]:
+                return result.then("the pod already runs it")
+            return result.then(restart.perform())
+
+        summary, commands = f"{switch.summary}; {restart.summary}", (*switch.commands, *restart.commands)
+        return CheckedOperation(summary, perform, commands, check=check)
 
     def _image(self, etcd: EtcdSet, version: str) -> str:
         """Return the image of a version. `version` may also be a complete image reference."""
@@ -477,12 +457,6 @@ class Lifecycle:
         if not image or not mentions_etcd(etcd.template):
             raise NotOffered(f"{etcd.name}: the tag of {sanitize(etcd.image, 120)} contains no etcd version")
         return image
-
-    def _switch(self, etcd: EtcdSet, version: str) -> dict[str, Any]:
-        containers = [{"name": etcd.container, "image": self._image(etcd, version)}]
-        # A Kubernetes rolling update ignores etcd's health, so pods are replaced only when we delete them.
-        strategy = {"type": "OnDelete", "rollingUpdate": None}
-        return {"spec": {"updateStrategy": strategy, "template": {"spec": {"containers": containers}}}}
 
 
 def image_version(image: str) -> str:

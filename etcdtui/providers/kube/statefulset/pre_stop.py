@@ -84,12 +84,15 @@ class PreStop:
         data_dir = data_dir_of(state.etcd, state.config, node)
         return str(PurePosixPath(data_dir).parent / REMOVAL_LOG) if data_dir else ""
 
-    def describe(self, *nodes: str, doing: str = "stopping") -> str:
-        """Describe `block` as the start of a list of calls; empty if no hook needs it. Raises NodeError."""
-        if not (blocked := [node for node in nodes if self.must_block(node, doing)]):
-            return ""
-        link = f"ln -sf {_TARGET} {sanitize(self._log(blocked[0]), 200)}"
-        return f"in {', '.join(blocked)}: {link}, so that the preStop hook cannot remove the member; "
+    def remark(self, *nodes: str) -> str:
+        """Return the clause that names `block` at the end of a summary; empty if no hook can be blocked."""
+        with contextlib.suppress(ProviderError):
+            if blocked := [node for node in nodes if self.must_block(node)]:
+                return (
+                    f"; in {', '.join(blocked)}, first link {sanitize(self._log(blocked[0]), 200)} to "
+                    f"{_TARGET}, so that the preStop hook cannot remove the member"
+                )
+        return ""
 
     def block(self, *nodes: str) -> None:
         """Block the hooks of pods that are about to be deleted. Raises ProviderError."""

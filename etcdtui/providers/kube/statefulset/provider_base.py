@@ -17,7 +17,7 @@ from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.model.cluster import Node
 from etcdtui.polling import attempts
 from etcdtui.providers.base import LoggedIn
-from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, ApiError
+from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, ApiError, ApiRequest
 from etcdtui.providers.kube.connection.permissions import Permission, missing_permissions
 from etcdtui.providers.kube.connection.port_forward import PortForwards
 from etcdtui.providers.kube.connection.websocket import Container
@@ -26,7 +26,7 @@ from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
 from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL, Json
 from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, run_of
-from etcdtui.providers.kube.statefulset.update_strategy import with_on_delete
+from etcdtui.providers.kube.statefulset.update_strategy import ON_DELETE, with_on_delete
 
 POD_TERMINATION_GRACE = 90.0
 """Extra seconds allowed beyond a pod's grace period. A busy kubelet can take more than a minute."""
@@ -77,6 +77,8 @@ class KubeProviderBase(LoggedIn):
         self._probing = threading.Lock()
         self._probed = float("-inf")
         self._nodes: tuple[Node, ...] = ()
+        self._terminating: tuple[Node, ...] = ()
+        """The `_nodes` that already show the deletion of their pod."""
         self._started: dict[str, float] = {}
         self.stopped: frozenset[str] = frozenset()
         """The pods that etcdtui stopped most recently."""
@@ -217,15 +219,16 @@ class KubeProviderBase(LoggedIn):
             if not left:
                 return
 
-    def patch_template(self, template: Json, annotations: Json | None = None) -> None:
-        """Change the pod template without a rollout. `end_plan` restores the update strategy.
+    def template_patch(self, container: Json) -> ApiRequest:
+        """Return the strategic merge patch that changes the etcd container's template without a rollout."""
+        template = {"spec": {"containers": [{"name": self.state().etcd.container, **container}]}}
+        spec = {"updateStrategy": ON_DELETE, "template": template}
+        return ApiRequest("PATCH", self.reader().set_path, {"spec": spec})
 
-        Args:
-            template: a strategic merge patch for ``spec.template``.
-            annotations: annotations of the StatefulSet to set in the same request.
-        """
-        patch = {"metadata": {"annotations": annotations or {}}, "spec": {"template": template}}
-        self.update_object(self.reader().set_path, lambda data: with_on_delete(data, patch), STRATEGIC_PATCH)
+    def patch_template(self, request: ApiRequest, annotations: Json | None = None) -> None:
+        """Send a `template_patch`, with these annotations. `end_plan` restores the update strategy."""
+        patch = {"metadata": {"annotations": annotations or {}}, **request.body}
+        self.update_object(request.path, lambda data: with_on_delete(data, patch), STRATEGIC_PATCH)
 
     def update_object(self, path: str, patch_for: Callable[[Json], Json], kind: str = MERGE_PATCH) -> None:
         """Read an object and send the patch derived from it, if any. Retries after a conflict."""
@@ -243,12 +246,16 @@ class KubeProviderBase(LoggedIn):
                     raise
         reader.invalidate()
 
-    def delete_pod(self, node: str, **options: Any) -> None:
-        """Delete a pod, passing `options` as DeleteOptions. Raises NodeError or ApiError."""
+    def pod_deletion(self, node: str, **options: int) -> ApiRequest:
+        """Return the request that deletes a pod, with `options` as DeleteOptions."""
+        return ApiRequest("DELETE", self.pod_path(node), options)
+
+    def delete_pod(self, node: str, request: ApiRequest) -> None:
+        """Send a `pod_deletion` for the current pod of a node. Raises NodeError or ApiError."""
         pod = self.reader().pods().get(node)
         if pod is None:
             raise NodeError(f"{node}: no such pod")
-        self.delete_object(node, self.pod_path(node), pod["metadata"]["uid"], **options)
+        self.delete_object(node, request.path, pod["metadata"]["uid"], **request.body)
 
     def delete_object(self, what: str, path: str, uid: str, **options: Any) -> None:
         """Delete an object by UID, so that a replacement with the same name is safe. Raises ApiError."""
@@ -331,7 +338,7 @@ class KubeProviderBase(LoggedIn):
         """Show the deletion of a pod while the StatefulSet and its related objects are still being read."""
         return tuple(
             replace(node, brief="terminating", detail=f"terminating · {node.detail}")
-            if self._deleted_runs.get(node.name) == node.run != "" and "terminating" not in node.brief
+            if self._deleted_runs.get(node.name) == node.run != "" and node not in self._terminating
             else node
             for node in nodes
         )

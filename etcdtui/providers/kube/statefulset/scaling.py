@@ -7,32 +7,36 @@ import json
 import re
 import time
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.findings.statefulset import DATA_LOST_MESSAGES
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.config_file import load, settings_of
 from etcdtui.model.settings.etcd_config import as_yaml
 from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
 from etcdtui.providers.kube.statefulset.halting import Halting
 from etcdtui.providers.kube.statefulset.join_command import bypass_blocked_reason
 from etcdtui.providers.kube.statefulset.joining import Joining, bypasses_scripts, has_image_scripts
-from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle, require_creation
+from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle, require_creation, require_next
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
     KubeProviderBase,
-    short_call,
 )
 from etcdtui.providers.kube.statefulset.resources import POD, options
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.volumes import stays_with_volume
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.orchestrated import CheckedOperation
+from etcdtui.suggestions import Command
 
 _NAME, _CLUSTER, _STATE = "name", "initial-cluster", "initial-cluster-state"
 PVC_DELETE_TIMEOUT = 60.0
@@ -71,21 +75,28 @@ class Scaling:
             nodes.append(NewNode(pod, peer.partition(",")[0], client.partition(",")[0]))
         return tuple(nodes)
 
-    def describe_prepare(self, node: NewNode) -> str:
-        """Describe the patch to the ConfigMap or pod template. Raises ProviderError if no pod can join."""
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> CheckedOperation:
+        """Write the settings that a pod needs to join. The request depends on the future member list."""
         etcd = self._client.state().etcd
-        if self.registers_itself(node.name):
-            raise NotOffered(f"{node.name}: its start script adds its own member", "use `etcdtui scale`")
-        if not etcd.own_file:
-            return self._joining.describe()
-        key = etcd.config_file.format(pod=node.name)
-        return short_call("PATCH", self._map_path(), f"data.{key}: {_STATE} existing")
 
-    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        """Write the settings that a pod needs to join. A per-pod file is copied from another pod's file.
+        def check() -> None:
+            if self.registers_itself(node.name):
+                raise NotOffered(
+                    f"{node.name}: its start script adds its own member", f"use {Command('scale')}"
+                )
+            if etcd.own_file:
+                self.require_changeable()
+            else:
+                self._joining.check_prepare()
 
-        Raises NodeError if the pod's PVC still exists with the data of a removed member.
-        """
+        if etcd.own_file:
+            summary = f"write {_file_name(etcd, node.name)}, with the members and {_STATE} existing"
+        else:
+            summary = self._joining.prepare_summary()
+        return CheckedOperation(summary, lambda: self._prepare(node, initial_cluster), check=check)
+
+    def _prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
+        """Raises NodeError if the pod's PVC still exists with the data of a removed member."""
         state = self._client.refresh()
         # A stopped node may still have its PVC, because the plan deletes the volume in the next step.
         if node.name not in (*state.pods, *state.etcd.stopped) and (left := state.existing_pvcs(node.name)):
@@ -103,20 +114,22 @@ class Scaling:
         self.write_file(key, text)
         return f"{node.name}: wrote {key} into ConfigMap {state.etcd.config_map}"
 
-    def describe_require_data(self, node: str) -> str:
-        etcd = self._client.state().etcd
-        if self.registers_itself(node):
-            return ""
-        if not etcd.own_file:
-            return self._joining.describe_require_data()
-        key = etcd.config_file.format(pod=node)
-        return short_call("PATCH", self._map_path(), f"data.{key}: {_CLUSTER} {node} alone")
-
-    def require_data(self, node: str) -> str:
+    def plan_require_data(self, node: str) -> Operation | None:
         """Prevent a member that has joined from starting without its data, for example after a volume loss.
 
-        Otherwise it would vote again although it has lost writes that it had acknowledged.
+        Otherwise it would vote again although it has lost writes that it had acknowledged. The request
+        depends on the settings that `plan_prepare` writes.
         """
+        etcd = self._client.state().etcd
+        if self.registers_itself(node):
+            return None
+        if etcd.own_file:
+            summary = f"set {_CLUSTER} to {node} alone in {_file_name(etcd, node)}"
+        else:
+            summary = self._joining.settle_summary()
+        return Operation(summary, lambda: self._require_data(node))
+
+    def _require_data(self, node: str) -> str:
         state = self._client.refresh_all()
         if not state.etcd.own_file:
             return f"{node}: {self._joining.require_data()}"
@@ -129,46 +142,50 @@ class Scaling:
         self.write_file(key, changed)
         return f"{node}: no longer starts without its data"
 
-    def describe_decommission(self, node: str) -> str:
-        """Describe the patch to the StatefulSet and the effect on the node's file and PVCs."""
-        etcd = self._client.state().etcd
-        pvcs = ", ".join(etcd.pvc_names(node)) or "none"
-        left = self._client.count_with(node) - 1
-        parts = [self._lifecycle.describe_replicas(left)]
+    def plan_decommission(self, node: str) -> CheckedOperation:
+        """Scale down if necessary and remove the node's configuration file. The PVC is kept."""
+        state, left = self._client.state(), self._client.count_with(node) - 1
+        etcd, key = state.etcd, state.etcd.config_file.format(pod=node)
+        request, deletions = self._lifecycle.scale_request(left), self._lifecycle.deletions(node)
+        removals = [self._file_patch(key, None)] if etcd.own_file and not state.immutable else []
+        settles = not etcd.own_file and not self.registers_itself(node)
+
+        def perform() -> str:
+            etcd = self._client.reader().read_set()
+            if left + 1 < etcd.size:
+                last = etcd.pod(etcd.start + etcd.size - 1)
+                raise NodeError(f"{node}: a StatefulSet removes its highest ordinal first, {last}")
+            if left + 1 == etcd.size:
+                # Stopped nodes stay stopped: then only the recorded size changes.
+                lower = request if etcd.replicas >= left else self._lifecycle.scale_request(etcd.replicas)
+                self._lifecycle.scale(etcd, lower, stopped_from=left)
+            self._client.remember(())
+            self._lifecycle.end_pods(deletions)
+            self._client.wait_until_gone(node, etcd.grace + POD_TERMINATION_GRACE)
+            now = self._client.refresh()
+            if removals and key in now.config:
+                self._patch_files(*removals)
+            if settles:
+                # If the node never joined, the pod template still has the join settings. Reset them.
+                with contextlib.suppress(NotOffered):
+                    self._joining.settle()
+            pvcs = "" if etcd.deletes_pvcs else ", ".join(now.existing_pvcs(node))
+            kept = f"; PVC {pvcs} is kept with the old member's data until the StatefulSet grows again"
+            return f"{node}: decommissioned" + (kept if pvcs else "")
+
+        parts = [self._lifecycle.scale_summary(left)]
         if etcd.own_file:
-            kept = self._client.state().immutable
-            parts.append(f"{'keep' if kept else 'delete'} its file in ConfigMap {etcd.config_map}")
-        elif not self.registers_itself(node):
-            parts.append(self._joining.describe_settle())
-        return "; ".join((*parts, f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}"))
+            parts.append(f"{'delete' if removals else 'keep'} {_file_name(etcd, node)}")
+        elif settles:
+            parts.append(self._joining.settle_summary())
+        pvcs = ", ".join(etcd.pvc_names(node)) or "none"
+        parts.append(f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}")
+        commands = lines_of(request, *deletions.values(), *removals)
+        return CheckedOperation(
+            "; ".join(parts), perform, commands, check=partial(self._lifecycle.check_scale, left)
+        )
 
-    def decommission_node(self, node: str) -> str:
-        """Scale down if necessary and remove the node's configuration file. The PVC is kept.
-
-        Raises NodeError if the node does not have the highest ordinal.
-        """
-        etcd, count = self._client.reader().read_set(), self._client.count_with(node)
-        if count < etcd.size:
-            last = etcd.pod(etcd.start + etcd.size - 1)
-            raise NodeError(f"{node}: a StatefulSet removes its highest ordinal first, {last}")
-        if count == etcd.size:
-            self._lifecycle.scale_to(etcd, min(etcd.replicas, count - 1), stopped_from=count - 1)
-        self._client.remember(())
-        self._lifecycle.end_pods(etcd, (node,))
-        self._client.wait_until_gone(node, etcd.grace + POD_TERMINATION_GRACE)
-        state = self._client.refresh()
-        key = state.etcd.config_file.format(pod=node)
-        if state.etcd.own_file and key in state.config and not state.immutable:
-            self.write_file(key, None)
-        elif not state.etcd.own_file and not self.registers_itself(node):
-            # If the node never joined, the pod template still has the join settings. Reset them.
-            with contextlib.suppress(NotOffered):
-                self._joining.settle()
-        left = [] if etcd.deletes_pvcs else state.existing_pvcs(node)
-        kept = f"; PVC {', '.join(left)} is kept with the old member's data until the StatefulSet grows again"
-        return f"{node}: decommissioned" + (kept if left else "")
-
-    def describe_archive_old_data(self, node: str) -> str:
+    def plan_archive_old_data(self, node: str) -> Operation:
         """Raise NotOffered: a PVC cannot be archived."""
         etcd = self._client.state().etcd
         pvcs = etcd.pvc_names(node)
@@ -177,10 +194,6 @@ class Scaling:
             "stop the node and copy the data that you need, then: "
             f"kubectl -n {etcd.namespace} delete pvc {' '.join(pvcs)}",
         )
-
-    def archive_old_data(self, node: str) -> str:
-        """Raise NotOffered, as `describe_archive_old_data` does."""
-        return self.describe_archive_old_data(node)
 
     # -- the files -------------------------------------------------------------------------
 
@@ -206,16 +219,20 @@ class Scaling:
 
     def write_file(self, key: str, text: str | None) -> None:
         """Write a file to the ConfigMap, or delete it if `text` is None. Raises ProviderError."""
+        self.require_changeable()
+        self._patch_files(self._file_patch(key, text))
+
+    def _file_patch(self, key: str, text: str | None) -> ApiRequest:
+        """Return the request that writes a file to the ConfigMap, or deletes it if `text` is None."""
+        path = f"{self._client.reader().core}/configmaps/{self._client.state().etcd.config_map}"
+        return ApiRequest("PATCH", path, {"data": {key: text}})
+
+    def _patch_files(self, request: ApiRequest) -> None:
         try:
-            self._client.reader().api.patch(self._map_path(), {"data": {key: text}})
+            self._client.reader().api.patch(request.path, request.body)
         except ApiError as error:
             raise error.about(f"ConfigMap {self._client.state().etcd.config_map}") from None
         self._client.reader().invalidate()
-
-    def _map_path(self) -> str:
-        """Return the path of the ConfigMap. Raises NotOffered if it cannot be changed."""
-        self.require_changeable()
-        return f"{self._client.reader().core}/configmaps/{self._client.state().etcd.config_map}"
 
     def require_changeable(self) -> None:
         """Raise NotOffered if the ConfigMap with the per-pod files is immutable."""
@@ -267,26 +284,26 @@ class Scaling:
             NewNode(n, f"{scheme}://{etcd.host(n)}:{etcd.peer_port}", etcd.client_url(n)) for n in names
         )
 
-    def describe_size(self, nodes: int) -> str:
-        return self._lifecycle.describe_replicas(nodes)
+    def plan_size(self, nodes: int) -> CheckedOperation:
+        """Scale the StatefulSet up or down by one replica. It fails if the change would be larger."""
+        request = self._lifecycle.scale_request(nodes)
 
-    def set_size(self, nodes: int) -> str:
-        """Scale the StatefulSet up or down by one replica.
+        def perform() -> StepResult | str:
+            etcd = self._client.reader().read_set()
+            if etcd.replicas <= nodes == etcd.size - 1:
+                return self.plan_decommission(etcd.stopped[-1]).perform()
+            if etcd.replicas == nodes:
+                return f"{etcd.name}: replicas are already {nodes}"
+            if abs(etcd.replicas - nodes) != 1:
+                raise ProviderError(
+                    f"{etcd.name}: cannot scale from {etcd.replicas} to {nodes} replicas in one step",
+                    "another client is scaling it: try again",
+                )
+            self._lifecycle.scale(etcd, request)
+            return f"{etcd.name}: replicas {'raised' if nodes > etcd.replicas else 'lowered'} to {nodes}"
 
-        Raises ProviderError if another client has scaled it, so that the change would be larger than one.
-        """
-        etcd = self._client.reader().read_set()
-        if etcd.replicas <= nodes == etcd.size - 1:
-            return self.decommission_node(etcd.stopped[-1])
-        if etcd.replicas == nodes:
-            return f"{etcd.name}: replicas are already {nodes}"
-        if abs(etcd.replicas - nodes) != 1:
-            raise ProviderError(
-                f"{etcd.name}: cannot scale from {etcd.replicas} to {nodes} replicas in one step",
-                "another client is scaling it: try again",
-            )
-        self._lifecycle.scale_to(etcd, nodes, stopped_from=None)
-        return f"{etcd.name}: replicas {'raised' if nodes > etcd.replicas else 'lowered'} to {nodes}"
+        summary, check = self._lifecycle.scale_summary(nodes), partial(self._lifecycle.check_scale, nodes)
+        return CheckedOperation(summary, perform, lines_of(request), check=check)
 
     # -- PVCs ------------------------------------------------------------------------------
 
@@ -300,21 +317,24 @@ class Scaling:
             command = f"kubectl -n {state.etcd.namespace} delete pvc {' '.join(state.foreign_pvcs(node))}"
             raise NodeError(f"{node}: {reason}", f"copy the data that you need, then run `{command}`")
 
-    def describe_discard(self, node: str) -> str:
-        """Describe the deletion of a removed pod's PVCs; empty if there are none."""
-        self._require_discardable(node)
-        paths = [self._pvc_path(pvc) for pvc in _remaining_pvcs(self._client.state(), node)]
-        if paths:
-            self._client.require_permissions(permissions.DELETE_PVC)
-        return "; ".join(short_call("DELETE", path) for path in paths)
+    def has_old_data(self, node: str) -> bool:
+        state = self._client.state()
+        return bool(_remaining_pvcs(state, node) or state.foreign_pvcs(node))
 
-    def discard_data(self, node: str) -> str:
-        """Delete a pod's PVCs and wait until they are gone.
+    def plan_discard(self, node: str) -> CheckedOperation:
+        """Delete a removed pod's PVCs and wait until they are gone."""
+        deletions = self._pvc_deletions(node)
 
-        Raises:
-            NodeError: if the pod exists or is still desired, or a PVC is not deleted in time.
-            ProviderError: if the PVCs cannot be listed.
-        """
+        def check() -> None:
+            self._require_discardable(node)
+            if self.has_old_data(node):
+                self._client.require_permissions(permissions.DELETE_PVC)
+
+        summary = f"delete the PVCs of {node}: {', '.join(deletions) or 'none'}"
+        perform = partial(self._discard, node, deletions)
+        return CheckedOperation(summary, perform, lines_of(*deletions.values()), check=check)
+
+    def _discard(self, node: str, deletions: Mapping[str, ApiRequest]) -> str:
         reader = self._client.reader()
         self._client.ordinal_of(node)
         etcd = reader.read_set()
@@ -325,10 +345,7 @@ class Scaling:
             raise ProviderError(f"{node}: its PVCs cannot be listed", "request that permission, or try again")
         self._require_discardable(node)
         pvcs = _remaining_pvcs(state, node)
-        for pvc in pvcs:
-            # Delete by UID: another console may recreate a PVC with this name for a new member.
-            uid = state.pvcs[pvc]["metadata"]["uid"]
-            self._client.delete_object(f"{node}: PVC {pvc}", self._pvc_path(pvc), uid)
+        self._delete_pvcs(node, deletions, {pvc: state.pvcs[pvc]["metadata"]["uid"] for pvc in pvcs})
         self._wait_for_pvc_deletion(node, pvcs)
         return f"{node}: deleted PVC {', '.join(pvcs)}" if pvcs else f"{node}: no PVC to delete"
 
@@ -340,8 +357,16 @@ class Scaling:
                 return
         raise NodeError(f"{node}: PVC {', '.join(left)} still exists after {PVC_DELETE_TIMEOUT:g} s")
 
-    def _pvc_path(self, pvc: str) -> str:
-        return f"{self._client.reader().core}/persistentvolumeclaims/{pvc}"
+    def _pvc_deletions(self, node: str) -> dict[str, ApiRequest]:
+        path = f"{self._client.reader().core}/persistentvolumeclaims"
+        return {
+            pvc: ApiRequest("DELETE", f"{path}/{pvc}") for pvc in self._client.state().etcd.pvc_names(node)
+        }
+
+    def _delete_pvcs(self, node: str, deletions: Mapping[str, ApiRequest], uids: Mapping[str, str]) -> None:
+        # Delete by UID: another console may recreate a PVC with this name for a new member.
+        for pvc, uid in uids.items():
+            self._client.delete_object(f"{node}: PVC {pvc}", deletions[pvc].path, uid)
 
     # -- replacing a volume ----------------------------------------------------------------
 
@@ -354,25 +379,32 @@ class Scaling:
         pod = state.pods.get(node)
         return {node: pod["metadata"]["uid"]} if pod is not None else {}
 
-    def describe_replace_volume(self, node: str) -> str:
-        """Describe `replace_volume`. Raises ProviderError if the volume cannot be replaced."""
-        etcd = self._client.state().etcd
-        self._require_replaceable(etcd, node)
-        self._client.require_permissions(
-            permissions.DELETE_PVC, permissions.DELETE_POD, permissions.PATCH_FILES
-        )
-        calls = [short_call("DELETE", self._pvc_path(pvc)) for pvc in etcd.pvc_names(node)]
-        if node in etcd.wanted:
-            return "; ".join((*calls, short_call("DELETE", self._client.pod_path(node))))
-        return "; ".join((*calls, self._lifecycle.describe_creation(node)))
-
-    def replace_volume(self, node: str, uids: Mapping[str, str]) -> str:
+    def plan_replace_volume(self, node: str, uids: Mapping[str, str]) -> CheckedOperation:
         """Delete the pod and the PVCs with these UIDs, and wait until Kubernetes has recreated them.
 
-        A stopped node is started.
-
-        Raises NodeError if the pod cannot be started or is not recreated in time.
+        A stopped node is started. The state at that time decides whether its pod is deleted or created, so
+        the commands have only the PVCs.
         """
+        etcd, deletions = self._client.state().etcd, self._pvc_deletions(node)
+
+        def check() -> None:
+            self._require_replaceable(etcd, node)
+            self._client.require_permissions(
+                permissions.DELETE_PVC, permissions.DELETE_POD, permissions.PATCH_FILES
+            )
+            if node not in etcd.wanted:
+                self._lifecycle.check_creation(node)
+
+        recreation = self._lifecycle.plan_start(node).summary
+        if node in etcd.wanted:
+            recreation = f"delete pod {node}; the StatefulSet recreates it with an empty volume"
+        summary = "; ".join((*(f"delete PVC {pvc}" for pvc in deletions), recreation))
+        perform = partial(self._replace_volume, node, deletions, uids)
+        return CheckedOperation(summary, perform, lines_of(*deletions.values()), check=check)
+
+    def _replace_volume(
+        self, node: str, deletions: Mapping[str, ApiRequest], uids: Mapping[str, str]
+    ) -> StepResult | str:
         reader = self._client.reader()
         etcd = reader.read_set()
         self._require_replaceable(etcd, node)
@@ -380,18 +412,16 @@ class Scaling:
         old = {name: uid for name, uid in uids.items() if existing.get(name) == uid}
         if node not in etcd.wanted:
             self._client.delete_helpers()
-            for name, uid in old.items():
-                self._client.delete_object(f"{node}: PVC {name}", self._pvc_path(name), uid)
+            self._delete_pvcs(node, deletions, old)
             self._wait_for_pvc_deletion(node, list(old))
-            return self._lifecycle.start_node(node)
+            return self._lifecycle.plan_start(node).perform()
         pod = reader.pods().get(node)
         before = pod["metadata"]["uid"] if pod is not None else ""
         if (etcd.pvcs and uids and not old) or (not etcd.pvcs and uids.get(node) != before):
             return f"{node}: volume was already replaced"
-        for name, uid in old.items():
-            self._client.delete_object(f"{node}: PVC {name}", self._pvc_path(name), uid)
+        self._delete_pvcs(node, deletions, old)
         if pod is not None:
-            self._client.delete_pod(node)
+            self._client.delete_pod(node, self._client.pod_deletion(node))
         self._wait_for_new_pod(etcd, node, before, old)
         deleted = f"PVC {', '.join(old)} and pod" if old else "pod"
         return f"{node}: {deleted} deleted and recreated"
@@ -399,15 +429,13 @@ class Scaling:
     def _require_replaceable(self, etcd: EtcdSet, node: str) -> None:
         count = self._client.count_with(node)
         failure = self._client.failures.get(node, ("", ""))[1]
-        data_lost = any(phrase in failure for phrase in DATA_LOST_MESSAGES)
+        data_lost = any(phrase in failure for phrase in DATA_LOST_MESSAGES)  # text of etcd
         if not data_lost and (reason := stays_with_volume(etcd, self._client.state().config, node)):
             raise NotOffered(
                 f"{node}: {reason}",
                 "if the others have a quorum, move that data away first, so that etcd fails without it",
             )
-        if count > etcd.replicas + 1:
-            first = etcd.pod(etcd.end)
-            raise NodeError(f"{node}: a StatefulSet starts its pods in order", f"start {first} first")
+        require_next(etcd, count)
 
     def _wait_for_new_pod(self, etcd: EtcdSet, node: str, before: str, old: Mapping[str, str]) -> None:
         deadline = time.monotonic() + etcd.grace + POD_TERMINATION_GRACE + POD_RECREATE_TIMEOUT
@@ -423,7 +451,7 @@ class Scaling:
             if uid != before and all(name not in existing for name in left):
                 # The pod was created while the old PVC was terminating. It would wait forever, because the
                 # controller only creates a PVC together with its pod.
-                self._client.delete_pod(node)
+                self._client.delete_pod(node, self._client.pod_deletion(node))
                 before = uid
             time.sleep(OBJECT_POLL_INTERVAL)
 
@@ -445,6 +473,10 @@ def _names_other_sets(initial_cluster: str, node: str) -> bool:
     """Return whether an initial-cluster value lists pods from a different StatefulSet than `node`."""
     pods = (host_of(pair).partition(".")[0] for pair in initial_cluster.split(",") if pair)
     return any(pod.rpartition("-")[0] != node.rpartition("-")[0] for pod in pods)
+
+
+def _file_name(etcd: EtcdSet, node: str) -> str:
+    return f"file {etcd.config_file.format(pod=node)} of ConfigMap {etcd.namespace}/{etcd.config_map}"
 
 
 def _remaining_pvcs(state: StatefulSetState, node: str) -> list[str]:

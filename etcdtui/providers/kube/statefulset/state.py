@@ -31,7 +31,10 @@ def pod_state(pod: Json, container: str) -> PodState:
     container_status = _container_status(pod, container)
     restarts = container_status.get("restartCount", 0)
     last = _exit_reason((container_status.get("lastState") or {}).get("terminated"))
-    state, summary = _container_state(container_status.get("state") or {}, phase, status)
+    current = container_status.get("state") or {}
+    state, summary = _container_state(current, phase, status)
+    if state is RunState.FAILED:
+        phase = "exited" if "terminated" in current else f"{phase} {status.get('reason') or ''}".strip()
     images = (str(entry.get("image")) for entry in pod["spec"].get("containers") or ())
     is_halted = state is RunState.FAILED and any(image.endswith(HALTED_SUFFIX) for image in images)
     summary = "halted by etcdtui" if is_halted else summary
@@ -43,7 +46,7 @@ def pod_state(pod: Json, container: str) -> PodState:
         summary += ", ready" if ready else ", not ready"
     waiting, machine = _waiting_reason(pod, container), pod["spec"].get("nodeName") or ""
     return PodState(
-        state, summary, ready, restarts, last, HALTED if is_halted else waiting, machine, deleted_at
+        state, summary, phase, ready, restarts, last, HALTED if is_halted else waiting, machine, deleted_at
     )
 
 
@@ -279,7 +282,7 @@ class StatefulSetState:
             last = f" ({state.last_exit})" if state.last_exit else ""
             parts.append(f"{plural(state.restarts, 'restart')}{last}")
         if age := _age(pod):
-            parts.append(age)
+            parts.append(f"{age} old")
         if state.machine:
             parts.append(f"on {state.machine}")
         if pvc := self._pvc_summary(name):
@@ -292,7 +295,7 @@ class StatefulSetState:
         rows = (
             ("pod", state.summary),
             ("restarts", f"{state.restarts}{last}"),
-            ("age", _age(pod)),
+            ("age", f"{age} old" if (age := _age(pod)) else ""),
             ("Kubernetes node", state.machine),
             ("pod address", (pod.get("status") or {}).get("podIP") or ""),
             ("image", image),
@@ -307,7 +310,7 @@ class StatefulSetState:
         last = f" ({state.last_exit})" if state.last_exit else ""
         return (
             ("restarts", f"{state.restarts}{last}"),
-            ("pod age", _age(pod).removesuffix(" old")),
+            ("pod age", _age(pod)),
             ("PVC", self._pvc_summary(name)),
             ("Kubernetes node", state.machine),
         )
@@ -353,12 +356,12 @@ class StatefulSetState:
 
 def _brief(state: PodState) -> str:
     """Return a short pod status, e.g. ``ready``, ``terminating`` or ``CrashLoopBackOff ↻3``."""
-    summary = state.waiting_reason or " ".join(re.split(r"[:,(]", state.summary, maxsplit=1)[0].split()[:2])
+    word = state.waiting_reason or state.phase
     if state.deleted_at:
-        summary = "terminating"
-    elif summary == "Running":
-        summary = "ready" if state.ready else "not ready"
-    return f"{summary} ↻{state.restarts}" if state.restarts else summary
+        word = "terminating"
+    elif word == "Running" and state.run_state is RunState.RUNNING:
+        word = "ready" if state.ready else "not ready"
+    return f"{word} ↻{state.restarts}" if state.restarts else word
 
 
 _UNITS = {"k": 1e3, "M": 1e6, "G": 1e9, "T": 1e12, "Ki": 2**10, "Mi": 2**20, "Gi": 2**30, "Ti": 2**40}
@@ -387,5 +390,5 @@ def _age(pod: Json) -> str:
     seconds = int(time.time() - born)
     for size, unit in ((86400, "d"), (3600, "h"), (60, "m")):
         if seconds >= size:
-            return f"{seconds // size}{unit} old"
-    return "under 1m old"
+            return f"{seconds // size}{unit}"
+    return "under 1m"

@@ -19,6 +19,10 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.trial_start import LOW_MEMORY, SHELL, TIMEOUT, run_trial
 
 
+class _LowMemory(NodeError):
+    """The container has no memory for a second etcd, with or without a shell."""
+
+
 def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str:
     """See `CanTrySettings.try_settings`."""
     launch, running = (read_launch(provider, node, is_static=own) for own in (False, True))
@@ -35,6 +39,8 @@ def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str
 
     def run(script: bytes) -> str:
         result = execute(container, ["sh", "-c", f"exec {SHELL}"], TIMEOUT, [script])
+        if result.out.strip() == LOW_MEMORY:  # text of the trial's script
+            raise _LowMemory(LOW_MEMORY)
         return result.out or result.err
 
     try:
@@ -43,7 +49,7 @@ def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str
         # Without a shell, the container's variables stay set, and only a configuration file overrides them.
         has_variables = any(not s.is_flag for s in (*launch.given, *running.given))
         can_isolate = settings_of(launch.config_text) or (running.is_complete and not has_variables)
-        if error.message == LOW_MEMORY or not (launch.argv and can_isolate):
+        if isinstance(error, _LowMemory) or not (launch.argv and can_isolate):
             raise
     # A scratch directory could not be removed without a shell. With an impossible data directory, etcd exits
     # after it has validated its settings. It runs in a terminal, because exec has no other way to send EOF.
