@@ -106,7 +106,9 @@ class FakeReader:
 
     @property
     def access(self) -> NoReturn:
-        raise ProviderError("no command can run in a pod")
+        raise ProviderError("there is no API server")
+
+    api = access
 
     def read_set(self) -> EtcdSet:
         return self._state.etcd
