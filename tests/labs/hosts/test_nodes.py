@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import threading
 import time
 from functools import partial
@@ -14,6 +15,7 @@ from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.log_line import stamp_of
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.capabilities import ManagesNodes
+from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.ui.logfeed import LogFeed
 from tests.labs.hosts.clusters import ASIDE, LOG_FILE, MANIFEST_FILE, MIXED, OLDER, LabCluster
@@ -96,6 +98,32 @@ def test_systemd_static_pod_and_process_are_found_stopped_and_started(hosts: Lab
                 seen.done("start-node", name)
             seen.settled()
         seen.until(lambda s: "restarted 1 time by systemd" in detail_of(s, "n1"))
+
+
+def test_stop_and_start_send_the_commands_that_were_planned_before_the_stop(
+    lab: Lab, mixed: LabCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    sent, run = [], Shell.run
+
+    def record(shell, argv, **options):
+        sent.append(shlex.join(argv))
+        return run(shell, argv, **options)
+
+    monkeypatch.setattr(Shell, "run", record)
+    with opened(lab, tmp_path) as seen:
+        # A plain process has no command that is known in advance.
+        for name, count in (("n1", 1), ("n2", 1), ("n3", 0)):
+            seen.settled()
+            assert (seen.provider.plan_restart(name) is not None) == (name == "n2")
+            for plan, reviewed in [(p, p(name)) for p in (seen.provider.plan_stop, seen.provider.plan_start)]:
+                operation = plan(name)
+                assert operation.commands == reviewed.commands
+                assert len(reviewed.commands) == count
+                sent.clear()
+                assert "changed since the review" not in operation.run().text
+                for command in reviewed.commands:
+                    assert any(line.endswith(command.removeprefix("sudo ")) for line in sent)
+        seen.settled()
 
 
 LATE = {
