@@ -9,6 +9,7 @@ import io
 import os
 import sys
 from dataclasses import asdict
+from itertools import dropwhile
 from pathlib import Path
 
 from etcdtui import exit_codes
@@ -18,8 +19,8 @@ from etcdtui.cli.planning import prepared
 from etcdtui.cli.results import Output, print_outcome
 from etcdtui.cli.session import opened
 from etcdtui.errors import UsageError
+from etcdtui.model.notes import Note, NoteKind
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.review import leading_warnings
 from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery.member_files import find_files, work_directory
 
@@ -46,9 +47,13 @@ def salvage(args: argparse.Namespace) -> int:
             return actions.save(args, plan, session)
         if args.yes and not args.dry_run:
             # --yes skips the review, but a loss must not go unnoticed.
-            rest = plan.consequences[len(leading_warnings(plan)) :]
-            print(*map(sanitize, (plan.title, *rest)), sep="\n  ", file=sys.stderr)
+            rest = dropwhile(lambda note: note.kind is NoteKind.WARNING, plan.notes)
+            print(sanitize(plan.title), *map(_line, rest), sep="\n  ", file=sys.stderr)
         return actions.decide(args, session, plan)
+
+
+def _line(note: Note) -> str:
+    return f"warning: {note.sentence()}" if note.kind is NoteKind.WARNING else note.sentence()
 
 
 def _write_snapshot(args: argparse.Namespace) -> int:
@@ -68,7 +73,9 @@ def _write_snapshot(args: argparse.Namespace) -> int:
         rescued = salvage_file.salvage_files(source, work / "rescued.db", wal_dir)
         if not args.dry_run:
             salvage_file.save_snapshot(work / "rescued.db", path)
-    lines = [*salvage_file.describe(rescued), *salvage_file.compare_with_backup(rescued)]
+    lines = [
+        _line(note) for note in (*salvage_file.describe(rescued), *salvage_file.compare_with_backup(rescued))
+    ]
     message = "nothing was written" if args.dry_run else f"wrote {path}"
     if args.output == "json":
         details = {**asdict(rescued), "cluster_id": f"{rescued.cluster_id:x}", "report": lines}

@@ -31,6 +31,7 @@ from etcdtui.ops.backups.snapshots import directory_for, origin_of, snapshot_sta
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
 
 if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
@@ -93,7 +94,7 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
     state = _wait_for_quorum(session, allow_stale=args.allow_stale)
     if loss := session.check_data(state).data_loss:
         if not args.accept_data_loss:
-            hint = "see `etcdtui diagnose`, or save it anyway with --accept-data-loss"
+            hint = f"see {Command('diagnose')}, or save it anyway with --accept-data-loss"
             raise GuardRefused(f"{sanitize(state.name)}: {loss.sentence()}", hint)
         if not loss.keeper:
             session.accept_data()
@@ -113,7 +114,7 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
             recipient=recipient,
         )
     if warning := save_snapshot.v2_warning(api, row):
-        print(f"{sanitize(profile)}: {warning}", file=sys.stderr)
+        print(f"{sanitize(profile)}: warning: {warning}", file=sys.stderr)
     behind = save_snapshot.revisions_behind(state, row, saved.status.revision)
     deleted = save_snapshot.apply_retention(api, saved, args.keep or settings.keep, args.days)
     text = f"{saved.sentence()}, {save_snapshot.describe_lag(behind)}"
@@ -190,7 +191,9 @@ def _location(args: argparse.Namespace) -> str:
         return word
     profile = by_name(word, config) if (word := word or config.default) else None
     if profile is None:
-        raise UsageError("no profile, directory or address given", "etcdtui snapshot list PROFILE")
+        raise UsageError(
+            "no profile, directory or address given", "name one, as in `etcdtui snapshot list prod`"
+        )
     return profile.snapshots.to or str(directory_for(profile.name))
 
 

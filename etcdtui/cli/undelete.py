@@ -138,7 +138,8 @@ def _to_cluster(args: argparse.Namespace) -> int:
             if args.output == "json":
                 return decide(args, session, plan, **review.to_json())
             if args.yes and not args.dry_run:
-                print(*review.warnings(), *review.deletions(with_keys=False), sep="\n", flush=True)
+                deletions = (note.text for note in review.deletions(with_keys=False))
+                print(*review.warnings(), *deletions, sep="\n", flush=True)
             return decide(args, session, plan)
         finally:
             discard(plan.id, changes.store)

@@ -32,6 +32,8 @@ class Topic(StrEnum):
     """Clients with watches miss events after the revision has gone back."""
     UNCERTAIN_BUMP = "uncertain-bump"
     """The restore tool may not be able to bump the revision. The summary checks whether it did."""
+    SCALE_BACK = "scale-back"
+    """The task to add members again after a recovery. A more specific task replaces it."""
     OWNER = "owner"
     """The general warning that Helm reverts changes. A specific warning replaces it."""
     KEEP_CHANGE = "keep-change"

@@ -11,17 +11,19 @@ from etcdtui.model.advertised import parse_ip
 from etcdtui.model.bootstrap import HostsBootstrap
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.facts import MemberSettings
+from etcdtui.model.notes import Note, task
 from etcdtui.model.quorum import quorum_of, quorum_status
 from etcdtui.model.settings.effective import listen_addresses
-from etcdtui.model.space import largest_database
 from etcdtui.model.text import sanitize
 from etcdtui.ops import settings as settings_actions
+from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
+from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
 from etcdtui.ops.certs.actions import CA_KEY_FIELD
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, with_time_for
+from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import read_data
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import AFTERWARDS, Args, Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step
 from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.maintenance.compare import compare_step
@@ -29,7 +31,8 @@ from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.peer_urls import plan_update_peer_urls
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.ops.recovery import steps as recovery_steps
-from etcdtui.ops.recovery.actions import plan_recover_quorum
+from etcdtui.ops.recovery.actions import find_survivor, force_new_cluster, mount_guards
+from etcdtui.ops.recovery.v2_keys import plan_transfer
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasControlPlane, HasHosts, NewNode, has_hosts, managed, on_hosts
 from etcdtui.providers.data_dir import largest
@@ -187,17 +190,19 @@ def plan_change_address(request: Request) -> Plan:
     first = [
         replace(step, guards=(*plan.steps[0].guards, *step.guards)) for step in certificates[:1] if plan.steps
     ]
-    consequences = (
-        *plan.consequences,
+    notes: tuple[Note | str, ...] = (
+        *plan.notes,
         *settings_actions.review_lines(provider, edits),
         *(["the certificates are reissued with the new names; the old names stay"] if certificates else []),
         *profile_notes,
         "update the endpoints of all clients, such as --etcd-servers of kube-apiserver",
         *_control_plane_tasks(provider, nodes, moves),
     )
-    title = f"move {sanitize(', '.join(f'{name} to {address}' for name, address in addresses.items()))}"
+    change = sanitize(", ".join(f"{name} to {address}" for name, address in addresses.items()))
     steps = (*first, *certificates[len(first) :], *plan.steps, *profile_steps)
-    return replace(plan, action=CHANGE_ADDRESS.id, title=title, steps=steps, notes=notes_of(consequences))
+    return replace(
+        plan, title=f"move {change}", closing=f"Moved {change}", steps=steps, notes=notes_of(notes)
+    )
 
 
 def _require_endpoints(provider: Provider, nodes: Iterable[str], moves: Mapping[str, _Move]) -> None:
@@ -221,7 +226,7 @@ def _require_endpoints(provider: Provider, nodes: Iterable[str], moves: Mapping[
 
 def _control_plane_tasks(
     provider: Provider, nodes: Iterable[str], moves: Mapping[str, _Move]
-) -> Iterator[str]:
+) -> Iterator[Note]:
     """Yield the tasks that update Kubernetes' own files, starting with the moved nodes."""
     addresses = {
         old: new
@@ -231,7 +236,7 @@ def _control_plane_tasks(
     }
     if addresses and isinstance(provider, HasControlPlane):
         for node in dict.fromkeys((*moves, *nodes)):
-            yield from (AFTERWARDS + sanitize(task) for task in provider.tasks_after_move(node, addresses))
+            yield from map(task, provider.tasks_after_move(node, addresses))
 
 
 def _profile_changes(provider: Provider, moves: Mapping[str, _Move], token: str) -> dict[str, str]:
@@ -279,16 +284,18 @@ def _with_quorum(
     restarted = [c for n, c in changes.items() if n in moves or any(edit.needs_stop for edit in edits[n])]
     steps: list[Step] = []
     for step in change_steps(request, restarted, Restart.ROLLING):
-        steps += [step, *([updates[step.args["node"]]] if step.args.get("node") in updates else [])]
+        steps += [step, *([updates[step.node]] if step.node in updates else [])]
     steps += change_steps(request, [c for c in changes.values() if c not in restarted], Restart.NONE)
-    steps.append(wait_step("check the quorum", Check("quorum"), HEALTHY_TIMEOUT))
-    consequences = (
+    steps.append(wait_step("check the quorum", HasQuorum(), HEALTHY_TIMEOUT))
+    notes = (
         f"restarted one at a time: {sanitize(', '.join(change.node for change in restarted))}; "
         "the members keep their IDs and data",
         "if a member does not come back, its files are restored and the plan stops",
     )
     rows = tuple(row for row in map(state.row_of_node, moves) if row is not None)
-    return make_plan(request, "", "", tuple(steps), consequences, rows, dangerous=len(state.voters) < 3)
+    return make_plan(
+        request, CHANGE_ADDRESS.id, "", tuple(steps), notes, rows, dangerous=len(state.voters) < 3
+    )
 
 
 def _without_quorum(
@@ -321,68 +328,61 @@ def _without_quorum(
     if held.keys() >= indexes.keys():
         # The last acknowledged write may be in some logs without being marked as committed in any.
         survivor = max(sorted(held), key=lambda name: held[name].progress)
-    recovery = plan_recover_quorum(replace(request, options={"node": survivor}))
-    # Without its old address a member cannot start as it was, so stopping has no undo.
-    stops = [replace(step, guards=(), undo=None) for step in recovery.steps if step.verb == "node.stop"]
-    rest = [step for step in recovery.steps if step.verb not in ("node.stop", "member.update-sole")]
-    rest = [replace(step, guards=tuple(g for g in step.guards if g.name != "quorum-gone")) for step in rest]
-    name, peer_url = sanitize(survivor), urls[survivor].peer_url
-    newest = Step(
-        "data.check-newest", {"node": survivor, "nodes": list(urls)},
-        f"check that {name} has the newest data",
-        "read the commit index of every member's WAL",
-    )  # fmt: skip
-    update = Step(
-        "member.update-sole", {"node": survivor, "peer_urls": [peer_url]}, f"set the peer URL of {name}",
-        f"Cluster.MemberUpdate(peerURLs=[{sanitize(peer_url)}])",
-    )  # fmt: skip
-    steps = [*stops, newest, *change_steps(request, changes, Restart.STOPPED), *rest, update]
-    joins: list[Step] = []
+    guards, name = (NoQuorum(), *mount_guards(provider, pairs, survivor)), sanitize(survivor)
+    chosen = find_survivor(pairs, held, survivor)
+    v2 = plan_transfer(request, [survivor], is_recovery=True)
+    recovery = force_new_cluster(request, pairs, chosen, held, v2)
+    steps = [
+        # Without its old address a member cannot start as it was, so stopping has no undo.
+        *(replace(stop, undo=None) for stop in recovery.stops),
+        Step.of(
+            CheckNewestData(survivor, tuple(urls)),
+            f"check that {name} has the newest data",
+            "read the commit index of every member's WAL",
+        ),
+        *change_steps(request, changes, Restart.STOPPED),
+        *recovery.steps,
+        recovery_steps.peer_urls_step(survivor, (urls[survivor].peer_url,)),
+    ]
     for other in (node for node in urls.values() if node.name != survivor):
-        joins += members_steps.join_steps(provider, other, learner=members_steps.learners(state))
-    joins += [wait_step("wait until all members are healthy", Check("cluster-healthy"), HEALTHY_TIMEOUT)]
-    steps += with_time_for(joins, max(largest(held.values()), largest_database(state)))
-    steps[0] = replace(steps[0], guards=(Check("no-quorum"), *steps[0].guards))
-    v2_lines = [line for line in recovery.consequences if "v2 key" in line]
-    v2_losses = [line for line in v2_lines if line.startswith("warning: ")]
-    keys = "its v3 keys" if v2_losses else "all of its keys"
-    consequences = (
-        *v2_losses,
+        steps += members_steps.join_steps(provider, other, learner=members_steps.learners(state))
+    steps.append(wait_step("wait until all members are healthy", ClusterHealthy(), HEALTHY_TIMEOUT))
+    steps.append(compare_step(joined=True))
+    keys = "its v3 keys" if v2.loss else "all of its keys"
+    notes = v2.around(
         f"there is no quorum: all members are stopped, and {name} continues alone with {keys}",
-        *v2_lines[len(v2_losses) :],
         f"{name} has the newest data (raft index {indexes[survivor]}); this is checked again after the stop",
         *["the other members' data is archived, and they join again with new member IDs"] * (len(urls) > 1),
-        "restart all clients with watches",
+        task("restart all clients with watches"),
     )
-    return replace(
-        recovery, steps=(*steps, compare_step(joined=True)), notes=notes_of(consequences), undone_before=0
+    steps[0] = replace(steps[0], guards=checks(*guards, *steps[0].guards))
+    size = max(recovery.size, largest(held.values()))
+    plan = make_plan(
+        request, CHANGE_ADDRESS.id, "", tuple(steps), notes, recovery.rows, dangerous=True, size=size
     )
+    return replace(plan, founds=recovery.founds, clusters=recovery_steps.held_clusters(pairs, held))
 
 
-@guard("no-quorum")
-def _no_quorum(_args: Args, state: ClusterState) -> Answer:
-    """Check that the cluster has not regained its quorum since the plan was made."""
+@guard(NoQuorum)
+def _no_quorum(_args: NoQuorum, state: ClusterState) -> Answer:
     if state.members_known and quorum_status(state).has_quorum:
-        return Answer(False, "the cluster has a quorum again: make a new plan")
+        return Answer(False, "the cluster has a quorum again: make a new plan", final=True)
     return Answer(True, "")
 
 
-@executor("data.check-newest")
-def _check_newest(args: Args, context: Context) -> str:
-    """Check that no stopped node has committed more than ``node``. Args: ``node``, ``nodes``.
-
-    A running etcd may not have flushed its commit index yet, so the choice at planning time can be wrong.
-    """
-    held = read_data(context.provider, args["nodes"])
+@executor(CheckNewestData)
+def _check_newest(args: CheckNewestData, context: Context) -> str:
+    """A running etcd may not have flushed its commit index, so the choice at planning time can be wrong."""
+    held = read_data(context.provider, args.nodes)
     indexes = {name: data.committed for name, data in held.items()}
-    if unread := [name for name in args["nodes"] if name not in indexes]:
+    if unread := [name for name in args.nodes if name not in indexes]:
         raise NodeError(f"the data of {', '.join(unread)} cannot be read")
     newest = max(indexes, key=indexes.__getitem__)
     # As in an election, the most up-to-date log has every committed entry.
-    has_best_log = held[args["node"]].progress == max(data.progress for data in held.values())
-    if indexes[newest] > indexes[args["node"]] and not has_best_log:
-        raise NodeError(f"{newest} has newer data than {args['node']}", "run change-address again")
-    return f"{args['node']} has raft index {indexes[newest]}"
+    has_best_log = held[args.node].progress == max(data.progress for data in held.values())
+    if indexes[newest] > indexes[args.node] and not has_best_log:
+        raise NodeError(f"{newest} has newer data than {args.node}", "run change-address again", final=True)
+    return f"{args.node} has raft index {indexes[newest]}"
 
 
 CHANGE_ADDRESS = Action(

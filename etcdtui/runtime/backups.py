@@ -24,6 +24,7 @@ from etcdtui.ops.backups.snapshots import directory_for
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import spawn
+from etcdtui.suggestions import Command
 
 _LIST_INTERVAL = 600.0
 """Seconds between two listings of the store, which show what other machines have saved."""
@@ -167,7 +168,7 @@ class Backups:
         if not (quorum := quorum_status(state)).has_quorum:
             raise GuardRefused(f"{quorum.sentence()}; recent writes may be missing")
         if loss := self._session.check_data(state).data_loss:
-            raise GuardRefused(loss.sentence(), "see `etcdtui diagnose`")
+            raise GuardRefused(loss.sentence(), f"see {Command('diagnose')}")
         row = save_snapshot.source(state)
         saved = save_snapshot.save(
             self._session.reader(row.endpoint), state, row, store, self._raise_if_stopped,
@@ -176,7 +177,7 @@ class Backups:
         self._error, self._saved_at = "", time.monotonic()
         self._report(Severity.OK, f"snapshot saved: {saved.sentence()}")
         if warning := save_snapshot.v2_warning(self._session.reader(row.endpoint), row):
-            self._report(Severity.WARNING, warning.removeprefix("warning: "))
+            self._report(Severity.WARNING, warning)
         try:
             store.prune(saved.name, saved.origin.cluster_id, self._settings.keep, 0, 0)
         except EtcdtuiError as error:

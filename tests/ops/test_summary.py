@@ -6,7 +6,8 @@ import pytest
 
 from etcdtui.model.cluster import Alarm
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
-from etcdtui.ops.recovery.actions import restore_consequences
+from etcdtui.ops.engine.plan_migration import notes_of
+from etcdtui.ops.recovery.actions import restore_notes
 from etcdtui.ops.summary import summarize
 from tests.ops.worlds import silent, simple
 
@@ -102,7 +103,8 @@ def test_recovery_suggests_scaling_only_once():
 
 
 def test_watchers_must_restart_unless_the_revision_is_known_to_be_safe():
-    result = ended("restore", consequences=restore_consequences(1, ()))
+    result = ended("restore")
+    result = replace(result, plan=replace(result.plan, notes=notes_of(restore_notes(1, ()))))
     assert summary(result).next_steps == ()
     (task,) = summarize(result, simple(down=(1, 2, 3)), HEALTHY).next_steps
     assert task.startswith("restart all clients with watches")

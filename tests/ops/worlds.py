@@ -15,6 +15,7 @@ from etcdtui.model.quorum import quorum_of
 from etcdtui.model.topology import join_rows
 from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import Traits
 
 CLUSTER = 0xC1
 NOW = 1000.0
@@ -81,6 +82,10 @@ class ManagingProvider(PlanningProvider, stubs(ManagesNodes)):
 
 class OrchestratedProvider(ManagingProvider, stubs(Orchestrated)):
     """A fake StatefulSet provider. Each test overrides the `Orchestrated` methods that its plan needs."""
+
+    traits = Traits(
+        restarts_nodes=True, starts_in_order=True, has_volumes=True, runs_images=True, mounts_files=True
+    )
 
     def loss_reason(self, node: str) -> str:
         return ""

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import GuardRefused
-from etcdtui.ops.recovery.executors import REVISION_BUMP
+from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from tests.providers.local.support import etcdctl, wait_until
 from tests.salvage.damage import PAGE
 from tests.salvage.samples import wal_ends_at_a_sector_boundary

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from etcdtui.model.notes import Note, warning
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.backups import save_snapshot
+from etcdtui.ops.arguments.backups import SaveSnapshot, SaveToStore
+from etcdtui.ops.backups import executors, save_snapshot  # noqa: F401  # registers the executors
 from etcdtui.ops.backups.address import is_address, parse
-from etcdtui.ops.backups.executors import SAVE_TO_STORE
 from etcdtui.ops.backups.save_snapshot import describe_lag, revisions_behind, status_of
 from etcdtui.ops.backups.snapshots import directory_for
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
@@ -19,14 +20,10 @@ def plan_save(request: Request) -> Plan:
     location = str(parse(location)) if is_address(location) else location
     row = save_snapshot.source(state)
     keep, days = int(options.get("keep") or 0), int(options.get("days") or 0)
+    member = row.member_id or 0
+    args: SaveSnapshot | SaveToStore
     if recipient or is_address(location):
-        step = Step(
-            verb=SAVE_TO_STORE,
-            args={"member": row.member_id, "place": location, "recipient": recipient, "keep": keep,
-                  "days": days, "cluster": state.name},
-            title=f"save a snapshot of {sanitize(row.name)}",
-            call=f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {location}",
-        )  # fmt: skip
+        args, target = SaveToStore(member, state.name, keep, days, location, recipient), location
         access = (
             "encrypted: reading it requires the secret key"
             if recipient
@@ -34,18 +31,23 @@ def plan_save(request: Request) -> Plan:
         )
     else:
         path = save_snapshot.path_for(state, row, location)
-        step, location = save_snapshot.save_step(state, row, path, keep, days), str(path.parent)
+        target, location = str(path), str(path.parent)
+        args = SaveSnapshot(member, state.name, keep, days, target)
         access = "the file contains all keys and values; only its owner can read it"
+    call = f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {target}"
+    step = Step.of(args, f"save a snapshot of {sanitize(row.name)}", call)
     v2_warning = save_snapshot.v2_warning(request.reader(row.endpoint), row) if request.reader else ""
-    consequences = (
-        *filter(None, [v2_warning]),
+    notes: tuple[Note | str, ...] = (
+        *([warning(v2_warning)] if v2_warning else []),
         f"reads about {si_bytes(status_of(row).db_size)} from {sanitize(row.name)}, "
         f"{describe_lag(revisions_behind(state, row))}; nothing in the cluster changes",
         access,
         _describe_retention(location, keep, days),
     )
-    title = f"save a snapshot of {sanitize(state.name)}"
-    return make_plan(request, SNAPSHOT_SAVE.id, title, (step,), consequences, (row,))
+    change = f"a snapshot of {sanitize(state.name)}"
+    return make_plan(
+        request, SNAPSHOT_SAVE.id, f"save {change}", (step,), notes, (row,), closing=f"Saved {change}"
+    )
 
 
 def _describe_retention(location: str, keep: int, days: int) -> str:

@@ -85,7 +85,7 @@ def _run_pyrage(function: str, name: str, blocks: Iterable[bytes], write: Write,
         # pyrage wraps exceptions from our reader and writer, such as Ctrl+C. Raise the original.
         if adapter.error is not None:
             raise adapter.error from None
-        if "No matching keys" in str(error):
+        if "No matching keys" in str(error):  # text of pyrage
             text = f"{name}: encrypted for another key"
             raise SnapshotError(text, "specify the matching key: --identity FILE") from None
         raise SnapshotError(f"{name}: damaged or incomplete: {sanitize(str(error), 100)}") from None

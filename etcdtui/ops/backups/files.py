@@ -19,15 +19,15 @@ from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
+from etcdtui.ops.arguments.backups import DeleteCachedSnapshot
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.address import is_address, split
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.store import SnapshotStore
-from etcdtui.ops.engine.executors import Context, Lock, executor
-from etcdtui.ops.engine.plan import Args, Plan, Step
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.store import PlanStore
 
-_DELETE_COPY = "backup.forget"
 _locks: dict[Path, int] = {}
 """For each copy that this process uses, the locked descriptor of the cache directory."""
 
@@ -178,7 +178,7 @@ def _delete_unused(cache: Path, plans: PlanStore) -> None:
 
 
 def _copy_names(plan: Plan) -> list[str]:
-    return [Path(str(step.args.get("name"))).name for step in plan.steps if step.verb == _DELETE_COPY]
+    return [Path(args.name).name for args in all_args(plan.steps, DeleteCachedSnapshot)]
 
 
 def forget_steps(path: Path) -> tuple[Step, ...]:
@@ -186,13 +186,12 @@ def forget_steps(path: Path) -> tuple[Step, ...]:
     if path.parent != _cache():
         return ()
     title = f"delete the copy of {path.name} on this machine"
-    return (Step(verb=_DELETE_COPY, args={"name": path.name}, title=title, call=f"rm {path}"),)
+    return (Step.of(DeleteCachedSnapshot(path.name), title, f"delete {path}"),)
 
 
-@executor(_DELETE_COPY, Lock.CLUSTER)
-def _delete_copy(args: Args, _context: Context) -> str:
-    """Delete a cached copy. Args: ``name`` of its file."""
-    copy = _cache() / Path(args["name"]).name
+@executor(DeleteCachedSnapshot)
+def _delete_copy(args: DeleteCachedSnapshot, _context: Context) -> str:
+    copy = _cache() / Path(args.name).name
     for path in (copy, snapshots.origin_file(copy)):
         with contextlib.suppress(OSError):
             path.unlink()

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum, auto
 from pathlib import Path
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.arguments.backups import SnapshotOfCluster
 from etcdtui.ops.backups.snapshots import Origin, SnapshotStatus
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check
+from etcdtui.ops.engine.plan import Check
 from etcdtui.providers.data_dir import StoredData
 
 
@@ -80,13 +82,12 @@ def foreign_checks(status: SnapshotStatus, origin: Origin | None, related: Linea
     """Return a guard that requires an override for a snapshot of another cluster; otherwise no guard."""
     if related is not Lineage.OTHER:
         return ()
-    return (Check("snapshot-of-cluster", {"reason": _foreign(status, origin)}),)
+    return (Check.of(SnapshotOfCluster(_foreign(status, origin))),)
 
 
-@guard("snapshot-of-cluster")
-def _snapshot_of_cluster(args: Args, _state: ClusterState) -> Answer:
-    """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
-    return Answer(False, args["reason"], True)
+@guard(SnapshotOfCluster)
+def _snapshot_of_cluster(args: SnapshotOfCluster, _state: ClusterState) -> Answer:
+    return Answer(False, args.reason, True)
 
 
 def _foreign(status: SnapshotStatus, origin: Origin | None) -> str:
@@ -102,39 +103,41 @@ def lost_writes(
     status: SnapshotStatus,
     origin: Origin | None,
     held: Mapping[str, StoredData],
-) -> tuple[str, ...]:
-    """Return the review lines about the writes that will be lost and the data of each stopped node."""
+) -> tuple[Note, ...]:
+    """Return the notes about the writes that will be lost and the data of each stopped node."""
     related = lineage(status, origin, state, held)
     if related is Lineage.OTHER:
-        text = f"warning: {_foreign(status, origin)}: all data of this cluster will be replaced"
+        note = warning(f"{_foreign(status, origin)}: all data of this cluster will be replaced")
     elif status.revision is None:
-        text = "writes since the snapshot will be lost; its revision could not be read"
+        note = effect("writes since the snapshot will be lost; its revision could not be read")
     elif related is Lineage.REBUILT:
-        text = (
+        note = effect(
             "writes since the snapshot will be lost; how many is unknown, as this cluster was restored or "
             "rebuilt since, or all its members were replaced"
         )
     else:
-        text = _behind(status.revision, state, held)
+        note = _behind(status.revision, state, held)
     if related is Lineage.UNKNOWN:
-        text += "; cannot determine whether the snapshot is from this cluster"
-    listed = (f"{sanitize(node)}: {data.sentence()}" for node, data in held.items())
-    return (text, *listed, f"{path}: {status.sentence()}")
+        note = replace(note, text=f"{note.text}; cannot determine whether the snapshot is from this cluster")
+    listed = (effect(f"{sanitize(node)}: {data.sentence()}") for node, data in held.items())
+    return (note, *listed, effect(f"{path}: {status.sentence()}"))
 
 
-def _behind(revision: int, state: ClusterState, held: Mapping[str, StoredData]) -> str:
+def _behind(revision: int, state: ClusterState, held: Mapping[str, StoredData]) -> Note:
     revisions = [status.revision for status in state.answers]
     now = max([*revisions, *(data.revision for data in held.values() if not data.empty)], default=None)
     if now is None:
-        return f"writes after revision {revision} will be lost; the current revision is unknown"
+        return effect(f"writes after revision {revision} will be lost; the current revision is unknown")
     # Each entry that a killed member has only in its WAL can add one revision.
     highest = max([now, *(data.revision + data.replayed for data in held.values())])
     # etcd reports revision 1 for an empty database, and its snapshot 0.
     saved = max(1, revision)
     if highest < saved:
-        text = f"warning: the snapshot is at revision {revision}, and the cluster only at {now}"
-        return f"{text}: it has lost data, or the snapshot is of another cluster with the same addresses"
+        text = f"the snapshot is at revision {revision}, and the cluster only at {now}"
+        return warning(
+            f"{text}: it has lost data, or the snapshot is of another cluster with the same addresses"
+        )
     text, lost = f"writes after revision {revision} will be lost", plural(highest - saved, "revision")
     if highest > now:
-        return f"{text}: up to {lost}, the cluster is at {now} or later"
-    return f"{text}: {lost}, the cluster is at {now}"
+        return effect(f"{text}: up to {lost}, the cluster is at {now} or later")
+    return effect(f"{text}: {lost}, the cluster is at {now}")

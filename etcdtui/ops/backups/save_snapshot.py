@@ -21,7 +21,6 @@ from etcdtui.model.versions import may_have_v2_api
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.snapshots import Origin, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.store import SnapshotStore
-from etcdtui.ops.engine.plan import Step
 
 _TRANSFER_TIMEOUT = 3600.0
 _COUNT_TIMEOUT = 30.0
@@ -155,10 +154,10 @@ def v2_warning(api: EtcdReader, row: EndpointRow) -> str:
     try:
         keys = api.v2_keys(_V2_TIMEOUT) if may_have_v2_api(status_of(row).version) else ()
     except NotPermitted:
-        return "warning: the v2 API is enabled, and a snapshot leaves out its keys"
+        return "the v2 API is enabled, and a snapshot leaves out its keys"
     except EtcdtuiError:
         return ""
-    return f"warning: a snapshot leaves out the {describe_v2_keys(keys)}" if keys else ""
+    return f"a snapshot leaves out the {describe_v2_keys(keys)}" if keys else ""
 
 
 def _count_keys(api: EtcdReader, revision: int | None) -> int | None:
@@ -191,18 +190,3 @@ def _earliest_clock(api: EtcdReader) -> float:
     with contextlib.suppress(EtcdError, ValueError):
         now = min(now, parsedate_to_datetime(api.metrics(_CLOCK_TIMEOUT).date).timestamp())
     return now
-
-
-def save_step(state: ClusterState, row: EndpointRow, path: Path, keep: int, days: int) -> Step:
-    return Step(
-        verb="snapshot.save",
-        args={
-            "member": row.member_id,
-            "path": str(path),
-            "cluster": state.name,
-            "keep": keep,
-            "days": days,
-        },
-        title=f"save a snapshot of {sanitize(row.name)}",
-        call=f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {path}",
-    )

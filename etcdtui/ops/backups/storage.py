@@ -294,7 +294,7 @@ class Bucket:
 
 def _error_text(error: BaseException) -> str:
     """Return the message of an obstore error without its debug dump, which lists all settings."""
-    return str(error).partition("Debug source")[0]
+    return str(error).partition("Debug source")[0]  # text of obstore
 
 
 def _rejects_checksums(text: str) -> bool:

@@ -7,8 +7,8 @@ started alone, so that node's data is restored on all nodes instead.
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Mapping
-from dataclasses import replace
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
@@ -17,28 +17,33 @@ from etcdtui.etcd.storage.admin_data import read_admin_data
 from etcdtui.model.client_access import ROOT
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
 from etcdtui.model.findings import startup
+from etcdtui.model.notes import Note, Topic, effect, task, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import api_access, lockout, nodes
+from etcdtui.ops.arguments.nodes import DataIsOlder, NodeStopped, StartAll, StartNode
+from etcdtui.ops.arguments.recovery import REVISION_BUMP, ClearAlarms, CopyData, QuorumLost, ServesAlone
 from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import forget_steps, local_file
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import quorum_to_elect, unmounted
-from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
+from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
+from etcdtui.ops.recovery import executors  # noqa: F401  # registers the executors
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS, alarm_notes
-from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
-from etcdtui.ops.recovery.steps import ClusterRebuild, Pair
-from etcdtui.ops.recovery.v2_keys import plan_transfer
-from etcdtui.providers.base import Authenticated
+from etcdtui.ops.recovery.steps import Pair
+from etcdtui.ops.recovery.v2_keys import V2Transfer, plan_transfer
+from etcdtui.ops.statefulset import recovery as statefulset
+from etcdtui.providers.base import Authenticated, Provider
 from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, offline_tools
 from etcdtui.providers.data_dir import StoredData, find_gap, largest
-from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 from etcdtui.providers.sole_member import SoleMember
+from etcdtui.providers.traits import traits
+from etcdtui.suggestions import Command
 
 
 def newest(request: Request) -> str | None:
@@ -93,41 +98,40 @@ def plan_restore(request: Request) -> Plan:
     require_all_managed(request)
     identity = request.options.get("identity")
     path = local_file(str(given), Path(str(identity)) if identity else None)
-    held = recovery_steps.held_data(request.provider, pairs)
-    source = restore_source(request, path, [node.name for _, node in pairs], held)
-    check = replace(source.check, guards=(nodes.loss(list(pairs), "restoring"), *source.check.guards))
+    provider, names = request.provider, [node.name for _, node in pairs]
+    held = recovery_steps.held_data(provider, pairs)
+    source = restore_source(request, path, names, held)
 
     bump = request.options.get("revision_bump")
     bump = REVISION_BUMP if bump is None else int(bump)
-    dry_run = recovery_steps.dry_run_step(request.provider)
-    rebuild = recovery_steps.rebuild(request, pairs, source.path, f"restored-{request.plan_id}", bump)
+    dry_run, v2 = statefulset.dry_run_steps(provider), plan_transfer(request, names)
+    token = f"restored-{request.plan_id}"
+    rebuild = recovery_steps.rebuild(request, pairs, source.path, token, bump, v2, staged=has_hosts(provider))
     steps = (
-        check,
+        *with_guard([source.check], nodes.loss(list(pairs), "restoring")),
         *dry_run,
-        *(recovery_steps.staged(rebuild.steps) if has_hosts(request.provider) else rebuild.steps),
+        *rebuild.staging,
+        *recovery_steps.stop_steps(provider, pairs),
+        *rebuild.steps,
         *compare_steps(rebuild.founds, source, bump),
         *forget_steps(path),
     )
     admin = read_admin_data(path)
-    plan = make_plan(
-        request,
-        RESTORE.id,
-        f"restore {path.name} into a new cluster on {', '.join(sanitize(node.name) for _, node in pairs)}",
-        steps,
-        (
-            *recovery_steps.absent_sentences(request),
-            *source.consequences,
-            *alarm_notes(admin.alarms),
-            *restore_consequences(rebuild.founds, pairs),
-        ),
-        (),
-        dangerous=True,
-        size=max(source.status.size, largest(held.values())),
+    notes = v2.around(
+        *recovery_steps.absent_notes(request),
+        *source.notes,
+        *alarm_notes(admin.alarms),
+        *restore_notes(rebuild.founds, pairs),
     )
+    change = f"{path.name} into a new cluster on {sanitize(', '.join(names))}"
+    size = max(source.status.size, largest(held.values()))
+    plan = make_plan(
+        request, RESTORE.id, f"restore {change}", steps, notes, (), dangerous=True, size=size,
+        closing=f"Restored {change}",
+    )  # fmt: skip
     clusters = recovery_steps.held_clusters(pairs, held)
     plan = replace(plan, founds=rebuild.founds, undone_before=first_start(steps), clusters=clusters)
-    plan = plan if admin.users is None else _with_api_access(request, plan, admin.users)
-    return plan_transfer(request, [node.name for _, node in pairs]).add_to(plan)
+    return plan if admin.users is None else _with_api_access(request, plan, admin.users)
 
 
 def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan:
@@ -138,7 +142,7 @@ def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan
         possible = [(client, replace(obstacle, is_certain=False)) for client, obstacle in lockouts]
         return lockout.guarded(plan, possible, "")
     problem = f"the snapshot enables authentication, and has no user for {known[0].label}"
-    notes = [f"warning: {problem}"]
+    notes = list[str]()
     login = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
     try:
         grant = api_access.grant_step(request, known, notes, is_root=login is not None and login.user == ROOT)
@@ -147,7 +151,7 @@ def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan
         raise GuardRefused(f"{problem}: {error.message}", hint) from None
     at = plan.steps.index(CLEAR_ALARMS)
     steps = (*plan.steps[:at], grant, *plan.steps[at:])
-    return replace(plan, steps=steps, notes=notes_of((*plan.consequences, *notes)))
+    return replace(plan, steps=steps, notes=(*plan.notes, warning(problem), *notes_of(notes)))
 
 
 def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
@@ -161,14 +165,14 @@ def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, 
     return compare_step(), count_step(founds, keys, revisions, source.path)
 
 
-def restore_consequences(founds: int, pairs: tuple[Pair, ...]) -> tuple[str, ...]:
+def restore_notes(founds: int, pairs: tuple[Pair, ...]) -> tuple[Note | str, ...]:
     """Describe the effects of restoring a snapshot on these nodes."""
     return (
         _new_cluster_sentence(founds, pairs),
         "no reads or writes from the first stop until the new cluster has quorum",
         "the old data directories are archived, and undoing the plan brings them back; "
         "any data written to the new cluster is then archived",
-        f"{_WATCHER_NOTE} (every Kubernetes API server and controller)",
+        replace(_MAY_BUMP, text=f"{_MAY_BUMP.text} (every Kubernetes API server and controller)"),
     )
 
 
@@ -177,13 +181,13 @@ def _new_cluster_sentence(founds: int, pairs: tuple[Pair, ...]) -> str:
     return f"creates a new cluster, {founds:x}, with {voters} and new member IDs; client URLs do not change"
 
 
-_WATCHER_NOTE = (
+_MAY_BUMP = effect(
     "if the restore tool supports it, the revision is bumped (--bump-revision --mark-compacted), so "
-    "that watchers notice; if not, restart all clients with watches"
+    "that watchers notice; if not, restart all clients with watches",
+    topic=Topic.UNCERTAIN_BUMP,
 )
-_NO_BUMP_NOTE = "restart all clients with watches: revisions may repeat"
-WATCHER_NOTES = (_WATCHER_NOTE, _NO_BUMP_NOTE)
-"""Review lines that are replaced by exact instructions if the clients are known."""
+RESTART_WATCHERS = task("restart all clients with watches: revisions may repeat", topic=Topic.WATCHERS)
+WATCHER_NOTES = (_MAY_BUMP.text, RESTART_WATCHERS.text)  # transitional
 
 
 RESTORE = Action(
@@ -221,49 +225,14 @@ RESTORE = Action(
 )
 
 
-def _quorum_lost_guard(request: Request, held: Mapping[str, StoredData]) -> Check:
+def _quorum_lost_guard(request: Request, held: Mapping[str, StoredData]) -> QuorumLost:
     """Return the guard that refuses a recovery while starting nodes could still restore the quorum."""
     gap = find_gap(held, quorum_to_elect(request.state))
     empty = [name for name, data in held.items() if data.empty]
     # Nodes that are started one at a time can be ordered so that the node with all writes becomes the leader.
-    if gap is None or (gap.can_lead and not isinstance(request.provider, Orchestrated)):
-        return Check("quorum-gone", {"old": empty} if empty else {})
-    return Check("quorum-gone", {"old": [*gap.lacks, *empty]})
-
-
-def _rebuild_from(request: Request, pairs: tuple[Pair, ...], node: str, gone: Check) -> ClusterRebuild:
-    """Return the steps that restore the data of one node on all nodes. Raises UsageError or ProviderError."""
-    # Do this first, because it raises ProviderError if the provider cannot restore.
-    dry_run = recovery_steps.dry_run_step(request.provider)
-    known, directory = request.state.cluster_id, request.options.get("directory")
-    path = save_snapshot.file_for(request.state, known, node, directory).absolute()
-    saved = (_read_database_step(request, node, path),)
-    token = f"recovered-{request.plan_id}"
-    rebuild = recovery_steps.rebuild(request, pairs, path, token, REVISION_BUMP, saved)
-    stop, *rest = rebuild.steps
-    # Check again before the stop. With a quorum, new writes could be committed that the saved data lacks.
-    stop = replace(stop, guards=(gone, *stop.guards))
-    proof = (compare_step(), maintenance_steps.verify_writes_step(request.plan_id))
-    return ClusterRebuild((*dry_run, stop, *rest, *proof), rebuild.founds)
-
-
-def _read_database_step(request: Request, node: str, path: Path) -> Step:
-    """Return the step that copies a node's database file.
-
-    The snapshot API may need a login, which needs a quorum.
-    """
-    known = request.state.cluster_id
-    return Step(
-        verb="data.salvage",
-        args={
-            "node": node,
-            "path": str(path),
-            "cluster": request.state.name,
-            "cluster_id": f"{known:x}" if known is not None else "",
-        },
-        title=f"save the database of {sanitize(node)}",
-        call=f"{orchestrated(request.provider).describe_read_database(node)} > {path}",
-    )
+    if gap is None or (gap.can_lead and not traits(request.provider).starts_in_order):
+        return QuorumLost(tuple(empty))
+    return QuorumLost((*gap.lacks, *empty))
 
 
 SURVIVOR_START_TIMEOUT = 60.0
@@ -315,116 +284,146 @@ def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, in
     return data.raft_term, data.raft_index, -1 if failure and failure.check == "damaged data" else 0
 
 
+@dataclass(frozen=True, slots=True)
+class Recovery:
+    """The parts of a plan that creates a cluster from the data of one node."""
+
+    stops: tuple[Step, ...]
+    steps: tuple[Step, ...]
+    """The steps for the stopped nodes."""
+    notes: tuple[Note | str, ...]
+    founds: int | None
+    size: int
+    rows: tuple[EndpointRow, ...] = ()
+    """The members that keep their ID."""
+    keeps_id: bool = False
+    """Whether the cluster keeps the ID that is in the node's data."""
+
+
 def plan_recover_quorum(request: Request) -> Plan:
     """Plan a new cluster from a surviving node: either that node alone, or its data on all nodes."""
-    pairs = recovery_steps.pairs_of(request)
-    refusals = unmounted(request.provider, [node.name for _, node in pairs])
-    given = request.options.get("node") or ""
-    for _, node in pairs:
-        if node.name in refusals and (len(refusals) == len(pairs) or node.is_named(given)):
-            raise refusals[node.name]
-    plan = _plan_recovery(request, pairs)
-    for name, refusal in refusals.items():
-        if any(step.verb == "data.copy" and step.args["node"] == name for step in plan.steps):
-            raise refusal
-        # That disk may have newer data, or the vote that the quorum lacks.
-        check = Check("data-is-older", {"node": name, "reason": str(refusal), "loses_data": True})
-        plan = replace(plan, steps=with_guard(plan.steps, check))
-    return plan
-
-
-def _plan_recovery(request: Request, pairs: tuple[Pair, ...]) -> Plan:
-    provider = request.provider
+    provider, state, pairs = request.provider, request.state, recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
-    node_name = request.options.get("node") or _keeper(request.state, held) or _best(pairs, held)
-    if not node_name:
+    wanted = request.options.get("node") or _keeper(state, held) or _best(pairs, held) or ""
+    disk_guards = mount_guards(provider, pairs, wanted)
+    row, node = chosen = find_survivor(pairs, held, wanted)
+    name, gone = sanitize(node.name), _quorum_lost_guard(request, held)
+    v2 = plan_transfer(request, [node.name], is_recovery=True)
+    if isinstance(provider, HasOfflineTools):
+        recovery = force_new_cluster(request, pairs, chosen, held, v2)
+        steps = (
+            *recovery.stops,
+            *recovery.steps,
+            *recovery_steps.move_steps(provider, chosen, held.get(node.name)),
+        )
+    else:
+        dry_run = statefulset.dry_run_steps(provider)
+        recovery = _rebuild_from(request, pairs, node.name, held, v2)
+        # Check again before the stop. With a quorum, new writes could be committed that the saved data lacks.
+        steps = (*dry_run, *with_guard(recovery.stops, gone), *recovery.steps)
+    for check in (gone, *disk_guards):
+        steps = with_guard(steps, check)
+    notes = v2.around(
+        *recovery_steps.absent_notes(request, name if recovery.keeps_id else ""),
+        *_writes_lost_by_recovery(held, pairs, chosen, state.data_loss),
+        *recovery.notes,
+    )
+    status = row.reading.answer if row else None
+    revision = f" at revision {status.revision}" if status and status.revision else ""
+    title = f"recover {sanitize(state.name)} from {name} (force new cluster)"
+    plan = make_plan(
+        request, RECOVER_QUORUM.id, title, steps, notes, recovery.rows, dangerous=True, size=recovery.size,
+        closing=f"Quorum recovered from {name}{revision}",
+    )  # fmt: skip
+    clusters = recovery_steps.held_clusters(pairs, held)
+    return replace(plan, founds=recovery.founds, undone_before=first_start(steps), clusters=clusters)
+
+
+def mount_guards(provider: Provider, pairs: tuple[Pair, ...], survivor: str) -> tuple[DataIsOlder, ...]:
+    """Return a guard for each data disk that is not mounted. Raises GuardRefused for the survivor's."""
+    refusals = unmounted(provider, [node.name for _, node in pairs])
+    for _, node in pairs:
+        if node.name in refusals and (len(refusals) == len(pairs) or node.is_named(survivor)):
+            raise refusals[node.name]
+    # Such a disk may have newer data, or the vote that the quorum lacks.
+    return tuple(DataIsOlder(name, str(refusal), loses_data=True) for name, refusal in refusals.items())
+
+
+def find_survivor(pairs: tuple[Pair, ...], held: Mapping[str, StoredData], name: str) -> Pair:
+    """Return the node to recover from. Raises UsageError, or NodeError if it has no data."""
+    if not name:
         names = ", ".join(sanitize(node.name) for _, node in pairs)
         raise UsageError(
             "no member answers, so it is unknown which one has the newest data",
             f"choose the node to recover from: {names}",
         )
-    chosen = next((pair for pair in pairs if pair[1].is_named(node_name)), None)
+    chosen = next((pair for pair in pairs if pair[1].is_named(name)), None)
     if chosen is None:
-        raise UsageError(
-            f"{sanitize(str(node_name))}: no member of this cluster runs there, or it is unreachable"
-        )
+        raise UsageError(f"{sanitize(name)}: no member of this cluster runs there, or it is unreachable")
     if (data := held.get(chosen[1].name)) is not None and data.empty:
         raise NodeError(f"{sanitize(chosen[1].name)}: {data.sentence()}", "choose another node")
-    clusters, lost = recovery_steps.held_clusters(pairs, held), _writes_lost_by_recovery(held, pairs, chosen)
-    if (loss := request.state.data_loss) is not None and loss.keeper == chosen[1].name:
-        lost = (*_writes_since(loss), *(line for line in lost if _NEWER_DATA not in line))
-    gone = _quorum_lost_guard(request, held)
-    v2 = plan_transfer(request, [chosen[1].name], is_recovery=True)
-    if isinstance(provider, HasOfflineTools):
-        survivor = provider.check_force_new(chosen[1].name, request.plan_id)
-        own = recovery_steps.held_clusters([chosen], {chosen[1].name: data} if data else {})
-        if own and request.state.cluster_id not in (None, *own):
-            # The other nodes have formed a cluster with other IDs, so its member list does not apply.
-            unlisted = tuple((None, node) for _, node in pairs)
-            plan = _force_new_cluster(request, unlisted, (None, chosen[1]), survivor, lost, gone)
-            plan = replace(plan, founds=plan.founds or own[0])
-        else:
-            plan = _force_new_cluster(request, pairs, chosen, survivor, lost, gone)
-        move = recovery_steps.move_steps(provider, chosen, held.get(chosen[1].name))
-        return v2.add_to(replace(plan, steps=(*plan.steps, *move), clusters=clusters))
-    rebuild = _rebuild_from(request, pairs, chosen[1].name, gone)
-    sentences = (
-        *recovery_steps.absent_sentences(request),
-        *lost,
+    return chosen
+
+
+def _rebuild_from(
+    request: Request, pairs: tuple[Pair, ...], node: str, held: Mapping[str, StoredData], v2: V2Transfer
+) -> Recovery:
+    """Plan to restore the data of one node on all nodes. Raises UsageError or ProviderError."""
+    known, directory = request.state.cluster_id, request.options.get("directory")
+    path = save_snapshot.file_for(request.state, known, node, directory).absolute()
+    save = statefulset.save_database_step(request, node, path)
+    rebuild = recovery_steps.rebuild(request, pairs, path, f"recovered-{request.plan_id}", REVISION_BUMP, v2)
+    steps = (save, *rebuild.steps, compare_step(), maintenance_steps.verify_writes_step(request.plan_id))
+    notes = (
         _new_cluster_sentence(rebuild.founds, pairs),
+        f"the database of {sanitize(node)} is saved as {path}",
         "the old data directories are archived, and undoing the plan brings them back",
-        _WATCHER_NOTE,
+        _MAY_BUMP,
     )
-    rebuild_plan = _recovery_plan(request, chosen, rebuild.steps, sentences, (), gone, largest(held.values()))
-    return v2.add_to(replace(rebuild_plan, founds=rebuild.founds, clusters=clusters))
+    stops = recovery_steps.stop_steps(request.provider, pairs)
+    return Recovery(stops, steps, notes, rebuild.founds, largest(held.values()))
 
 
-def _force_new_cluster(
-    request: Request,
-    pairs: tuple[Pair, ...],
-    chosen: Pair,
-    survivor: SoleMember,
-    lost: tuple[str, ...],
-    gone: Check,
-) -> Plan:
+def force_new_cluster(
+    request: Request, pairs: tuple[Pair, ...], chosen: Pair, held: Mapping[str, StoredData], v2: V2Transfer
+) -> Recovery:
     """Plan a new single-member cluster on the chosen node, then archive the data of the other nodes."""
     provider, (row, node) = request.provider, chosen
+    survivor = offline_tools(provider).check_force_new(node.name, request.plan_id)
+    data, founds = held.get(node.name), survivor.founds
     others = [pair for pair in pairs if pair[1].name != node.name]
-    name = sanitize(node.name)
+    own = recovery_steps.held_clusters([chosen], {node.name: data} if data else {})
+    if own and request.state.cluster_id not in (None, *own):
+        # The other nodes have formed a cluster with other IDs, so its member list does not apply.
+        row, others, founds = None, [(None, other) for _, other in others], founds or own[0]
     start = nodes.start_step(provider, row, node, wait=False, guard=False)
     steps = (
-        *recovery_steps.stop_steps(provider, [*others, chosen], healthy=False),
+        *v2.steps,
         recovery_steps.archive_step(provider, node, request.plan_id),
-        _copy_step(request, node, survivor),
+        _copy_step(request, node, survivor, v2),
         replace(start, undo=nodes.bare_stop(row, node) if survivor.undoable else None),
         wait_step(
-            f"wait until {name} serves alone", Check("alone", {"node": node.name}), SURVIVOR_START_TIMEOUT
+            f"wait until {sanitize(node.name)} serves alone", ServesAlone(node.name), SURVIVOR_START_TIMEOUT
         ),
         CLEAR_ALARMS,
         # This step is final, because clients write to the new cluster from here on.
         replace(maintenance_steps.verify_writes_step(request.plan_id), final=True),
         *(recovery_steps.archive_step(provider, other, request.plan_id) for _, other in others),
     )
-    sentences = (
-        *recovery_steps.absent_sentences(request, name if survivor.founds is None else ""),
-        *lost,
-        *_recovery_consequences(request.state, pairs, chosen, survivor),
-    )
-    rows = (row,) if row is not None and survivor.founds is None else ()
-    return replace(
-        _recovery_plan(request, chosen, steps, sentences, rows, gone, survivor.size), founds=survivor.founds
-    )
+    stops = recovery_steps.stop_steps(provider, [*others, (row, node)], healthy=False)
+    notes = _sole_member_notes(request.state, node, others, survivor)
+    keeps_id = survivor.founds is None
+    return Recovery(stops, steps, notes, founds, survivor.size, (row,) if row and keeps_id else (), keeps_id)
 
 
-def _copy_step(request: Request, node: Node, survivor: SoleMember) -> Step:
+def _copy_step(request: Request, node: Node, survivor: SoleMember, v2: V2Transfer) -> Step:
     """Return the step that copies the archived data back as the data of a single-member cluster."""
-    archive_id, name = request.plan_id, sanitize(node.name)
-    return Step(
-        verb="data.copy",
-        args={"node": node.name, "shelf": archive_id, "keep": survivor.undoable, "bump": REVISION_BUMP},
-        title=f"make {name} the only member, with all of its data",
-        call=offline_tools(request.provider).describe_copy(node.name, archive_id, survivor),
-        guards=(Check("node-stopped", {"node": node.name}),),
+    archive_id, kept = request.plan_id, "its v3 data" if v2.loss else "all of its data"
+    return Step.of(
+        CopyData(node.name, archive_id, keep=survivor.undoable, v2=v2.path),
+        f"make {sanitize(node.name)} the only member, with {kept}",
+        offline_tools(request.provider).describe_copy(node.name, archive_id, survivor),
+        guards=(NodeStopped(node.name),),
         undo=recovery_steps.archive_step(request.provider, node, f"{archive_id}-forced", undo=False)
         if survivor.undoable
         else None,
@@ -432,84 +431,65 @@ def _copy_step(request: Request, node: Node, survivor: SoleMember) -> Step:
     )
 
 
-def _recovery_plan(
-    request: Request,
-    chosen: Pair,
-    steps: tuple[Step, ...],
-    sentences: tuple[str, ...],
-    rows: tuple[EndpointRow, ...],
-    gone: Check,
-    size: int,
-) -> Plan:
-    """Return a plan that refuses to start unless the quorum is lost."""
-    gated = (replace(steps[0], guards=(gone, *steps[0].guards)), *steps[1:])
-    title = f"recover {sanitize(request.state.name)} from {sanitize(chosen[1].name)} (force new cluster)"
-    plan = make_plan(request, RECOVER_QUORUM.id, title, gated, sentences, rows, dangerous=True, size=size)
-    return replace(plan, undone_before=first_start(steps))
-
-
 def first_start(steps: tuple[Step, ...]) -> int:
     """Return the number of steps before the new cluster starts, or before the single survivor serves."""
-    alone = any(step.verb == "data.copy" for step in steps)
-    started = (CLEAR_ALARMS.verb,) if alone else ("node.start", "nodes.start")
-    return next(i for i, step in enumerate(steps) if step.verb in started)
-
-
-_NEWER_DATA = "has newer data than"
-
-
-def _writes_since(loss: DataLoss) -> tuple[str, ...]:
-    """Describe a loss, and the fate of what clients have written since."""
-    if loss.current == 1:
-        return (loss.sentence(),)
-    return loss.sentence(), "warning: writes since the loss are not merged: they stay in the archived data"
+    alone = any(step.is_a(CopyData) for step in steps)
+    started = (ClearAlarms,) if alone else (StartNode, StartAll)
+    return next(i for i, step in enumerate(steps) if step.is_a(*started))
 
 
 def _writes_lost_by_recovery(
-    held: Mapping[str, StoredData], pairs: tuple[Pair, ...], chosen: Pair
-) -> tuple[str, ...]:
+    held: Mapping[str, StoredData], pairs: tuple[Pair, ...], chosen: Pair, loss: DataLoss | None = None
+) -> Iterator[Note]:
     """Describe the writes that will be lost and the data on each node."""
     name = sanitize(chosen[1].name)
+    is_keeper = loss is not None and loss.keeper == chosen[1].name
+    if loss is not None and is_keeper:
+        yield effect(loss.sentence())
+        if loss.current != 1:
+            yield warning("writes since the loss are not merged: they stay in the archived data")
     term, index, _ = _data_rank(held, chosen)
-    consequences = [
-        f"writes that never reached {name} will be lost, even acknowledged ones: "
-        + (f"it has raft index {index} in term {term}" if index else "its raft index is unknown"),
-    ]
+    position = f"it has raft index {index} in term {term}" if index else "its raft index is unknown"
+    yield effect(f"writes that never reached {name} will be lost, even acknowledged ones: {position}")
     own = held.get(chosen[1].name)
     if own is not None and own.raft_index > own.recovered_index:
-        consequences.append(
-            f"warning: its entries after raft index {own.recovered_index} are lost too: "
+        yield warning(
+            f"its entries after raft index {own.recovered_index} are lost too: "
             "its WAL is damaged there, or continues with an uncommitted change of the membership"
         )
     for pair in pairs:
         other = _data_rank(held, pair)
-        if other[:2] > (term, index):
-            text = f"raft index {other[1]} in term {other[0]}"
-            consequences.append(f"warning: {sanitize(pair[1].name)} {_NEWER_DATA} {name}: {text}")
-    consequences += [f"{sanitize(node)}: {data.sentence()}" for node, data in held.items()]
-    return tuple(consequences)
+        if other[:2] > (term, index) and not is_keeper:
+            position = f"raft index {other[1]} in term {other[0]}"
+            yield warning(f"{sanitize(pair[1].name)} has newer data than {name}: {position}")
+    yield from (effect(f"{sanitize(node)}: {data.sentence()}") for node, data in held.items())
 
 
-def _recovery_consequences(
-    state: ClusterState, pairs: tuple[Pair, ...], chosen: Pair, survivor: SoleMember
-) -> tuple[str, ...]:
-    node = chosen[1]
-    name, count = sanitize(node.name), max(len(state.voters), len(state.nodes))
-    rest = ", ".join(sanitize(other.name) for _, other in pairs if other.name != node.name)
-    others = f"; stopped, with archived data: {rest}" if rest else ""
-    undo = (
-        f"if {name} does not start alone, everything is undone at once, and it runs as before"
-        if survivor.undoable
-        else f"warning: {name} has no space for a copy of its data, so this cannot be undone"
-    )
+def _sole_member_notes(
+    state: ClusterState, node: Node, others: Sequence[Pair], survivor: SoleMember
+) -> tuple[Note | str, ...]:
+    name, rest = sanitize(node.name), ", ".join(sanitize(other.name) for _, other in others)
+    stopped = f"; stopped, with archived data: {rest}" if rest else ""
     identity = "the same ID" if survivor.founds is None else f"a new ID, {survivor.founds:x},"
     return (
-        undo,
-        f"afterwards the cluster has {identity} and one member, {name}{others}",
-        _WATCHER_NOTE if survivor.tool else _NO_BUMP_NOTE,
-        *([f"then scale back to {count} voters: `etcdtui scale {count}`"] if count > 1 else []),
+        f"if {name} does not start alone, everything is undone at once, and it runs as before"
+        if survivor.undoable
+        else warning(f"{name} has no space for a copy of its data, so this cannot be undone"),
+        f"afterwards the cluster has {identity} and one member, {name}{stopped}",
+        _MAY_BUMP if survivor.tool else RESTART_WATCHERS,
+        *scale_back_tasks(state),
         "alternatively, the restore action creates a new cluster on all nodes from a snapshot",
     )
+
+
+def scale_back_tasks(state: ClusterState) -> Iterator[Note]:
+    """Yield the task to regain the cluster's size. It has a command only if enough nodes are reachable."""
+    count = max(len(state.voters), len(state.nodes))
+    if missing := count - sum(not node.unreachable for node in state.nodes):
+        first = f"add {plural(missing, 'host')} or bring the lost ones back empty"
+        yield task(f"before you scale back to {count} voters, {first}", topic=Topic.SCALE_BACK)
+    elif count > 1:
+        yield task(f"scale back to {count} voters", Command("scale", (str(count),)), topic=Topic.SCALE_BACK)
 
 
 RECOVER_QUORUM = Action(
@@ -535,7 +515,7 @@ RECOVER_QUORUM = Action(
             kind=Kind.PATH,
             help="where the database is saved; in Kubernetes only",
             default=lambda request: str(snapshots.directory_for(request.state.name)),
-            offered=lambda provider: isinstance(provider, Orchestrated),
+            offered=lambda provider: traits(provider).has_volumes,
         ),
     ),
     group="recovery",

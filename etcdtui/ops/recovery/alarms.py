@@ -5,39 +5,40 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 
 from etcdtui.errors import NotPermitted
-from etcdtui.model.notes import StepResult
+from etcdtui.model.notes import Note, StepResult, effect, warning
 from etcdtui.model.settings.values import DEFAULT_QUOTA
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, Lock, executor
-from etcdtui.ops.engine.plan import Args, Step
+from etcdtui.ops.arguments.maintenance import Compact, Defragment
+from etcdtui.ops.arguments.recovery import ClearAlarms
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, execute, executor
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.maintenance.executors import running_quota, voter
 from etcdtui.ops.maintenance.steps import current_revision
 
-CLEAR_ALARMS = Step(
-    verb="alarm.clear",
-    args={},
-    title="clear any alarms that came with the data",
-    call="Maintenance.Alarm(GET), then Alarm(DEACTIVATE) of each; "
+CLEAR_ALARMS = Step.of(
+    ClearAlarms(),
+    "clear any alarms that came with the data",
+    "Maintenance.Alarm(GET), then Alarm(DEACTIVATE) of each; "
     "if a database fills its quota, KV.Compact and Maintenance.Defragment of every voter",
 )
 _CORRUPT = "its members' data differed at that time, and this copy may be the wrong one"
 
 
-def alarm_notes(kinds: Collection[str]) -> Iterator[str]:
-    """Yield the review's lines for the alarms in a snapshot."""
+def alarm_notes(kinds: Collection[str]) -> Iterator[Note]:
+    """Yield the review's notes for the alarms in a snapshot."""
     if "NOSPACE" in kinds:
-        yield (
+        yield effect(
             "the snapshot has a NOSPACE alarm, which is disarmed; "
             "if its data fills the quota, the new cluster is compacted and defragmented"
         )
     if "CORRUPT" in kinds:
-        yield f"warning: the snapshot has a CORRUPT alarm, which is disarmed: {_CORRUPT}"
+        yield warning(f"the snapshot has a CORRUPT alarm, which is disarmed: {_CORRUPT}")
 
 
-@executor(CLEAR_ALARMS.verb, Lock.CLUSTER)
-def _clear(_args: Args, context: Context) -> str:
-    """Make a new cluster accept writes. Its members have one copy of the data, so no old alarm applies."""
+@executor(ClearAlarms)
+def _clear(_args: ClearAlarms, context: Context) -> StepResult:
+    problems = []
     try:
         kinds = _disarm_all(context)
         results = [f"disarmed {', '.join(sorted(kinds))}" if kinds else "no alarm came with the data"]
@@ -45,12 +46,13 @@ def _clear(_args: Args, context: Context) -> str:
         if _full_members(context, 0 if "NOSPACE" in kinds else DEFAULT_QUOTA):
             results += _free_space(context)
             _disarm_all(context)
-            results += (f"warning: {text}" for text in _full_members(context, DEFAULT_QUOTA))
+            problems = _full_members(context, DEFAULT_QUOTA)
     except NotPermitted as error:
-        return f"warning: the alarms were not cleared: {error.message}"
+        problem = f"the alarms were not cleared: {error.message}"
+        return StepResult(problem, (warning(problem),))
     if "CORRUPT" in kinds:
-        results.append(f"warning: the old cluster had a CORRUPT alarm: {_CORRUPT}")
-    return "; ".join(results)
+        problems.append(f"the old cluster had a CORRUPT alarm: {_CORRUPT}")
+    return StepResult("; ".join(results), tuple(map(warning, problems)))
 
 
 def _disarm_all(context: Context) -> set[str]:
@@ -77,6 +79,6 @@ def _full_members(context: Context, assumed_quota: int) -> list[str]:
 
 def _free_space(context: Context) -> Iterator[str]:
     state = context.state()
-    EXECUTORS["store.compact"]({"revision": current_revision(state), "physical": True}, context)
+    execute(Step.of(Compact(current_revision(state), physical=True), "", ""), context)
     for row in sorted(state.voters, key=lambda row: row.member_id == state.leader_id):
-        yield StepResult.of(EXECUTORS["member.defrag"]({"member": row.member_id}, context)).text
+        yield execute(Step.of(Defragment(row.member_id or 0), "", ""), context).text

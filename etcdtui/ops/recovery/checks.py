@@ -5,16 +5,21 @@ from __future__ import annotations
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import count_are, plural, sanitize
+from etcdtui.ops.arguments.recovery import (
+    NewClusterHealthy,
+    NodesRunning,
+    NodesStopped,
+    QuorumLost,
+    ServesAlone,
+)
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult, undone_stop, verification
 
-NEW_CLUSTER = "cluster-founded"
+NEW_CLUSTER = NewClusterHealthy.check  # transitional
 
 
-@verification("nodes-stopped")
-def _nodes_stopped(_args: Args, state: ClusterState) -> CheckResult:
-    """Check that all nodes are stopped (not just failed and restarting) and that no endpoint responds."""
+@verification(NodesStopped)
+def _nodes_stopped(_args: NodesStopped, state: ClusterState) -> CheckResult:
     if undone := undone_stop(state.nodes):
         return undone
     running = (node for node in state.nodes if node.run_state is not RunState.STOPPED)
@@ -23,11 +28,10 @@ def _nodes_stopped(_args: Args, state: ClusterState) -> CheckResult:
     return CheckResult(not left, ", ".join(left) or f"{count_are(len(state.nodes), 'node')} stopped")
 
 
-@verification("nodes-run")
-def _nodes_run(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the nodes are running and stay up briefly. Args: ``nodes`` (their names)."""
+@verification(NodesRunning)
+def _nodes_run(args: NodesRunning, state: ClusterState) -> CheckResult:
     states = {node.name: node.run_state for node in state.nodes}
-    wanted = [(sanitize(name), states.get(name, RunState.UNKNOWN)) for name in args["nodes"]]
+    wanted = [(sanitize(name), states.get(name, RunState.UNKNOWN)) for name in args.nodes]
     left = [f"{name} is {run_state}" for name, run_state in wanted if run_state is not RunState.RUNNING]
     return CheckResult(
         not left,
@@ -36,28 +40,26 @@ def _nodes_run(args: Args, state: ClusterState) -> CheckResult:
     )
 
 
-@verification(NEW_CLUSTER)
-def _new_cluster(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the new cluster is healthy. Args: ``cluster_id``, ``members`` (the expected count)."""
-    expected, name = args["members"], f"{args['cluster_id']:x}"
-    if args["cluster_id"] not in {status.cluster_id for status in state.answers}:
+@verification(NewClusterHealthy)
+def _new_cluster(args: NewClusterHealthy, state: ClusterState) -> CheckResult:
+    expected, name = args.members, f"{args.cluster_id:x}"
+    if args.cluster_id not in {status.cluster_id for status in state.answers}:
         return CheckResult(False, f"cluster {name} does not answer yet")
     figures = quorum_status(state)
     done = len(state.members) == figures.healthy == expected
     return CheckResult(done, f"the new cluster {name}: {figures.sentence()}")
 
 
-@verification("alone")
-def _alone(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the node's member is the only member and is the leader. Args: ``node``."""
-    row = state.row_of_node(args["node"])
+@verification(ServesAlone)
+def _alone(args: ServesAlone, state: ClusterState) -> CheckResult:
+    row = state.row_of_node(args.node)
     node = row.node if row is not None and not row.reading.answered else None
     if node is not None and node.run_state.has_ended:
         text = f"{sanitize(node.name)} is {node.run_state}: {sanitize(node.detail)}"
         return CheckResult(False, text, lost=True, stable_for=3.0)
     if row is None or not row.reading.answered:
         reason = f": {sanitize(row.reading.reason)}" if row is not None and row.reading.reason else ""
-        return CheckResult(False, f"{sanitize(args['node'])} does not answer yet{reason}")
+        return CheckResult(False, f"{sanitize(args.node)} does not answer yet{reason}")
     if len(state.members) != 1:
         return CheckResult(False, f"the member list still has {plural(len(state.members), 'member')}")
     return CheckResult(
@@ -74,12 +76,8 @@ def may_return(state: ClusterState) -> tuple[EndpointRow, ...]:
     )
 
 
-@guard("quorum-gone")
-def _quorum_gone(args: Args, state: ClusterState) -> Answer:
-    """Check that the quorum is lost and that starting nodes cannot restore it.
-
-    Args: ``old`` (optional; nodes that must not be started because they are empty or lack writes).
-    """
+@guard(QuorumLost)
+def _quorum_gone(args: QuorumLost, state: ClusterState) -> Answer:
     status = quorum_status(state)
     if state.data_loss is not None and state.data_loss.keeper:
         return Answer(False, "the recovery replaces the cluster that the other members have formed", True)
@@ -92,7 +90,7 @@ def _quorum_gone(args: Args, state: ClusterState) -> Answer:
     answering = sum(row.reading.answered for row in state.voters)
     if answering >= status.quorum:
         return Answer(False, f"{answering} of {status.voters} voters answer: wait for their election", True)
-    startable = [r for r in may_return(state) if r.node is None or r.node.name not in args.get("old", ())]
+    startable = [r for r in may_return(state) if r.node is None or r.node.name not in args.old]
     if answering + len(startable) >= quorum_of(status.voters):
         names = ", ".join(sanitize(row.name) for row in startable)
         return Answer(

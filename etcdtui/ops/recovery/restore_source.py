@@ -7,14 +7,16 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.notes import Note, warning
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.recovery import CheckSnapshot
 from etcdtui.ops.backups import lineage, snapshots
 from etcdtui.ops.backups.executors import progress_reporter
 from etcdtui.ops.backups.save_snapshot import file_for
 from etcdtui.ops.backups.snapshots import NO_CHECKSUM, Origin, SnapshotError, SnapshotStatus, snapshot_status
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import Context, Lock, executor
-from etcdtui.ops.engine.plan import Args, Step
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.recovery.disk_space import missing_space, space_checks
 from etcdtui.providers.data_dir import StoredData
 
@@ -27,7 +29,7 @@ class RestoreSource:
     origin: Origin | None
     check: Step
     """The first step of the restore, with the guards that concern the snapshot."""
-    consequences: tuple[str, ...]
+    notes: tuple[Note, ...]
 
 
 def restore_source(
@@ -41,46 +43,40 @@ def restore_source(
     """
     status, origin = snapshots.snapshot_status(path, copies=True), snapshots.origin_of(path)
     related = lineage.lineage(status, origin, request.state, held)
-    consequences = lineage.lost_writes(request.state, path, status, origin, held)
+    notes = lineage.lost_writes(request.state, path, status, origin, held)
     space = space_checks(request.provider, nodes, status.size)
-    args = {"path": str(path), "sha256": status.sha256}
-    title, call = f"check {path.name}", f"read {path}, compare its checksum"
+    sent, copy_of, call = path, "", f"read {path}, compare its checksum"
     if not status.complete:
         # etcdutl rejects a file without a checksum, so the nodes get a copy that has one.
-        copy = file_for(request.state, None, "copy", None)
-        args, call = {**args, "path": str(copy), "copy_of": str(path)}, f"{path} and its SHA-256 > {copy}"
+        sent, copy_of = file_for(request.state, None, "copy", None), str(path)
+        call = f"copy {path} to {sent}, and append its SHA-256"
         risk = "if etcd was running when it was copied, it may be damaged"
-        consequences = (*consequences, f"warning: {sanitize(path.name)} is {NO_CHECKSUM}: {risk}")
+        notes = (*notes, warning(f"{sanitize(path.name)} is {NO_CHECKSUM}: {risk}"))
     # If the operator overrides the disk space guard, the step must not check the space again.
-    space_args = {} if space else {"nodes": list(nodes), "size": status.size}
-    check = Step(
-        verb="snapshot.check",
-        args={**args, **space_args},
-        title=title,
-        call=call,
+    check = Step.of(
+        CheckSnapshot(str(sent), status.sha256, copy_of, () if space else tuple(nodes), status.size),
+        f"check {path.name}",
+        call,
         guards=(*lineage.foreign_checks(status, origin, related), *space),
     )
-    return RestoreSource(Path(args["path"]), status, origin, check, consequences)
+    return RestoreSource(sent, status, origin, check, notes)
 
 
-@executor("snapshot.check", Lock.NONE)
-def _check(args: Args, context: Context) -> str:
-    """Verify a snapshot file again. Args: ``path``; ``sha256``, as it was when planned.
-
-    Also ``copy_of``, a file without a checksum that is copied to ``path`` with one; ``nodes`` that need space
-    for ``size`` bytes.
-    """
-    path = Path(args["path"])
-    if (source := args.get("copy_of")) and not path.exists():
-        size, _ = snapshots.check(Path(source))
-        progress, written = progress_reporter(si_bytes(size)), 0
+@executor(CheckSnapshot)
+def _check(args: CheckSnapshot, context: Context) -> str:
+    path = Path(args.path)
+    if args.copy_of and not path.exists():
+        size, _ = snapshots.check(Path(args.copy_of))
+        progress, written = progress_reporter(size), 0
         with snapshots.atomic_writer(path, size) as write:
-            for chunk in snapshots.with_checksum(snapshots.blocks(Path(source))):
+            for chunk in snapshots.with_checksum(snapshots.blocks(Path(args.copy_of))):
                 write(chunk)
                 progress(written := written + len(chunk))
     status = snapshot_status(path)
-    if status.sha256 != args["sha256"]:
-        raise SnapshotError(f"{path}: the file has changed since the plan was made", "make a new plan")
-    if reason := missing_space(context.provider, args.get("nodes", ()), args.get("size", 0)):
+    if status.sha256 != args.sha256:
+        raise SnapshotError(
+            f"{path}: the file has changed since the plan was made", "make a new plan", final=True
+        )
+    if reason := missing_space(context.provider, args.nodes, args.size):
         raise GuardRefused(reason, "free some space")
     return f"{path}: {status.sentence()}"

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import contextlib
 import threading
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
@@ -16,17 +16,26 @@ from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.text import plural
+from etcdtui.ops.arguments.maintenance import CountKeys
+from etcdtui.ops.arguments.nodes import StartAll, StartNode
+from etcdtui.ops.arguments.recovery import (
+    REVISION_BUMP,
+    ArchiveData,
+    CopyData,
+    ForceNewCluster,
+    NewClusterUnused,
+    OldClusterUnused,
+    RestoreNode,
+    UnarchiveData,
+)
 from etcdtui.ops.engine.data_checks import read_data, stored_data
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers.base import Provider
 from etcdtui.providers.data_dir import StoredData
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 
-_CLUSTER_CREATING_VERBS = ("node.restore", "data.copy", "node.force-new")
-_STARTING_VERBS = ("node.start", "nodes.start", "node.force-new")
 _OWN_REVISIONS = 2
 """Revisions that the undo itself can cause: it takes the change lock, and an old lock may expire."""
 _COUNT_TIMEOUT = 5.0
@@ -44,53 +53,48 @@ def guard_undo(
         lock: key of the change lock. Writes to it are not counted.
     """
     executed, plan = interrupted.executed, interrupted.entry.plan
-    founding = [step for step in executed if step.verb in _CLUSTER_CREATING_VERBS]
-    if not founding or not any(step.verb == "data.unshelve" for step in undo.steps):
+    names = sorted({step.node for step in executed if step.is_a(RestoreNode, CopyData, ForceNewCluster)})
+    if not names or not any(step.is_a(UnarchiveData) for step in undo.steps):
         return undo
-    args: dict[str, Any] = {
-        "cluster_id": plan.founds if plan.founds is not None else plan.cluster_id,
-        "nodes": sorted({step.args["node"] for step in founding}),
-        "changes": None,
-        "revision": 0,
-    }
-    first, answering = _first_revisions(founding, plan), _answering(args, state)
-    if answering:
+    cluster_id = plan.founds if plan.founds is not None else plan.cluster_id
+    first, changes, now = _first_revisions(executed, plan), None, 0
+    if answering := _answering(state, cluster_id, names):
         now, url = max(answering)
-        args["revision"], begun = now, _revisions_since_start(now, first)
+        begun = _revisions_since_start(now, first)
         if first:
-            args["changes"] = (
+            changes = (
                 _count_client_changes(provider, url, now - begun + 1, now, lock.encode()) if begun else 0
             )
     else:
-        started = any(step.verb in _STARTING_VERBS for step in executed)
-        if not started and isinstance(provider, Orchestrated):
+        started = any(step.is_a(StartNode, StartAll, ForceNewCluster) for step in executed)
+        if not started and traits(provider).has_volumes:
             # Someone else may have started the pods, but reading their data would require helper pods.
             return undo
-        stored = [data for name in args["nodes"] if (data := stored_data(provider, name)) is not None]
-        if first and len(stored) == len(args["nodes"]):
-            args["changes"] = max(_stored_changes(data, first) for data in stored)
+        stored = [data for name in names if (data := stored_data(provider, name)) is not None]
+        if first and len(stored) == len(names):
+            changes = max(_stored_changes(data, first) for data in stored)
         elif not started:
             return undo
-    begin, *rest = undo.steps
-    begin = replace(begin, guards=(Check("new-cluster-unused", args), *begin.guards))
-    return replace(undo, steps=(begin, *rest))
+    return replace(
+        undo, steps=with_guard(undo.steps, NewClusterUnused(cluster_id, tuple(names), changes, now))
+    )
 
 
-def _first_revisions(founding: list[Step], plan: Plan) -> list[int]:
+def _first_revisions(executed: Sequence[Step], plan: Plan) -> list[int]:
     """Return the possible initial revisions of the new cluster, or an empty list if unknown.
 
     There are two candidates if it depends on the restore tool whether the revision is bumped.
     """
-    recorded = {step.args["revision"] for step in founding if "revision" in step.args}
-    return sorted(recorded) or next((s.args["revisions"] for s in plan.steps if s.verb == "keys.count"), [])
+    founding = (step.args_of(RestoreNode) or step.args_of(CopyData) for step in executed)
+    recorded = {args.revision for args in founding if args and args.revision is not None}
+    return sorted(recorded) or [r for args in all_args(plan.steps, CountKeys) for r in args.revisions]
 
 
-def _answering(args: Args, state: ClusterState) -> list[tuple[int, str]]:
-    """Return the revision and URL of each responding member of the new cluster."""
-    rows = (row for row in state.rows if row.node and any(map(row.node.is_named, args["nodes"])))
+def _answering(state: ClusterState, cluster_id: int | None, names: Sequence[str]) -> list[tuple[int, str]]:
+    """Return the revision and URL of each responding member of the new cluster on these nodes."""
+    rows = (row for row in state.rows if row.node and any(map(row.node.is_named, names)))
     answers = ((row.endpoint, row.reading.answer) for row in rows)
-    wanted = args["cluster_id"]
-    return [(status.revision, url) for url, status in answers if status and status.cluster_id == wanted]
+    return [(status.revision, url) for url, status in answers if status and status.cluster_id == cluster_id]
 
 
 def _revisions_since_start(revision: int, first: list[int]) -> int:
@@ -142,18 +146,13 @@ def _stored_changes(data: StoredData, first: list[int]) -> int:
     return max(begun, data.raft_index - own)
 
 
-@guard("new-cluster-unused")
-def _new_cluster_unused(args: Args, state: ClusterState) -> Answer:
-    """Check that the new cluster has accepted no writes, because the undo would discard them.
-
-    Args: ``cluster_id``, ``nodes`` (their names), ``changes`` (writes at planning time, None if unknown),
-    ``revision`` (the cluster's revision at planning time, 0 if it did not respond).
-    """
+@guard(NewClusterUnused)
+def _new_cluster_unused(args: NewClusterUnused, state: ClusterState) -> Answer:
     archived = "undo archives its data and restarts the cluster on the old data"
-    changes, before = args["changes"], args["revision"]
+    changes, before = args.changes, args.revision
     if changes is None:
         return Answer(False, f"clients may have written to the new cluster: {archived}", loses_data=True)
-    now = max((revision for revision, _ in _answering(args, state)), default=before)
+    now = max((revision for revision, _ in _answering(state, args.cluster_id, args.nodes)), default=before)
     # Add the writes since planning. There is no baseline if the cluster was down at that time.
     changes += max(0, now - before - _OWN_REVISIONS) if before else 0
     if not changes:
@@ -169,8 +168,8 @@ def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -
     data is inspected. Pods are not checked, because reading their data requires helper pods.
     """
     entry = interrupted.entry
-    names = [step.args["node"] for step, _ in interrupted.open if step.verb == "data.shelve"]
-    if not names or entry.plan.undoes or entry.began_at is None or isinstance(provider, Orchestrated):
+    names = [step.node for step, _ in interrupted.open if step.is_a(ArchiveData)]
+    if not names or entry.plan.undoes or entry.began_at is None or traits(provider).has_volumes:
         return rest
     term, revision = entry.began_at
     old_data = [
@@ -178,17 +177,14 @@ def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -
     ]
     # Require a quorum with a higher term. The last node to be stopped may have raised its term alone.
     later = [data.latest_revision - revision for data in old_data if data.raft_term > term]
-    others = {step.args["node"] for step in interrupted.done if step.verb == "data.shelve"}
+    others = {step.node for step in interrupted.done if step.is_a(ArchiveData)}
     if len(later) < quorum_of(len(others.union(names))) or (since := max(later)) <= 0:
         return rest
-    begin, *following = rest.steps
-    check = Check("old-cluster-unused", {"changes": since})
-    return replace(rest, steps=(replace(begin, guards=(check, *begin.guards)), *following))
+    return replace(rest, steps=with_guard(rest.steps, OldClusterUnused(since)))
 
 
-@guard("old-cluster-unused")
-def _old_cluster_unused(args: Args, _state: ClusterState) -> Answer:
-    """Refuse unless the loss is accepted. Args: ``changes`` (writes since the plan started)."""
-    changes = plural(args["changes"], "change")
+@guard(OldClusterUnused)
+def _old_cluster_unused(args: OldClusterUnused, _state: ClusterState) -> Answer:
+    changes = plural(args.changes, "change")
     text = f"the old cluster was running again: {changes} since this plan started will be lost"
     return Answer(False, text, loses_data=True)

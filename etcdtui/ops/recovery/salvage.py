@@ -14,42 +14,41 @@ from pathlib import Path
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.health import Remedy
+from etcdtui.model.notes import suggestion
 from etcdtui.model.quorum import is_healthy_voter
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.versions import parse_version
 from etcdtui.ops import nodes
+from etcdtui.ops.arguments.recovery import REVISION_BUMP, ConfirmSalvage, SalvageNeeded
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, target
 from etcdtui.ops.engine.data_checks import quorum_to_elect
 from etcdtui.ops.engine.executors import Context, executor, startable
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step, with_guard
+from etcdtui.ops.engine.plan import Plan, Step, with_guard
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.disk_space import space_checks
-from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.ops.recovery.member_files import work_directory
 from etcdtui.ops.recovery.restore_source import restore_source
 from etcdtui.ops.recovery.salvage_choice import NodeCopies
 from etcdtui.ops.recovery.steps import Pair
 from etcdtui.ops.recovery.v2_keys import plan_transfer
+from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import is_managed, managed
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
+from etcdtui.suggestions import Command
 
 
-@guard("salvage-needed")
-def _salvage_needed(args: Args, state: ClusterState) -> Answer:
-    """Refuse if the cluster has a quorum, or could have one without a salvage.
-
-    Args: ``node``; ``intact``, the other nodes in whose data no damage was found.
-    """
-    quorum, name = quorum_to_elect(state), sanitize(args["node"])
+@guard(SalvageNeeded)
+def _salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
+    quorum, command = quorum_to_elect(state), Command("replace-member", (sanitize(args.node),))
     healthy = [row for row in state.voters if is_healthy_voter(state, row)]
-    if sum(row.node is None or row.node.name != args["node"] for row in healthy) >= quorum:
-        return Answer(False, f"the other members have quorum: `etcdtui replace-member {name}` loses nothing")
+    if sum(row.node is None or row.node.name != args.node for row in healthy) >= quorum:
+        return Answer(False, f"the other members have quorum: {command} loses nothing")
     if len(healthy) >= quorum:
         return Answer(False, "the cluster is serving clients: salvage it only if its data is wrong", True)
     hidden = (State.UNKNOWN, State.NOT_PERMITTED)
@@ -57,18 +56,18 @@ def _salvage_needed(args: Args, state: ClusterState) -> Answer:
         row.name
         for row in state.rows
         if row.reading.answered
-        or (row.node is not None and row.node.name in args["intact"])
-        or (row.state in hidden and (row.node is None or row.node.name != args["node"]))
+        or (row.node is not None and row.node.name in args.intact)
+        or (row.state in hidden and (row.node is None or row.node.name != args.node))
     ]
     if len(usable) >= quorum:
         text = f"{sanitize(', '.join(usable))} may be able to form a quorum without any loss"
-        return Answer(False, f"{text}: start them, then use `etcdtui replace-member {name}`", True)
+        return Answer(False, f"{text}: start them, then use {command}", True)
     return Answer(True, "too few undamaged members are left for a quorum")
 
 
 def _stop_steps(provider: Provider, pairs: Sequence[Pair]) -> tuple[Step, ...]:
     """Return the steps that stop all nodes, including failed ones that a service manager would restart."""
-    if isinstance(provider, Orchestrated):
+    if traits(provider).starts_in_order:
         return recovery_steps.stop_steps(provider, pairs)
     answering = [pair for pair in pairs if pair[0] is not None and pair[0].reading.answered]
     looping = [pair for pair in pairs if pair not in answering and pair[1].run_state is not RunState.STOPPED]
@@ -81,25 +80,34 @@ def _stop_steps(provider: Provider, pairs: Sequence[Pair]) -> tuple[Step, ...]:
 def plan_salvage(request: Request) -> Plan:
     """Plan to restore the readable data of the best node on all nodes, or first to stop the pods."""
     provider, name = request.provider, target(request, "salvage")[1].name
-    needed = Check("salvage-needed", {"node": name, "intact": []})
-    answer = _salvage_needed(needed.args, request.state)
+    needed = SalvageNeeded(name)
+    answer = _salvage_needed(needed, request.state)
     if not answer.ok and not answer.overridable:
         raise GuardRefused(answer.reason)
     pairs = recovery_steps.pairs_of(request)
     recovery_actions.require_all_managed(request)
-    has_pods = isinstance(provider, Orchestrated) and any(
+    has_pods = traits(provider).has_volumes and any(
         node.run_state is not RunState.STOPPED for _, node in pairs
     )
     # A diagnosis has no reader. It only asks whether the action is possible, so it must not copy the data.
     if has_pods or request.state.leader_id is not None or request.reader is None:
-        steps = (*recovery_steps.dry_run_step(provider), *_stop_steps(provider, pairs))
+        steps = (*statefulset.dry_run_steps(provider), *_stop_steps(provider, pairs))
         steps = steps or (nodes.bare_stop(*pairs[0]),)
-        consequences = (
+        notes = (
             "the data cannot be read while a pod uses it or etcd accepts writes; no data is changed",
             "a second review follows, which shows what can be saved",
+            suggestion("review the second plan of the salvage, which lists the recoverable data"),
         )
-        title = f"stop all nodes to read the data of {sanitize(name)}"
-        return make_plan(request, SALVAGE.id, title, with_guard(steps, needed), consequences, ())
+        change = f"all nodes to read the data of {sanitize(name)}"
+        return make_plan(
+            request,
+            SALVAGE.id,
+            f"stop {change}",
+            with_guard(steps, needed),
+            notes,
+            (),
+            closing=f"Stopped {change}",
+        )
     return _plan_restore(request, pairs, name)
 
 
@@ -120,51 +128,45 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
 
     failed = {node.name for _, node in pairs if node.run_state is RunState.FAILED}
     intact = [name for name, result in results.items() if not result.damage and name not in {named, *failed}]
-    needed = Check("salvage-needed", {"node": named, "intact": intact})
+    needed = SalvageNeeded(named, tuple(intact))
     source = restore_source(request, path, all_names, {})
     check = replace(source.check, guards=space_checks(provider, all_names, source.status.size))
-    rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", tool_bump)
-    confirm = Step(
-        verb="salvage.confirm",
-        args={
-            "node": best,
-            "revision": results[best].revision,
-            "keys": results[best].keys,
-            "directory": str(directory),
-        },
-        title=f"check that the data of {sanitize(best)} is still as reviewed",
-        call="copy member/snap/db and the WAL to this machine again, and salvage the copy",
+    v2 = plan_transfer(request, list(results))
+    rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", tool_bump, v2)
+    confirm = Step.of(
+        ConfirmSalvage(best, results[best].revision, results[best].keys, str(directory)),
+        f"check that the data of {sanitize(best)} is still as reviewed",
+        "copy member/snap/db and the WAL to this machine again, and salvage the copy",
     )
     # Without the stop for pods, which are stopped already: its undo would start them again.
-    stops = () if isinstance(provider, Orchestrated) else _stop_steps(provider, pairs)
-    restore = [step for step in rebuild.steps if step.verb not in ("node.stop", "nodes.stop")]
+    stops = () if traits(provider).has_volumes else _stop_steps(provider, pairs)
     last_revision = (source.status.revision or 0) if tool_bump else rescued.revision
     steps = (
         *with_guard([check], needed),
-        *recovery_steps.dry_run_step(provider),
+        *statefulset.dry_run_steps(provider),
         *with_guard([*stops, confirm], needed),
-        *restore,
+        *rebuild.steps,
         compare_step(),
         count_step(rebuild.founds, rescued.keys, [last_revision + REVISION_BUMP, rescued.revision]),
     )
-    v2 = plan_transfer(request, list(results))
     if v2.loss and rescued.v2_keys:
         rescued = rescued.with_loss("the v2 keys cannot be kept completely")
-    consequences = (
+    notes = v2.around(
         *salvage_file.describe(rescued),
         *salvage_file.compare_with_backup(rescued, filter(None, (default_directory, request.kept.to))),
         *copies.describe_others(choice),
-        *recovery_steps.absent_sentences(request),
+        *recovery_steps.absent_notes(request),
         f"the snapshot is {path}",
-        *recovery_actions.restore_consequences(rebuild.founds, pairs),
+        *recovery_actions.restore_notes(rebuild.founds, pairs),
     )
-    title = f"salvage {plural(rescued.keys, 'key')} from {sanitize(best)} ({rescued.verdict})"
+    change = f"{plural(rescued.keys, 'key')} from {sanitize(best)} ({rescued.verdict})"
     plan = make_plan(
-        request, SALVAGE.id, title, steps, consequences, (), dangerous=True, size=source.status.size
-    )
+        request, SALVAGE.id, f"salvage {change}", steps, notes, (), dangerous=True, size=source.status.size,
+        closing=f"Salvaged {change}",
+    )  # fmt: skip
     clusters = tuple(sorted({result.cluster_id for result in results.values()} - {0}))
     first_start = recovery_actions.first_start(steps)
-    return v2.add_to(replace(plan, founds=rebuild.founds, undone_before=first_start, clusters=clusters))
+    return replace(plan, founds=rebuild.founds, undone_before=first_start, clusters=clusters)
 
 
 def _tools_can_bump(provider: Provider, names: Sequence[str]) -> bool:
@@ -172,16 +174,13 @@ def _tools_can_bump(provider: Provider, names: Sequence[str]) -> bool:
     return all((parse_version(managed(provider).node_release(name)) or ()) >= (3, 5, 10) for name in names)
 
 
-@executor("salvage.confirm")
-def _confirm(args: Args, context: Context) -> str:
-    """Fail if a node has accepted writes since the review. Args: ``node``, ``revision``, ``keys``,
-    ``directory`` for temporary files.
-    """
-    with work_directory(Path(args["directory"])) as work:
-        now = NodeCopies(context.provider, work).salvage(args["node"]).rescued
-    figures = f"{sanitize(args['node'])} has {plural(now.keys, 'key')} at revision {now.revision}"
-    if (now.revision, now.keys) != (args["revision"], args["keys"]):
-        raise NodeError(f"the data has changed since the review: {figures}", "run salvage again")
+@executor(ConfirmSalvage)
+def _confirm(args: ConfirmSalvage, context: Context) -> str:
+    with work_directory(Path(args.directory)) as work:
+        now = NodeCopies(context.provider, work).salvage(args.node).rescued
+    figures = f"{sanitize(args.node)} has {plural(now.keys, 'key')} at revision {now.revision}"
+    if (now.revision, now.keys) != (args.revision, args.keys):
+        raise NodeError(f"the data has changed since the review: {figures}", "run salvage again", final=True)
     return figures
 
 

@@ -14,6 +14,7 @@ from typing import NamedTuple
 from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, ProviderError, UsageError
 from etcdtui.etcd.salvage.rescue import MemberFiles, Rescued, rescue
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
@@ -107,18 +108,19 @@ class NodeCopies:
         enough = _MIN_SHARE_OF_KEYS * max(c.rescued.keys for c in ranked)
         return next(c for c in ranked if not c.rescued.holes or c.rescued.keys >= enough)
 
-    def describe_others(self, choice: Salvaged) -> Iterator[str]:
+    def describe_others(self, choice: Salvaged) -> Iterator[Note]:
         """Describe the unused nodes. It is a warning if one may have writes that the choice lacks."""
         used = choice.rescued
         for node, other in self.results.items():
             if node != choice.node:
                 is_ahead = other.revision > used.revision or other.position.term > used.position.term
-                warning = "warning: " * bool(is_ahead or (used.holes and not other.holes))
+                may_have_more = is_ahead or (used.holes and not other.holes)
                 term = f" in raft term {other.position.term}" * bool(other.position.term)
                 holes = ", with earlier writes missing" * bool(other.holes)
                 figures = f"{plural(other.keys, 'key')} at revision {other.revision}{term}{holes}"
-                yield f"{warning}not used: {sanitize(node)} has {figures}; to use it, salvage it with --only"
-        yield from (f"warning: not readable: {error}" for error in self._errors)
+                text = f"not used: {sanitize(node)} has {figures}; to use it, salvage it with --only"
+                yield warning(text) if may_have_more else effect(text)
+        yield from (warning(f"not readable: {error}") for error in self._errors)
 
 
 def _copy(node: str, files: DataFiles, member: Path, *patterns: str) -> MemberFiles:

@@ -11,10 +11,12 @@ from etcdtui import paths
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.salvage.rescue import Rescued, rescue
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import describe_v2_keys, plural, sanitize
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.recovery.member_files import find_files, local_etcd, unpacked, work_directory
+from etcdtui.suggestions import Command
 
 _SHOWN_GROUPS = 8
 _EXPLANATIONS = {
@@ -31,7 +33,8 @@ def salvage_files(path: Path, output: Path, wal_dir: Path | None = None) -> Resc
     if not rescued.v2_keys:
         return rescued
     keys = describe_v2_keys(rescued.v2_keys)
-    return rescued.with_loss(f"a snapshot cannot hold the {keys}: `etcdtui salvage NODE PROFILE` keeps them")
+    command = Command("salvage", ("NODE",))
+    return rescued.with_loss(f"a snapshot cannot hold the {keys}: {command} on the cluster keeps them")
 
 
 def save_snapshot(database: Path, path: Path) -> None:
@@ -68,41 +71,41 @@ def readable_keys(path: Path) -> Iterator[SnapshotFile]:
         yield stack.enter_context(contextlib.closing(keys))
 
 
-def describe(rescued: Rescued) -> list[str]:
+def describe(rescued: Rescued) -> list[Note]:
     """Describe the result for a review, the most important line first."""
     groups = [f"{sanitize(name, 60)} {count}" for name, count in rescued.groups.items()]
     if len(groups) > _SHOWN_GROUPS:
         groups[_SHOWN_GROUPS:] = [f"and {len(groups) - _SHOWN_GROUPS} more"]
     others = (plural(rescued.leases, "lease"), plural(rescued.users, "user"), plural(rescued.roles, "role"))
-    return [
-        f"{rescued.verdict}: {_EXPLANATIONS[rescued.verdict]}",
-        *(f"warning: {loss}" for loss in rescued.losses),
+    details = (
         f"damage: {'; '.join(rescued.damage) or 'none found'}",
         f"source: {rescued.source}",
         f"saved: {plural(rescued.keys, 'key')} at revision {rescued.revision}, {', '.join(others)}; "
         f"authentication is {'on' if rescued.authentication else 'off'}",
         *([f"keys: {', '.join(groups)}"] if groups else []),
-    ]
+    )
+    verdict = effect(f"{rescued.verdict}: {_EXPLANATIONS[rescued.verdict]}")
+    return [verdict, *map(warning, rescued.losses), *map(effect, details)]
 
 
-def compare_with_backup(rescued: Rescued, locations: Iterable[str | Path] | None = None) -> list[str]:
+def compare_with_backup(rescued: Rescued, locations: Iterable[str | Path] | None = None) -> list[Note]:
     """Compare the result with the newest backup of its cluster, and recommend the better one.
 
     Args:
         locations: the cluster's snapshot stores. By default, all local ones are searched for its ID.
     """
-    backups, lines, cluster_id = [], [], f"{rescued.cluster_id:x}"
+    backups, notes, cluster_id = [], [], f"{rescued.cluster_id:x}"
     for location in (paths.data_dir() / "snapshots").glob("*/") if locations is None else locations:
         try:
             store = SnapshotStore.at(location)
             saved = store.listing(skip_denied=True).saved
         except EtcdtuiError as error:
-            lines.append(f"warning: backups were not compared: {sanitize(error.message, 200)}")
+            notes.append(warning(f"backups were not compared: {sanitize(error.message, 200)}"))
             continue
         any_id = locations is not None and not rescued.cluster_id
         backups += [(store, entry) for entry in saved if any_id or entry.origin.cluster_id == cluster_id]
     if not backups:
-        return lines or ["backup: none found"]
+        return notes or [effect("backup: none found")]
     store, newest = max(backups, key=lambda backup: backup[1].origin.revision or 0)
     origin, file = newest.origin, store.location(newest.path.name)
     saved_at = datetime.fromtimestamp(origin.time, UTC).strftime("%Y-%m-%d %H:%M UTC")
@@ -111,6 +114,6 @@ def compare_with_backup(rescued: Rescued, locations: Iterable[str | Path] | None
     is_newer = (origin.revision or 0) >= rescued.revision + (not rescued.holes)
     if is_newer or (rescued.holes and (origin.keys or 0) > rescued.keys):
         reason = "is at least as new" if is_newer else "is older, but has more keys"
-        return [*lines, f"warning: the backup {backup} {reason}: `etcdtui restore` with it is recommended"]
-    advice = "; it may have keys that are missing here (`etcdtui undelete --from`)" * bool(rescued.holes)
-    return [*lines, f"backup: {backup} is not newer{advice}"]
+        return [*notes, warning(f"the backup {backup} {reason}: {Command('restore')} with it is recommended")]
+    advice = f"; it may have keys that are missing here ({Command('undelete', flags=('--from',))})"
+    return [*notes, effect(f"backup: {backup} is not newer{advice if rescued.holes else ''}")]

@@ -2,27 +2,40 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import EndpointRow, Node, State
 from etcdtui.model.membership import cluster_id, member_id
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.settings.effective import moved_peer_urls
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
+from etcdtui.ops.arguments.nodes import NodeStopped
+from etcdtui.ops.arguments.recovery import (
+    ArchiveData,
+    NewClusterHealthy,
+    RestoreNode,
+    StageRestore,
+    UnarchiveData,
+    UnstageRestore,
+    UpdateSoleMember,
+)
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.data_checks import read_data, unmounted
-from etcdtui.ops.engine.plan import Check, Step, wait_step
+from etcdtui.ops.engine.plan import Step, wait_step
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS
-from etcdtui.ops.recovery.checks import NEW_CLUSTER
+from etcdtui.ops.recovery.v2_keys import V2Transfer
+from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasOfflineTools, is_managed, managed
+from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, managed
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.node_config import HasNodeConfig
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
+from etcdtui.suggestions import Command
 
 HEALTHY_TIMEOUT = 90.0
 """Timeout in seconds for the new cluster to become healthy."""
@@ -35,7 +48,7 @@ Pair = tuple[EndpointRow | None, Node]
 
 def can_force_new_cluster(provider: Provider) -> bool:
     """Return whether a provider can recover a lost quorum, with or without ``--force-new-cluster``."""
-    return is_managed(provider) and isinstance(provider, HasOfflineTools | Orchestrated)
+    return is_managed(provider) and (isinstance(provider, HasOfflineTools) or traits(provider).has_volumes)
 
 
 def pairs_of(request: Request) -> tuple[Pair, ...]:
@@ -48,8 +61,7 @@ def pairs_of(request: Request) -> tuple[Pair, ...]:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
     pairs = tuple((state.row_of_node(node.name), node) for node in state.nodes if not node.unreachable)
     # A pod's scripts may have removed its member. That pod starts with the others, so it needs the new data.
-    has_scripts = isinstance(request.provider, Orchestrated) and request.provider.manages_members()
-    if state.members_known and not has_scripts:
+    if state.members_known and not statefulset.scripts_manage_members(request.provider):
         pairs = tuple((row, node) for row, node in pairs if row is not None and row.member is not None)
     if not pairs:
         raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
@@ -62,7 +74,7 @@ def unmanaged_members(request: Request) -> dict[str, bool]:
     return {sanitize(row.name): row.reading.answered for row in rows}
 
 
-def absent_sentences(request: Request, survivor: str = "") -> tuple[str, ...]:
+def absent_notes(request: Request, survivor: str = "") -> Iterator[Note]:
     """Describe the consequences for members on unreachable hosts. Empty if all hosts are reachable.
 
     Measured with etcd 3.6: a member that ``--force-new-cluster`` has removed exits as soon as it reaches the
@@ -75,25 +87,23 @@ def absent_sentences(request: Request, survivor: str = "") -> tuple[str, ...]:
     gone = [sanitize(node.name) for node in state.nodes if node.unreachable]
     gone = list(dict.fromkeys((*gone, *unmanaged_members(request))))
     if not gone:
-        return ()
+        return
     names, voters = ", ".join(gone), max(len(state.voters), len(state.nodes))
-    consequences = [f"warning: unreachable nodes keep their old data: {names}"]
+    command = Command("replace-member")
+    yield warning(f"unreachable nodes keep their old data: {names}")
     if len(gone) < quorum_of(voters):
-        consequences.append(
-            f"{names} alone cannot elect a leader: run `etcdtui replace-member` once they are back"
-        )
+        yield effect(f"{names} alone cannot elect a leader: run {command} once they are back")
     elif survivor:
-        consequences.append(
-            f"warning: start {names} only while {survivor} runs and they can reach it: it rejects them. "
+        yield warning(
+            f"start {names} only while {survivor} runs and they can reach it: it rejects them. "
             "Otherwise they elect a leader and serve as a second cluster"
         )
-        consequences.append("once they are back, run `etcdtui replace-member`")
+        yield effect(f"once they are back, run {command}")
     else:
-        consequences.append(
-            f"warning: {names} can elect a leader and then serve the old data at the old addresses. "
-            "Keep them off the network until etcd is disabled there, then run `etcdtui replace-member`"
+        yield warning(
+            f"{names} can elect a leader and then serve the old data at the old addresses. "
+            f"Keep them off the network until etcd is disabled there, then run {command}"
         )
-    return tuple(consequences)
 
 
 def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData]:
@@ -130,12 +140,15 @@ def move_steps(provider: Provider, pair: Pair, data: StoredData | None) -> tuple
     row, node = pair
     stored = dict(data.peers).get(data.member_id, ()) if data is not None else ()
     listed = row.member.peer_urls if row is not None and row.member is not None else stored
-    if not (urls := new_peer_urls(provider, node, listed)):
-        return ()
+    urls = new_peer_urls(provider, node, listed)
+    return (peer_urls_step(node.name, urls),) if urls else ()
+
+
+def peer_urls_step(node: str, urls: tuple[str, ...]) -> Step:
+    """Return the step that sets the peer URLs of the only member."""
     text = sanitize(", ".join(urls))
-    title = f"set the peer URLs of {sanitize(node.name)} to {text}"
-    call = f"Cluster.MemberUpdate(peerURLs=[{text}])"
-    return (Step("member.update-sole", {"node": node.name, "peer_urls": list(urls)}, title, call),)
+    title = f"set the peer URLs of {sanitize(node)} to {text}"
+    return Step.of(UpdateSoleMember(node, urls), title, f"Cluster.MemberUpdate(peerURLs=[{text}])")
 
 
 def peer_urls(provider: Provider, row: EndpointRow | None, node: Node) -> tuple[str, ...]:
@@ -148,25 +161,14 @@ def peer_urls(provider: Provider, row: EndpointRow | None, node: Node) -> tuple[
     return urls
 
 
-def dry_run_step(provider: Provider) -> tuple[Step, ...]:
-    """Return a dry run step if the provider supports one. Raises ProviderError if it cannot restore."""
-    if not isinstance(provider, Orchestrated):
-        return ()
-    call = provider.describe_dry_run()
-    return (Step(verb="restore.rehearse", args={}, title="dry run of the restore", call=call),)
-
-
 def stop_steps(provider: Provider, pairs: Sequence[Pair], *, healthy: bool = True) -> tuple[Step, ...]:
     """Return the steps that stop all running nodes: the leader last, or all with one orchestrator call.
 
     Args:
         healthy: whether the undo waits for healthy members. Use False if there is no quorum.
     """
-    if isinstance(provider, Orchestrated):
-        # This also stops failed nodes, which would otherwise be restarted. The undo waits only for the nodes
-        # that were running.
-        ran = [node.name for _, node in pairs if not node.run_state.has_ended]
-        return (nodes.stop_all_step(provider, "nodes-stopped", _start_all_step(provider, ran)),)
+    if traits(provider).starts_in_order:
+        return (statefulset.stop_step(provider, [node for _, node in pairs]),)
     running = [pair for pair in pairs if not pair[1].run_state.has_ended or pair[1].is_restarting]
     running.sort(key=lambda pair: pair[0] is not None and pair[0].state is State.LEADER)
     return tuple(
@@ -179,24 +181,21 @@ def stop_steps(provider: Provider, pairs: Sequence[Pair], *, healthy: bool = Tru
     )
 
 
-def _start_all_step(provider: Orchestrated, names: Sequence[str]) -> Step:
-    """Return the step that starts all nodes with one call and waits until the named nodes are running."""
-    return replace(nodes.start_all_step(provider), verify=Check("nodes-run", {"nodes": list(names)}))
-
-
 def start_steps(provider: Provider, pairs: Sequence[Pair], token: str) -> tuple[Step, ...]:
     """Return the steps that start the restored nodes; undoing them stops the nodes."""
-    if isinstance(provider, Orchestrated):
-        start = _start_all_step(provider, [node.name for _, node in pairs])
-        return (replace(start, undo=nodes.stop_all_step(provider, "nodes-stopped", None)),)
+    if traits(provider).starts_in_order:
+        return (statefulset.start_step(provider, [node for _, node in pairs]),)
     return tuple(_start_step(provider, *pair, token) for pair in pairs)
 
 
 def _start_step(provider: Provider, row: EndpointRow | None, node: Node, token: str) -> Step:
     start = nodes.start_step(provider, row, node, wait=False, guard=False)
-    # `start.call` still shows the old command, because the node only gets its new token in the restore.
-    call = f"as restored, with --initial-cluster-token {token}: {start.call}"
-    return replace(start, call=call, undo=nodes.bare_stop(row, node))
+    if not has_hosts(provider):
+        # A local node has its settings in its command line, which is known only after the restore.
+        start = replace(
+            start, call=f"start etcd as restored, with --initial-cluster-token {token}", commands=()
+        )
+    return replace(start, undo=nodes.bare_stop(row, node))
 
 
 def archive_step(provider: Provider, node: Node, archive_id: str, undo: bool = True) -> Step:
@@ -205,19 +204,16 @@ def archive_step(provider: Provider, node: Node, archive_id: str, undo: bool = T
     Args:
         undo: whether to add an undo that moves the data back.
     """
-    args = {"node": node.name, "shelf": archive_id}
-    back = Step(
-        verb="data.unshelve",
-        args=args,
-        title=f"unarchive the data of {sanitize(node.name)}",
-        call=managed(provider).describe_unarchive(node.name, archive_id),
+    back = Step.of(
+        UnarchiveData(node.name, archive_id),
+        f"unarchive the data of {sanitize(node.name)}",
+        managed(provider).describe_unarchive(node.name, archive_id),
     )
-    return Step(
-        verb="data.shelve",
-        args=args,
-        title=f"archive the data of {sanitize(node.name)}",
-        call=managed(provider).describe_archive(node.name, archive_id),
-        guards=(Check("node-stopped", {"node": node.name}),),
+    return Step.of(
+        ArchiveData(node.name, archive_id),
+        f"archive the data of {sanitize(node.name)}",
+        managed(provider).describe_archive(node.name, archive_id),
+        guards=(NodeStopped(node.name),),
         undo=back if undo else None,
     )
 
@@ -229,7 +225,10 @@ def archive_step(provider: Provider, node: Node, archive_id: str, undo: bool = T
 class ClusterRebuild:
     """The steps that create a new cluster on all nodes from a snapshot."""
 
+    staging: tuple[Step, ...]
+    """The slow part of each restore, which runs before the nodes are stopped."""
     steps: tuple[Step, ...]
+    """The steps for the stopped nodes."""
     founds: int
     """ID of the new cluster."""
 
@@ -240,9 +239,11 @@ def rebuild(
     path: Path,
     token: str,
     bump: int,
-    stopped: tuple[Step, ...] = (),
+    v2: V2Transfer,
+    *,
+    staged: bool = False,
 ) -> ClusterRebuild:
-    """Return the steps that stop all nodes, archive their data, restore the snapshot on each and start them.
+    """Return the steps that archive the data of all nodes, restore the snapshot on each and start them.
 
     Raises UsageError, ProviderError, or GuardRefused if a data disk is not mounted.
 
@@ -250,60 +251,45 @@ def rebuild(
         path: path of the snapshot.
         token: the new ``--initial-cluster-token``.
         bump: number of revisions to add.
-        stopped: additional steps to run once all nodes are stopped.
+        staged: whether to prepare the restored data while the nodes run. Only hosts support this.
     """
-    provider, urls = (
-        request.provider,
-        {node.name: peer_urls(request.provider, row, node) for row, node in pairs},
-    )
+    provider = request.provider
+    urls = {node.name: peer_urls(provider, row, node) for row, node in pairs}
     for refusal in unmounted(provider, list(urls)).values():
         raise refusal
     founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
     members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
-    healthy = Check(NEW_CLUSTER, {"cluster_id": founds, "members": len(pairs)})
-    timeout = PODS_HEALTHY_TIMEOUT if isinstance(provider, Orchestrated) else HEALTHY_TIMEOUT
+    restores = {name: RestoreNode(name, str(path), members, token, bump, staged, v2.path) for name in urls}
+    healthy = NewClusterHealthy(founds, len(pairs))
+    timeout = PODS_HEALTHY_TIMEOUT if traits(provider).restarts_nodes else HEALTHY_TIMEOUT
     steps = (
-        *stop_steps(provider, pairs),
-        *stopped,
+        *v2.steps,
         *(archive_step(provider, node, request.plan_id) for _, node in pairs),
-        *(_restore_step(request, node, path, members, token, bump) for _, node in pairs),
+        *(_restore_step(request, node, restores[node.name]) for _, node in pairs),
         *start_steps(provider, pairs, token),
         wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, timeout),
         CLEAR_ALARMS,
     )
-    return ClusterRebuild(steps, founds)
+    return ClusterRebuild(tuple(map(_stage_step, restores.values())) if staged else (), steps, founds)
 
 
-def staged(steps: Sequence[Step]) -> tuple[Step, ...]:
-    """Return the steps of a rebuild on hosts, with the slow part of each restore before the first stop."""
-    restores = [step for step in steps if step.verb == "node.restore"]
-    rest = (replace(step, args={**step.args, "staged": True}) if step in restores else step for step in steps)
-    return (*map(_stage_step, restores), *rest)
+def _stage_step(args: RestoreNode) -> Step:
+    name, place = sanitize(args.node), "a temporary directory next to the data"
+    return Step.of(
+        StageRestore(args.node, args.snapshot, args.initial_cluster, args.token, args.bump),
+        f"prepare the restored data on {name}",
+        f"upload the snapshot and run the restore command of {name} in advance, into {place}",
+        undo=Step.of(UnstageRestore(args.node), f"delete the prepared data on {name}", f"delete {place}"),
+    )
 
 
-def _stage_step(restore: Step) -> Step:
-    node, name = {"node": restore.args["node"]}, sanitize(restore.args["node"])
-    undo = Step("restore.unstage", node, f"delete the prepared data on {name}", "rm -r DATA_DIR.etcdtui-part")
-    call = f"upload the snapshot and run the restore command of {name} in advance, into DATA_DIR.etcdtui-part"
-    return Step("restore.stage", restore.args, f"prepare the restored data on {name}", call, undo=undo)
-
-
-def _restore_step(
-    request: Request, node: Node, path: Path, members: dict[str, str], token: str, bump: int
-) -> Step:
-    args = {
-        "node": node.name,
-        "snapshot": str(path),
-        "initial_cluster": members,
-        "token": token,
-        "bump": bump,
-    }
-    provider = managed(request.provider)
-    return Step(
-        verb="node.restore",
-        args=args,
-        title=f"restore the snapshot on {sanitize(node.name)}",
-        call=provider.describe_restore(node.name, str(path), members, token),
-        guards=(Check("node-stopped", {"node": node.name}),),
+def _restore_step(request: Request, node: Node, args: RestoreNode) -> Step:
+    return Step.of(
+        args,
+        f"restore the snapshot on {sanitize(node.name)}",
+        managed(request.provider).describe_restore(
+            node.name, args.snapshot, args.initial_cluster, args.token
+        ),
+        guards=(NodeStopped(node.name),),
         undo=archive_step(request.provider, node, f"{request.plan_id}-restored", undo=False),
     )

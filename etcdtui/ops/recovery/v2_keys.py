@@ -8,10 +8,12 @@ from __future__ import annotations
 
 import contextlib
 import json
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
+
+from msgspec import structs
 
 from etcdtui.errors import EtcdtuiError, NodeError
 from etcdtui.etcd.salvage.rescue import rescue_v2
@@ -20,19 +22,21 @@ from etcdtui.etcd.storage.database import BLOCK
 from etcdtui.etcd.storage.raft_snapshot import parse_snapshot
 from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import newer
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import describe_v2_keys, sanitize
 from etcdtui.model.versions import may_have_v2_api
+from etcdtui.ops.arguments.nodes import NodeStopped
+from etcdtui.ops.arguments.recovery import SaveV2Keys
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
-from etcdtui.ops.engine.plan import Args, Plan, Step
-from etcdtui.ops.engine.plan_migration import notes_of
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasOfflineTools, managed, offline_tools
 from etcdtui.providers.node_config import HasNodeConfig
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 
 _PATRONI = "if Patroni uses them, stop its replicas first, or a stale one can promote itself"
 _RESTORED = f"snap/{1:016x}-"
@@ -41,32 +45,33 @@ _RESTORED = f"snap/{1:016x}-"
 
 @dataclass(frozen=True, slots=True)
 class V2Transfer:
-    """The step and the review lines that a plan needs for v2 keys."""
+    """The step and the notes that a plan needs for v2 keys."""
 
-    save: Step | None = None
+    save: SaveV2Keys | None = None
     loss: str = ""
-    note: str = ""
+    kept: Sequence[str] = ()
 
-    def add_to(self, plan: Plan) -> Plan:
-        """Return the plan with the transfer, and with any loss at the top of its review."""
-        steps = list(plan.steps)
-        if self.save is not None:
-            for at, step in enumerate(steps):
-                if step.verb in ("node.restore", "data.copy"):
-                    args = {**step.args, "v2": self.save.args["path"]}
-                    steps[at] = replace(step, args=args, call=f"{step.call}; add the v2 keys to member/snap/")
-            at = next(at for at, step in enumerate(steps) if step.verb == "data.shelve")
-            # The archive may be the first step, which has the guards of the whole plan.
-            steps.insert(at, replace(self.save, guards=steps[at].guards))
+    @property
+    def path(self) -> str:
+        """The file from which the keys are added to the new data; empty if there is none."""
+        return self.save.path if self.save else ""
+
+    @property
+    def steps(self) -> tuple[Step, ...]:
+        """The steps to run between stopping the nodes and archiving their data."""
+        if self.save is None:
+            return ()
+        call = f"let etcd replay member/snap/*.snap and the WAL, and write its v2 keys to {self.path}"
+        call += "; they are added to member/snap/ of the new data"
+        return (Step.of(self.save, "save the v2 keys", call, guards=(NodeStopped(self.save.nodes[0]),)),)
+
+    def around(self, *notes: Note | str) -> Iterator[Note | str]:
+        """Yield the notes of a review, with any loss first and the kept keys last."""
         if self.loss:
-            steps = [
-                replace(step, title=step.title.replace("all of its data", "its v3 data")) for step in steps
-            ]
-        lines = (self.loss and f"warning: {self.loss}; {_PATRONI}", *plan.consequences, self.note)
-        undone_before = plan.undone_before + (self.save is not None)
-        return replace(
-            plan, steps=tuple(steps), notes=notes_of(tuple(filter(None, lines))), undone_before=undone_before
-        )
+            yield warning(f"{self.loss}; {_PATRONI}")
+        yield from notes
+        if self.kept:
+            yield effect(f"kept from the data directory, with current values: {describe_v2_keys(self.kept)}")
 
 
 def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool = False) -> V2Transfer:
@@ -86,13 +91,9 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
         return V2Transfer()
     directory = Path(request.options.get("directory") or snapshots.directory_for(state.name)).absolute()
     path = directory / f"{request.plan_id}.v2"
-    args = {"nodes": list(nodes), "path": str(path), "recovery": request.plan_id if is_recovery else ""}
-    save = Step(
-        "v2.save", args, "save the v2 keys", f"let etcd replay member/snap/*.snap and the WAL > {path}"
-    )
+    save = SaveV2Keys(tuple(nodes), str(path), request.plan_id if is_recovery else "")
     if _has_pods(request):
-        served = served_keys(request)
-        return V2Transfer(save, note=_kept(served) if served else "")
+        return V2Transfer(save, kept=served_keys(request) or ())
     try:
         data = read_newest(provider, nodes, directory)
     except EtcdtuiError as error:
@@ -105,17 +106,13 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
     if data.store is None:
         return V2Transfer(loss=f"{describe_v2_keys(data.keys)} will be lost: {data.problem}")
     loss = data.problem and f"v2 keys may be missing or outdated: {data.problem}"
-    return V2Transfer(replace(save, args={**args, "accept_damage": bool(loss)}), loss, _kept(data.keys))
-
-
-def _kept(keys: Sequence[str]) -> str:
-    return f"kept from the data directory, with current values: {describe_v2_keys(keys)}"
+    return V2Transfer(structs.replace(save, accept_damage=bool(loss)), loss, data.keys)
 
 
 def _has_pods(request: Request) -> bool:
     """Return whether pods use the volumes, so that they cannot be read yet."""
     states = {node.run_state for node in request.state.nodes}
-    return isinstance(request.provider, Orchestrated) and states != {RunState.STOPPED}
+    return traits(request.provider).has_volumes and states != {RunState.STOPPED}
 
 
 def _is_enabled(provider: Provider, node: str) -> bool:
@@ -170,22 +167,19 @@ def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2
     return max(stores, key=rank, default=None)
 
 
-@executor("v2.save")
-def _save(args: Args, context: Context) -> str:
-    """Write the v2 store of stopped nodes to a file.
-
-    Args: ``nodes``; ``path``; ``recovery``, the archive ID if the cluster is recovered from the only node;
-    ``accept_damage``, if the review has warned of it.
-    """
-    provider, nodes, path = context.provider, args["nodes"], Path(args["path"])
+@executor(SaveV2Keys)
+def _save(args: SaveV2Keys, context: Context) -> str:
+    provider, nodes, path = context.provider, args.nodes, Path(args.path)
     store, position, result = None, [0, 0], "there are no v2 keys"
-    is_forced = args["recovery"] and isinstance(provider, HasOfflineTools)
-    if is_forced and not offline_tools(provider).check_force_new(nodes[0], args["recovery"]).tool:
+    is_forced = args.recovery and isinstance(provider, HasOfflineTools)
+    if is_forced and not offline_tools(provider).check_force_new(nodes[0], args.recovery).tool:
         result = "the v2 keys stay in the WAL"
     elif data := read_newest(provider, nodes, path.parent):
-        if data.store is None or not (data.is_whole or args.get("accept_damage")):
+        if data.store is None or not (data.is_whole or args.accept_damage):
             hint = "stop all nodes and plan again: the review then shows the loss"
-            raise NodeError(f"{describe_v2_keys(data.keys)} cannot be saved: {data.problem}", hint)
+            raise NodeError(
+                f"{describe_v2_keys(data.keys)} cannot be saved: {data.problem}", hint, final=True
+            )
         store, result = (
             data.store,
             "; ".join(filter(None, (f"{path}: {describe_v2_keys(data.keys)}", data.problem))),

@@ -22,6 +22,7 @@ from etcdtui.errors import StoreError
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.kubernetes.keys import VOLUMES
 from etcdtui.ops.undelete.objects import claims_prefix, read_volume
+from etcdtui.suggestions import Command
 
 MAX_KEYS, MAX_COMPARES, MAX_BYTES = 128, 128, 1_000_000
 """Limits of one transaction. By default etcd accepts 128 operations and 1.5 MB."""
@@ -87,7 +88,9 @@ class ChosenKeys:
         self._unwritten: list[tuple[object, ...]] = []
         self._unwritten_bytes = 0
         if not re.fullmatch(r"[A-Za-z0-9-]{1,80}", name) or not (new or self.path.exists()):
-            raise StoreError(f"{self.path}: the values are no longer there", "run `etcdtui undelete` again")
+            raise StoreError(
+                f"{self.path}: the values are no longer there", f"run {Command('undelete')} again"
+            )
         with self._writing():
             if new:
                 self.path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)

@@ -6,12 +6,15 @@ from contextlib import closing
 
 from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import StepResult, effect
 from etcdtui.model.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.ops.arguments.backups import UndeleteFits, UndeleteKeys
+from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.executors import Context, Lock, executor, report_progress
+from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.keys import to_text
 from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
@@ -23,8 +26,6 @@ from etcdtui.ops.undelete.review import Review, join_names
 from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
 from etcdtui.ops.undelete.selection import Selector
 from etcdtui.ops.undelete.writer import Writer
-
-VERB = "keys.undelete"
 
 
 def prepare(
@@ -40,7 +41,7 @@ def prepare(
         GuardRefused: none of the missing keys can be restored.
     """
     steps = (step for entry in store.entries() for step in entry.plan.steps)
-    delete_abandoned([step.args["chosen"] for step in steps if step.verb == VERB])
+    delete_abandoned([args.chosen for args in all_args(steps, UndeleteKeys)])
     chosen, scope = ChosenKeys(request.plan_id, new=True), Scope(options, source, now)
     try:
         selection = Selector(scope, now, chosen).select()
@@ -68,46 +69,43 @@ def discard(plan_id: str, store: PlanStore) -> None:
 
 
 def _plan(request: Request, source: Source, review: Review, count: int, size: int) -> Plan:
-    step = Step(
-        verb=VERB,
-        args={"chosen": request.plan_id, "keys": count, "bytes": size},
-        title=f"write {plural(count, 'key')} back",
-        call="Txn(if the mod revision of each key is the one compared: Put the same bytes)",
-        guards=(Check("writes-accepted", {"grows": True}), Check("undelete-fits", {"bytes": size})),
+    step = Step.of(
+        UndeleteKeys(request.plan_id, count, size),
+        f"write {plural(count, 'key')} back",
+        "Txn(if the mod revision of each key is the one compared: Put the same bytes)",
+        guards=(WritesAccepted(grows=True), UndeleteFits(size)),
     )
-    consequences = (
-        *review.warnings(),
-        f"{si_bytes(size)} are written; all other keys stay as they are",
+    notes = (
+        *map(effect, review.warnings()),
+        effect(f"{si_bytes(size)} are written; all other keys stay as they are"),
         *review.deletions(with_keys=True),
     )
-    title = f"bring back {plural(count, 'key')} as of {source.name}"
-    return make_plan(request, "undelete", title, (step,), consequences, ())
+    change = f"back {plural(count, 'key')} as of {source.name}"
+    return make_plan(request, "undelete", f"bring {change}", (step,), notes, (), closing=f"Brought {change}")
 
 
-@guard("undelete-fits")
-def _fits(args: Args, state: ClusterState) -> Answer:
-    """Check that the keys do not raise the alarm NOSPACE. Args: ``bytes``."""
+@guard(UndeleteFits)
+def _fits(args: UndeleteFits, state: ClusterState) -> Answer:
     for row, space in spaces(state):
-        grown = max(space.size, (space.in_use or space.size) + args["bytes"])
+        grown = max(space.size, (space.in_use or space.size) + args.bytes)
         if space.quota and grown * 100 >= space.quota * QUOTA_FULL_PERCENT and grown > space.size:
             text = (
                 f"{sanitize(row.name)} would have {si_bytes(grown)} of its quota of {si_bytes(space.quota)}"
             )
             return Answer(False, f"{text}: then the cluster rejects all writes", True)
-    return Answer(True, f"{si_bytes(args['bytes'])} fit into the database")
+    return Answer(True, f"{si_bytes(args.bytes)} fit into the database")
 
 
-@executor(VERB, Lock.CLUSTER)
-def _write_back(args: Args, context: Context) -> str:
-    """Write the keys of a file. Args: ``chosen``, its name; ``keys``, their number."""
-    api, chosen = voter(context), ChosenKeys(args["chosen"])
+@executor(UndeleteKeys)
+def _write_back(args: UndeleteKeys, context: Context) -> StepResult:
+    api, chosen = voter(context), ChosenKeys(args.chosen)
     with closing(chosen):
         writer = Writer(api, chosen)
         while batch := chosen.next_batch():
             writer.write(batch)
             # A resumed plan must not write these keys again: Kubernetes may have changed them since.
             chosen.remove(batch)
-            report_progress(f"{writer.written} of {args['keys']} keys written")
+            report_progress(f"{writer.written} of {args.keys} keys written", writer.written, args.keys)
         skipped = [
             f"{plural(len(keys), 'key')} {reason}: {join_names([describe(key) for key in keys])}"
             for reason, keys in chosen.skipped().items()
@@ -115,4 +113,6 @@ def _write_back(args: Args, context: Context) -> str:
     chosen.delete()
     if not writer.written:
         raise PlanStale("; ".join(skipped) or "all keys were written before", "compare again")
-    return "; ".join((f"{plural(writer.written, 'key')} written back", *skipped))
+    # The plan counts the skipped keys too, so its closing sentence is replaced.
+    text = "; ".join((f"{plural(writer.written, 'key')} written back", *skipped))
+    return StepResult(text, closing=text)

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice
 from typing import Any
 
+from etcdtui.model.notes import Note, effect
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.keys import to_text
 from etcdtui.ops.undelete import risks
@@ -14,7 +15,8 @@ from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.deletions import Group, deletion_json, format_time, group_deletions
 from etcdtui.ops.undelete.key_map import KeyMap
 from etcdtui.ops.undelete.objects import kind_of
-from etcdtui.ops.undelete.selection import RECREATED, Selection
+from etcdtui.ops.undelete.selection import Selection
+from etcdtui.suggestions import Command
 
 MAX_NAMES = 50
 """The maximum number of keys that one list shows."""
@@ -62,8 +64,9 @@ class Review:
 
     def _left_out(self) -> Iterator[str]:
         selection, names, counts = self._selection, dict[str, list[str]](), Counter[str]()
+        listed_as_risks = selection.risks.get(risks.RECREATED, ())
         for key, (reason, deletion) in selection.left_out.pairs():
-            if reason == RECREATED:
+            if key in listed_as_risks:
                 continue
             label = f": {reason}"
             if label not in counts and len(counts) >= _MAX_REASONS:
@@ -82,30 +85,29 @@ class Review:
         if selection.changed:
             yield f"{plural(selection.changed, 'key')} changed since and not reset (--changed includes them)"
 
-    def deletions(self, *, with_keys: bool) -> list[str]:
-        """Return a line for each deletion, the newest first; optionally followed by its keys."""
-        lines, count = list[str](), sum(bool(group.first) for group in self._groups)
-        if count > 1:
-            lines.append(f"{count} separate deletions are restored; choose with --since and --until REVISION")
+    def deletions(self, *, with_keys: bool) -> Iterator[Note]:
+        """Yield a note for each deletion, the newest first; optionally with its keys."""
+        if (count := sum(bool(group.first) for group in self._groups)) > 1:
+            yield effect(f"{count} separate deletions are restored; choose with --since and --until REVISION")
         runs, all_keys = self._runs(), self._keys_by_group()
         limit = max(_MIN_NAMES_PER_GROUP, MAX_NAMES // max(1, len(runs)))
-        indent = "  " if len(runs) > 1 else ""
         for run in runs:
             keys = islice(all_keys, size := sum(group.size for group in run))
             shown = list(islice(keys, limit))
             title = name_deletion(run[0], self._catalog)
             if len(run) > 1:
                 title = f"{len(run)} deletions in revisions {run[-1].first}-{max(g.last for g in run)}"
-            lines.append(f"{title}: {plural(size, 'key')}{self._count_kinds(chain(shown, keys))}")
-            if with_keys:
-                lines += [indent + self._catalog.describe(key) for key in shown]
-                lines += [f"{indent}and {size - limit} more"] * (size > limit)
+            text = f"{title}: {plural(size, 'key')}{self._count_kinds(chain(shown, keys))}"
+            names = [*map(self._catalog.describe, shown), *[f"and {size - limit} more"] * (size > limit)]
+            if len(runs) > 1 or not with_keys:
+                yield effect(text, lines=names if with_keys else ())
+            else:
+                yield from map(effect, (text, *names))
         if needed := sorted(self._selection.needed):
-            names = join_names([self._catalog.describe(key) for key in needed])
-            lines.append(f"included because they belong to the selected keys: {names}")
+            listed = join_names([self._catalog.describe(key) for key in needed])
+            yield effect(f"included because they belong to the selected keys: {listed}")
         if with_keys and any(sum(group.size for group in run) > limit for run in runs):
-            lines.append("`etcdtui undelete --dry-run -o json` lists every key")
-        return lines
+            yield effect(f"{Command('undelete', flags=('--dry-run', '-o', 'json'))} lists every key")
 
     def _keys_by_group(self) -> Iterator[bytes]:
         """Return the restored keys in the order of their groups."""

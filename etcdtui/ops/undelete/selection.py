@@ -8,6 +8,7 @@ or after everything that it needs, and workloads are written last.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from copy import copy
 from dataclasses import dataclass, field
 from functools import cache
 
@@ -29,8 +30,6 @@ _WORKLOADS = (
 _FIRST_WORKLOAD_RANK = 1000
 _CREATED_WITH_NAMESPACE = (("serviceaccounts", "default"), ("configmaps", "kube-root-ca.crt"))
 """Controllers create these within milliseconds, so they share a transaction with their namespace."""
-RECREATED = "recreated since (--changed replaces them)"
-EXPIRED = "their lease has expired (--leased restores them without a lease)"
 
 
 @dataclass(slots=True)
@@ -60,6 +59,10 @@ class _BlockedError(Exception):
     """A key cannot be restored safely. The message says why."""
 
 
+class _LeaseExpiredError(_BlockedError):
+    """A key is restored only with an option."""
+
+
 @dataclass(slots=True)
 class _Candidate:
     """A key that can be restored."""
@@ -83,7 +86,7 @@ class Selector:
         self._then, self._now, self._chosen = scope.source.then, now, chosen
         self._candidates: dict[bytes, _Candidate | None] = {}
         """The keys that are neither chosen nor blocked yet. None means that a key is being resolved."""
-        self._decided = KeyMap[tuple[Position, bool] | str]()
+        self._decided = KeyMap[tuple[Position, bool] | _BlockedError]()
         """The position and `may_be_collected` of a chosen key, or the reason why a key is blocked."""
         self._claims: list[tuple[bytes, str, bytes]] = []
         """Key, UID and volume key of each restored claim."""
@@ -131,7 +134,7 @@ class Selector:
         elif now is not None and not self._options.changed:
             result.changed += not was_deleted
             if was_deleted:
-                self._leave_out(kv.key, RECREATED, is_blocked=False)
+                self._leave_out(kv.key, "recreated since (--changed replaces them)", is_blocked=False)
                 self._add_risk(risks.RECREATED, kv.key)
         elif not was_deleted and self._options.marked is None and difference.is_status_alone:
             result.status_alone += 1
@@ -151,7 +154,7 @@ class Selector:
         try:
             candidate = self._resolve(kv, now)
         except _BlockedError as error:
-            self._leave_out(kv.key, str(error), is_blocked=str(error) != EXPIRED)
+            self._leave_out(kv.key, str(error), is_blocked=not isinstance(error, _LeaseExpiredError))
             return
         if candidate is not None and candidate.position.rank == LAST_RANK:
             self._undecoded_volumes[kv.key] = candidate
@@ -210,8 +213,8 @@ class Selector:
     def _resolve(self, kv: KeyValue, now: KeyValue | None) -> _Candidate | None:
         """Return a key with everything it needs; None within a cycle of owners. Raises _BlockedError."""
         decision = self._decided.get(kv.key)
-        if isinstance(decision, str):
-            raise _BlockedError(decision)
+        if isinstance(decision, _BlockedError):
+            raise copy(decision)
         if decision is not None:
             return _Candidate(kv, now, None, decision[0], may_be_collected=decision[1])
         if kv.key not in self._candidates:
@@ -219,7 +222,8 @@ class Selector:
             try:
                 self._candidates[kv.key] = self._make_candidate(kv, now)
             except _BlockedError as error:
-                self._decided[kv.key] = str(error)
+                # A copy has no traceback, which would keep the values in memory.
+                self._decided[kv.key] = copy(error)
                 del self._candidates[kv.key]
                 raise
         return self._candidates[kv.key]
@@ -229,7 +233,7 @@ class Selector:
         candidate = _Candidate(kv if parts is None else self._before_deletion(kv), now, parts)
         if candidate.kv.lease and not self._now.is_lease_alive(candidate.kv.lease):
             if not self._options.leased:
-                raise _BlockedError(EXPIRED)
+                raise _LeaseExpiredError("their lease has expired (--leased restores them without a lease)")
             candidate.kv = candidate.kv._replace(lease=0)
             candidate.risks.append((risks.NO_LEASE, ""))
         if now is not None and Difference(kv.key, kv, now).is_recreated:

@@ -92,7 +92,7 @@ class Writer:
             key, value, revision, _, _, lease = batch[0]
             return self._api.put_if(key, value, revision, CALL_TIMEOUT, lease=lease)
         except EtcdError as error:
-            if "lease not found" in error.details:
+            if "lease not found" in error.details:  # text of etcd
                 return False
             raise
 

@@ -10,12 +10,12 @@ import pytest
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import UsageError
-from etcdtui.ops.backups import executors
 from etcdtui.ops.backups.actions import SNAPSHOT_SAVE
 from etcdtui.ops.backups.snapshots import origin_of
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
+from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
 from tests.model.build import snapshot, up
 from tests.ops.backups.conftest import SavedMember
@@ -56,7 +56,7 @@ def test_database_of_a_stopped_node_is_saved_with_a_record(saved: Path, tmp_path
     """The provider is a fake. tests/labs/kube/test_restore.py reads a real volume."""
     database = saved.with_name("copy.db").read_bytes()
     provider = SimpleNamespace(read_database=lambda _node: (len(database), [database]))
-    monkeypatch.setattr(executors, "orchestrated", lambda _provider: provider)
+    monkeypatch.setattr(statefulset, "orchestrated", lambda _provider: provider)
     path = tmp_path / "n1.db"
     args = {"node": "n1", "path": str(path), "cluster": "prod", "cluster_id": "c1"}
     for _ in range(2):

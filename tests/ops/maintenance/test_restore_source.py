@@ -12,6 +12,7 @@ import pytest
 
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import NoteKind
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.lineage import Lineage, _behind, lineage
 from etcdtui.ops.backups.snapshots import Origin, snapshot_status
@@ -60,9 +61,8 @@ def planned(path: Path, state: ClusterState, provider: PlanningProvider) -> Rest
 
 def test_snapshot_of_another_cluster_requires_an_override(saved: Path) -> None:
     source = planned(saved, simple(3), Disks(10_000))
-    assert source.consequences[0].startswith(
-        "warning: the snapshot is of another cluster, whose members were"
-    )
+    assert source.notes[0].kind is NoteKind.WARNING
+    assert source.notes[0].text.startswith("the snapshot is of another cluster, whose members were")
     (guard,) = source.check.guards
     verdict = evaluate(guard, simple(3))
     assert (verdict.ok, verdict.overridable) == (False, True)
@@ -112,36 +112,34 @@ def test_lost_writes_are_computed_from_the_data_of_stopped_nodes() -> None:
         says(simple(3, down=(1, 2, 3)), revision=0),
         {"n1": StoredData("/data", CLUSTER, 1, revision=60)},
     )
-    assert "8 revisions, the cluster is at 60" in _behind(52, away, {**held, "n2": StoredData("/data")})
-    assert "the current revision is unknown" in _behind(52, away, {})
+    assert "8 revisions, the cluster is at 60" in _behind(52, away, {**held, "n2": StoredData("/data")}).text
+    assert "the current revision is unknown" in _behind(52, away, {}).text
     # An empty cluster is at revision 1, but its snapshot is at revision 0.
-    assert "0 revisions, the cluster is at 1" in _behind(0, says(simple(3), revision=1), {})
+    assert "0 revisions, the cluster is at 1" in _behind(0, says(simple(3), revision=1), {}).text
 
 
 def test_writes_in_the_wal_of_a_killed_node_are_not_reported_as_lost_data() -> None:
     away = says(simple(3, down=(1, 2, 3)), revision=0)
     held = {"n1": StoredData("/data", CLUSTER, 1, revision=60, replayed=5)}
-    assert _behind(62, away, held).endswith("lost: up to 3 revisions, the cluster is at 60 or later")
-    assert "it has lost data" in _behind(66, away, held)
+    assert _behind(62, away, held).text.endswith("lost: up to 3 revisions, the cluster is at 60 or later")
+    assert "it has lost data" in _behind(66, away, held).text
 
 
 def test_review_shows_how_many_writes_a_restore_loses(saved: Path) -> None:
     source = planned(saved, at(saved, simple(3)), Disks(10_000))
     assert source.check.guards == ()
-    assert "restored or rebuilt since" in source.consequences[0]
+    assert "restored or rebuilt since" in source.notes[0].text
     database = snapshot_status(saved).database
     assert database is not None
     here = simple(3)
     ours = replace(here, members=(replace(here.members[0], id=database.peers[0][0]), *here.members[1:]))
     # All members are at revision 10.
-    assert (
-        "is at revision 41, and the cluster only at 10" in planned(saved, ours, Disks(1000)).consequences[0]
-    )
-    lost = planned(saved, says(ours, revision=50), Disks(1000)).consequences[0]
+    assert "is at revision 41, and the cluster only at 10" in planned(saved, ours, Disks(1000)).notes[0].text
+    lost = planned(saved, says(ours, revision=50), Disks(1000)).notes[0].text
     assert lost == "writes after revision 41 will be lost: 9 revisions, the cluster is at 50"
     one_ahead = says(says(ours, revision=41), 2, revision=45)
-    assert "lost: 4 revisions, the cluster is at 45" in planned(saved, one_ahead, Disks(1000)).consequences[0]
-    same = planned(saved, says(ours, revision=41), Disks(1000)).consequences[0]
+    assert "lost: 4 revisions, the cluster is at 45" in planned(saved, one_ahead, Disks(1000)).notes[0].text
+    same = planned(saved, says(ours, revision=41), Disks(1000)).notes[0].text
     assert same == "writes after revision 41 will be lost: 0 revisions, the cluster is at 41"
 
 
@@ -206,7 +204,7 @@ def test_database_copy_without_a_checksum_gets_one_appended(
     copy = Path(shutil.copy(saved.with_name("copy.db"), tmp_path / "db"))
     source = planned(copy, at(saved, simple(3)), Disks(1000))
     assert source.path != copy and not source.path.exists()
-    assert "db is without a checksum" in source.consequences[-1]
+    assert "db is without a checksum" in source.notes[-1].text
     context = cast("Context", Provided(Disks(1000)))
     for _ in range(2):
         assert "SHA-256 verified" in EXECUTORS["snapshot.check"](source.check.args, context)

@@ -65,5 +65,5 @@ def test_review_names_the_entries_that_the_recovery_drops(commits, kept):
     pairs = pairs_of(Request(simple(3, down=(1, 2, 3)), PlanningProvider()))
     commit = commits and CommitRecord("0.wal", 0, b"", commits)
     held = {"n1": StoredData("/data", 1, 1, raft_term=2, raft_index=9, committed=7, commit=commit)}
-    review = " ".join(actions._writes_lost_by_recovery(held, pairs, pairs[0]))
+    review = " ".join(note.text for note in actions._writes_lost_by_recovery(held, pairs, pairs[0]))
     assert re.findall(r"after raft index (\d+) are lost too", review) == ([str(kept)] if kept else [])

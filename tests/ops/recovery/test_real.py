@@ -18,8 +18,8 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.membership import cluster_id, member_id
 from etcdtui.model.versions import Version, force_new_cluster_is_safe, parse_version
 from etcdtui.model.wire import encode
+from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers import sole_member
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.data_dir import restore_supports_flag, restore_tool

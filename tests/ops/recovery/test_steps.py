@@ -12,17 +12,21 @@ import pytest
 
 from etcdtui.errors import NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.notes import NoteKind, StepResult, Topic
+from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine import last_seen
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
-from etcdtui.ops.recovery import steps
-from etcdtui.ops.recovery.executors import REVISION_BUMP
+from etcdtui.ops.recovery import actions, steps
+from etcdtui.ops.recovery.v2_keys import V2Transfer
+from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.capabilities import HasOfflineTools, is_managed
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.sole_member import SoleMember
+from etcdtui.suggestions import Command
 from tests.model.test_membership import seen
 from tests.ops.engine.test_data_checks import EMPTY, Disks, full
 from tests.ops.members.test_checks import with_node
@@ -136,7 +140,7 @@ def test_recovery_includes_only_reachable_member_nodes() -> None:
 
 def test_review_warns_about_unreachable_members() -> None:
     def said(state: ClusterState, survivor: str = "") -> str:
-        return " / ".join(steps.absent_sentences(asked(state), survivor))
+        return " / ".join(note.text for note in steps.absent_notes(asked(state), survivor))
 
     assert said(seen(3)) == ""
     assert "n3 alone cannot elect a leader" in said(hidden(seen(3, down=(3,)), 3))
@@ -150,6 +154,15 @@ def test_review_warns_about_unreachable_members() -> None:
     shot = replace(seen(3), rows=rows, nodes=seen(3).nodes[:2])
     assert steps.unmanaged_members(asked(shot)) == {"n3": True}
     assert "keep their old data: n3" in said(shot)
+
+
+def test_scaling_back_is_suggested_only_if_enough_nodes_are_reachable() -> None:
+    (whole,) = actions.scale_back_tasks(seen(3, down=(2, 3)))
+    (short,) = actions.scale_back_tasks(hidden(seen(3, down=(2, 3)), 2, 3))
+    assert (whole.command, short.command) == (Command("scale", ("3",)), None)
+    assert "add 2 hosts" in short.text
+    assert {(note.kind, note.topic) for note in (whole, short)} == {(NoteKind.TASK, Topic.SCALE_BACK)}
+    assert not list(actions.scale_back_tasks(ALONE))
 
 
 def test_data_is_inspected_only_for_unresponsive_members() -> None:
@@ -197,8 +210,8 @@ def test_stop_steps_put_the_leader_last_and_can_be_undone() -> None:
     (start,) = steps.start_steps(TogetherProvider(), steps.pairs_of(asked(shot)), "token")
     assert start.verify == running("n1", "n2", "n3", "n4")
     assert start.undo is not None and (start.undo.verb, start.undo.undo) == ("nodes.stop", None)
-    assert steps.dry_run_step(PlanningProvider()) == ()
-    assert [step.verb for step in steps.dry_run_step(TogetherProvider())] == ["restore.rehearse"]
+    assert statefulset.dry_run_steps(PlanningProvider()) == ()
+    assert [step.verb for step in statefulset.dry_run_steps(TogetherProvider())] == ["restore.rehearse"]
 
 
 class Archives(Disks, ManagingProvider):
@@ -234,7 +247,7 @@ def test_executors_pass_their_arguments_to_the_provider(
     site = Archives(n1=full(1, 7), n2=EMPTY)
 
     def do(verb: str, provider: object = site, **args: Any) -> str:
-        return EXECUTORS[verb](args, cast(Context, SimpleNamespace(provider=provider)))
+        return StepResult.of(EXECUTORS[verb](args, cast(Context, SimpleNamespace(provider=provider)))).text
 
     assert do("data.shelve", node="n1", shelf="p1") == "archived n1 as p1"
     assert last_seen.last_seen(CLUSTER) == {}
@@ -271,13 +284,14 @@ class Pods(Archives, OrchestratedProvider):
 def test_restore_records_the_initial_revision_except_for_pods() -> None:
     args = {"node": "n1", "snapshot": "s", "initial_cluster": {}, "token": "t", "bump": 5}
 
-    def restored(provider: Disks) -> str:
-        return EXECUTORS["node.restore"](args, cast(Context, SimpleNamespace(provider=provider)))
+    def recorded(provider: Disks) -> Mapping[str, Any]:
+        context = cast(Context, SimpleNamespace(provider=provider))
+        return StepResult.of(EXECUTORS["node.restore"](args, context)).args
 
-    assert getattr(restored(Archives(n1=full(1))), "args", None) == {"revision": 10}
-    assert not hasattr(restored(Archives(n1=None)), "args")
+    assert recorded(Archives(n1=full(1))) == {"revision": 10}
+    assert not recorded(Archives(n1=None))
     pods = Pods(n1=full(1))
-    assert not hasattr(restored(pods), "args") and not pods.asked
+    assert not recorded(pods) and not pods.asked
 
 
 class Forces(Archives, stubs(HasOfflineTools)):
@@ -328,14 +342,14 @@ def test_force_new_step_from_older_plans_still_runs(
 
 def test_cluster_is_rebuilt_from_a_snapshot() -> None:
     request = Request(seen(2), Archives(), plan_id="p1")
-    made = steps.rebuild(request, steps.pairs_of(request), Path("saved.db"), "token", 5)
+    made = steps.rebuild(request, steps.pairs_of(request), Path("saved.db"), "token", 5, V2Transfer())
     assert [step.verb for step in made.steps] == [
-        *["node.stop"] * 2, *["data.shelve"] * 2, *["node.restore"] * 2, *["node.start"] * 2, "wait",
+        *["data.shelve"] * 2, *["node.restore"] * 2, *["node.start"] * 2, "wait",
         "alarm.clear",
     ]  # fmt: skip
     wait = made.steps[-2].verify
     assert wait is not None and wait.args == {"cluster_id": made.founds, "members": 2}
-    restored = made.steps[4]
+    restored = made.steps[2]
     assert restored.args["initial_cluster"] == {"n1": peer(1), "n2": peer(2)}
     # The undo archives the restored data and has no undo of its own.
     assert restored.undo is not None

@@ -13,10 +13,11 @@ from etcdtui.errors import Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import KeyEvent, KeyEvents, KeyValue
 from etcdtui.model.cluster import ClusterState
+from etcdtui.ops.arguments.maintenance import CountKeys
+from etcdtui.ops.arguments.recovery import REVISION_BUMP, RestoreNode
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.recovery import resume_guards
-from etcdtui.ops.recovery.executors import REVISION_BUMP
 from etcdtui.providers.data_dir import StoredData
 from tests.model.test_membership import seen
 from tests.ops.engine.test_data_checks import Disks, full
@@ -76,7 +77,7 @@ def test_revision_bump_is_not_counted_as_writes() -> None:
 
 
 BACK = Step("data.unshelve", {"node": "n1"}, "back n1", "")
-RESTORE = Step("node.restore", {"node": "n1"}, "restore n1", "")
+RESTORE = Step.of(RestoreNode("n1", "saved.db", {}, "token", 0), "restore n1", "")
 START = Step("node.start", {"node": "n1"}, "start n1", "")
 
 
@@ -170,7 +171,9 @@ def test_client_writes_are_counted(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(resume_guards, "_COUNT_TIMEOUT", 600.0)
-    restored = [replace(RESTORE, args={"node": name, "revision": begins}) for name in ("n1", "n2")]
+    restored = [
+        replace(RESTORE, args={**RESTORE.args, "node": name, "revision": begins}) for name in ("n1", "n2")
+    ]
     interrupted = left("ddd", *restored, START, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
     (guard,) = resume_guards.guard_undo(plan, interrupted, state, provider, "lock").steps[0].guards
@@ -218,7 +221,7 @@ def test_guard_uses_the_highest_revision_of_all_members() -> None:
 
 def test_initial_revision_falls_back_to_the_count_step() -> None:
     """This is the case in Kubernetes, where the data is not inspected after a restore."""
-    count = Step("keys.count", {"revisions": [9, 5]}, "", "")
+    count = Step.of(CountKeys(CLUSTER, None, (9, 5)), "", "")
     interrupted = left("dd-", RESTORE, START, count, founds=CLUSTER)
     plan = Plan("p2", "test", "undo: test", "lab", CLUSTER, (BACK,))
     (guard,) = resume_guards.guard_undo(plan, interrupted, UP, Served(change(10)), "lock").steps[0].guards

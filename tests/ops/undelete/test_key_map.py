@@ -53,7 +53,12 @@ def test_selection_on_disk_has_the_same_order_and_review(monkeypatch, tmp_path):
         assert plan.keys == list(objects)[:4]
         assert "left out: 53 keys" in plan.warnings
         assert plan.warnings.endswith("and 3 more")
-        return plan.transactions, plan.warnings, plan.review.deletions(with_keys=True), plan.review.to_json()
+        return (
+            plan.transactions,
+            plan.warnings,
+            [*plan.review.deletions(with_keys=True)],
+            plan.review.to_json(),
+        )
 
     in_memory = outcome()
     monkeypatch.setattr(key_map, "MAX_IN_MEMORY", 0)

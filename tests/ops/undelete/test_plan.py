@@ -10,7 +10,8 @@ import pytest
 
 from etcdtui.errors import PlanStale, Refused, StoreError
 from etcdtui.etcd.values import KeyValue
-from etcdtui.ops.engine.executors import EXECUTORS, Context
+from etcdtui.ops.arguments.backups import UndeleteKeys
+from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.undelete import plan
@@ -66,7 +67,9 @@ def chosen() -> Iterator[ChosenKeys]:
 
 def write_back(store: Store, monkeypatch: pytest.MonkeyPatch) -> str:
     monkeypatch.setattr(plan, "voter", lambda _context: store)
-    return EXECUTORS[plan.VERB]({"chosen": "p1", "keys": 3}, cast("Context", None))
+    result = plan._write_back(UndeleteKeys("p1", 3), cast("Context", None))
+    assert result.closing == result.text
+    return result.text
 
 
 @pytest.mark.parametrize(

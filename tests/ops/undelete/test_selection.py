@@ -141,7 +141,7 @@ def test_separate_deletions_are_separate_groups():
     store = Store({SHOP: stored("Namespace", "n"), JOB: stored("Job"), SECRET: stored(), WEB: stored()})
     cancelled = store.delete(JOB)
     began = delete_namespace(store, [SECRET, WEB])
-    lines = Planned(store).review.deletions(with_keys=False)
+    lines = [note.text for note in Planned(store).review.deletions(with_keys=False)]
     assert lines[0].startswith("2 separate deletions")
     assert lines[1].startswith(f"revisions {began}-{store.revision} (2026-12-2")
     assert "with namespaces shop: 3 keys" in lines[1]
@@ -156,7 +156,7 @@ def test_many_single_deletions_do_not_hide_a_large_one():
     large = store.delete(*(f"/app/a/{number}" for number in range(100)))
     for number in range(100):
         store.delete(f"/app/b/{number}")
-    lines = Planned(store).review.deletions(with_keys=False)
+    lines = [note.text for note in Planned(store).review.deletions(with_keys=False)]
     assert len(lines) == 13
     assert lines[-1] == f"revision {large}: 100 keys"
 

@@ -87,9 +87,9 @@ def test_plan_of_the_first_file_format_writes_the_claim_first(api, is_claim_recr
     if is_claim_recreated:
         api.put(CLAIM, claim("c2"), 20)
     monkeypatch.setattr(plan, "voter", lambda _context: api)
-    result = EXECUTORS[plan.VERB]({"chosen": "old", "keys": len(rows)}, None)
+    result = EXECUTORS["keys.undelete"]({"chosen": "old", "keys": len(rows)}, None)
     if is_claim_recreated:
         assert api.get(VOLUME, 20) is None
-        assert "missing or was recreated: persistentvolumes pv" in result
+        assert "missing or was recreated: persistentvolumes pv" in result.text
     else:
         assert api.get(CLAIM, 20).mod_revision <= api.get(VOLUME, 20).mod_revision

@@ -1,0 +1,85 @@
+"""The steps of restores and recoveries that only a StatefulSet has."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from etcdtui.model.cluster import Node
+from etcdtui.model.text import sanitize
+from etcdtui.ops import nodes
+from etcdtui.ops.arguments.backups import SaveStoppedNode
+from etcdtui.ops.arguments.recovery import DryRunRestore, NodesRunning, NodesStopped
+from etcdtui.ops.backups import snapshots
+from etcdtui.ops.backups.executors import progress_reporter
+from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.plan import Check, Step
+from etcdtui.providers.base import Provider
+from etcdtui.providers.orchestrated import Orchestrated, orchestrated
+
+
+def scripts_manage_members(provider: Provider) -> bool:
+    return isinstance(provider, Orchestrated) and provider.manages_members()
+
+
+def dry_run_steps(provider: Provider) -> tuple[Step, ...]:
+    """Return a dry run step if the provider supports one. Raises ProviderError if it cannot restore."""
+    if not isinstance(provider, Orchestrated):
+        return ()
+    return (Step.of(DryRunRestore(), "dry run of the restore", provider.describe_dry_run()),)
+
+
+@executor(DryRunRestore)
+def _dry_run(_args: DryRunRestore, context: Context) -> str:
+    return orchestrated(context.provider).dry_run()
+
+
+def stop_step(provider: Provider, pods: Sequence[Node]) -> Step:
+    """Return the step that stops all pods, including failed ones, which would otherwise be restarted."""
+    undo = _start_all(provider, [pod for pod in pods if not pod.run_state.has_ended])
+    return nodes.stop_all_step(orchestrated(provider), NodesStopped.check, undo)
+
+
+def start_step(provider: Provider, pods: Sequence[Node]) -> Step:
+    """Return the step that starts all pods; undoing it stops them."""
+    undo = nodes.stop_all_step(orchestrated(provider), NodesStopped.check, None)
+    return replace(_start_all(provider, pods), undo=undo)
+
+
+def _start_all(provider: Provider, awaited: Sequence[Node]) -> Step:
+    running = Check.of(NodesRunning(tuple(pod.name for pod in awaited)))
+    return replace(nodes.start_all_step(orchestrated(provider)), verify=running)
+
+
+def save_database_step(request: Request, node: str, path: Path) -> Step:
+    """Return the step that copies a node's database file.
+
+    The snapshot API may need a login, which needs a quorum.
+    """
+    known = request.state.cluster_id
+    return Step.of(
+        SaveStoppedNode(node, str(path), request.state.name, f"{known:x}" if known is not None else ""),
+        f"save the database of {sanitize(node)}",
+        orchestrated(request.provider).describe_read_database(node),
+    )
+
+
+@executor(SaveStoppedNode)
+def _save_database(args: SaveStoppedNode, context: Context) -> str:
+    path = Path(args.path)
+    if path.exists():
+        # An interrupted run of this step has written it.
+        status = snapshots.snapshot_status(path)
+    else:
+        size, chunks = orchestrated(context.provider).read_database(args.node)
+        status, _ = SnapshotStore.at(path.parent).save(
+            path.name,
+            snapshots.with_checksum(chunks),
+            size,
+            lambda verified: verified.origin(args.cluster, args.cluster_id, args.node),
+            progress_reporter(size),
+        )
+    return f"{path}: {status.sentence()}; from the data directory of {sanitize(args.node)}"
