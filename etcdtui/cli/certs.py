@@ -13,13 +13,18 @@ from etcdtui.cli.printing import print_error, table
 from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
-from etcdtui.model.facts import CertificateFact, shared_problems
+from etcdtui.model.facts import CertificateFact, Role, shared_problems
 from etcdtui.model.text import plural, sanitize
 from etcdtui.runtime.member_config import certificate_facts, rotation_note
 from etcdtui.runtime.session import Session
 
 MAX_NAMES_WIDTH = 80
 _TITLES = ("member", "role", "file", "names", "issuer", "expires", "problems")
+_SHORT_ROLES = {
+    Role.CLIENT: "client", Role.CLIENT_CA: "CA", Role.SERVER: "server", Role.PEER: "peer",
+    Role.PEER_CLIENT: "peer client", Role.GATEWAY: "gateway", Role.DISCOVERY: "discovery",
+    Role.API_CLIENT: "API server client", Role.KUBERNETES: "Kubernetes", Role.KUBELET: "kubelet",
+}  # fmt: skip
 
 
 def list_certificates(args: argparse.Namespace) -> int:
@@ -97,7 +102,7 @@ def _cells(entry: dict[str, Any]) -> list[str]:
     more = f" and {len(names) - count} more" if len(names) > count else ""
     cells = (
         entry["member"] or "(profile)",
-        entry["role"].removesuffix(" certificate"),
+        _SHORT_ROLES.get(entry["role"], entry["role"]),
         entry["file"] or entry["url"],
         ",".join(names[:count]) + more or entry["subject"],
         entry["issuer"],

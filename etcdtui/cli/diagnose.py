@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import re
-import shlex
 import time
 from functools import partial
 from typing import NamedTuple
@@ -12,7 +10,6 @@ from typing import NamedTuple
 from etcdtui import exit_codes
 from etcdtui.cli.action_arguments import remedy_line
 from etcdtui.cli.fleet import Reply, run_on_each
-from etcdtui.cli.follow_up import program, with_target
 from etcdtui.cli.results import print_json
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
@@ -68,7 +65,7 @@ def diagnose(args: argparse.Namespace) -> int:
     if result.summary:
         print(result.summary)
     for finding in condensed(result.findings):
-        print(*map(with_target, _lines(finding, result.state, target)), sep="\n")
+        print(*_lines(finding, result.state, target), sep="\n")
     if result.links:
         rows = ("".join(text for text, _ in row).rstrip() for row in matrix(result.links))
         print("", *rows, *unchecked_notes(result.links), sep="\n")
@@ -120,15 +117,6 @@ def _headline(finding: Finding) -> str:
     return f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
 
 
-def _manual(finding: Finding, target: list[str]) -> str:
-    """Return the manual fix. Without the cluster's arguments, its commands would act on the default one."""
-
-    def complete(match: re.Match[str]) -> str:
-        return " ".join((*program(), match[1], *map(shlex.quote, target)))
-
-    return sanitize(re.sub(r"(?<=`)etcdtui ([^`]*) PROFILE(?=`)", complete, manual_of(finding)))
-
-
 def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str]:
     if finding.follows:
         return [f"  therefore {sanitize(finding.check)}: {sanitize(finding.message)}"]
@@ -140,7 +128,7 @@ def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str
     lines += [f"  changed: {sanitize(line)}" for line in finding.changes]
     if fix := remedy_line(finding, state, target):
         lines.append(f"  fix: {fix}")
-    elif manual := _manual(finding, target):
+    elif manual := manual_of(finding, target):
         lines.append(f"  manual: {manual}")
     return lines
 
@@ -160,13 +148,14 @@ def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[st
     return {
         "severity": finding.severity.value,
         "check": finding.check,
+        "code": finding.code,
         "message": sanitize(finding.message),
         "cause": sanitize(cause_of(finding)) or None,
         "follows": finding.follows or None,
         "link": rule.link if rule else None,
         "remedy": finding.remedy or None,
         "fix": fix or None,
-        "manual": None if fix else _manual(finding, target) or None,
+        "manual": None if fix else manual_of(finding, target) or None,
         "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
         "changes": [sanitize(line) for line in finding.changes],
     }

@@ -91,12 +91,14 @@ class Report:
             "quorum": quorum_status(self._now).sentence(),
             "endpoints": list(status_objects(self._now)),
             "findings": [
-                {"severity": s.finding.severity.value, "check": s.finding.check,
+                {"severity": s.finding.severity.value, "check": s.finding.check, "code": s.finding.code,
                  "message": sanitize(s.finding.message), "details": list(map(sanitize, s.finding.details)),
                  "first": _format_utc(s.first), "last": _format_utc(s.last)}
                 for s in self._findings
             ],
-            "not_checked": [{"check": f.check, "message": f.message} for f in self._unchecked],
+            "not_checked": [
+                {"check": f.check, "code": f.code, "message": f.message} for f in self._unchecked
+            ],
             "events": [
                 {"time": _format_utc(e.wall_time), "severity": e.severity.value, "kind": e.kind,
                  "text": e.text}

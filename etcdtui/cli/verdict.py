@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui import exit_codes
-from etcdtui.model.cluster import NODES_TIMEOUT, ClusterState, Route, State
+from etcdtui.model.cluster import ClusterState, Route, State
 from etcdtui.model.quorum import cut_off, quorum_status, views
 from etcdtui.model.text import sanitize
 
@@ -42,7 +42,7 @@ def problems(state: ClusterState) -> list[str]:
     messages += [
         f"alarm {sanitize(a.kind)} on {sanitize(state.label(a.member_id))}" for a in state.alarms or ()
     ]
-    if state.provider_error and not (state.timed_out and state.provider_error == NODES_TIMEOUT):
+    if state.provider_error and not state.nodes_timed_out:
         messages.append(sanitize(state.provider_error))
     if state.timed_out:
         messages.append(sanitize(state.timeout_sentence()))

@@ -189,6 +189,8 @@ class Reading:
     route: Route = Route.DIRECT
     has_failed: bool = False
     """Whether any poll of this endpoint has failed."""
+    tls_error: str | None = None
+    """The verbatim error of a failed TLS handshake. Empty if the provider has inferred that it is refused."""
 
     @property
     def shown_rtt(self) -> float | None:
@@ -491,6 +493,8 @@ class ClusterState:
     """The results that are still missing, such as ``the member list``. Empty if the state is settled."""
     timed_out: tuple[str, ...] = ()
     """The results that were pending for so long that etcdtui stopped waiting."""
+    nodes_timed_out: bool = False
+    """Whether `provider_error` only says that the list of nodes is in `timed_out`."""
     timeout: float = DEFAULT_TIMEOUT
     """The profile's request timeout in seconds."""
 

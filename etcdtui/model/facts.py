@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re  # transitional
 from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
@@ -92,6 +93,18 @@ class Certificate:
         return text if excess > DAY else ""
 
 
+class Defect(StrEnum):
+    """The kinds of `Problem` that the diagnosis tells apart. Each value is the code of its finding."""
+
+    INVALID = "certificate-invalid"
+    EXPIRING = "certificate-expiring"
+    EXPIRED = "certificate-expired"
+    NOT_YET_VALID = "certificate-not-yet-valid"
+    UNTRUSTED = "certificate-untrusted"
+    UNREADABLE = "certificate-unreadable"
+    LACKS_ADVERTISED_NAME = "certificate-lacks-advertised-name"
+
+
 @dataclass(frozen=True, slots=True)
 class Problem:
     """A defect of a certificate."""
@@ -104,6 +117,26 @@ class Problem:
     """Whether reissuing the certificate repairs it, if `name` and `usage` are added."""
     name: str = ""
     usage: str = ""
+    kind: Defect = Defect.INVALID
+    breaks_gateway: bool = False
+    """Whether it is etcd's JSON gateway that cannot connect."""
+    terms: tuple[str, ...] = ()
+    """The other files and the settings that take part in it."""
+    verifiers: tuple[str, ...] = ()
+    """The members that do not trust the issuer."""
+
+    def __post_init__(self) -> None:  # transitional, until the providers fill the last four fields
+        kinds = {
+            "is issued by": Defect.UNTRUSTED,
+            "is not readable for": Defect.UNREADABLE,
+            "advertises": Defect.LACKS_ADVERTISED_NAME,
+        }
+        words = tuple(re.findall(r"[^\s,]+", self.text))
+        kind = next((kind for phrase, kind in kinds.items() if phrase in self.text), self.kind)
+        verifiers = words[words.index("on") + 1 :] if kind is Defect.UNTRUSTED and "on" in words else ()
+        values = kind, "JSON gateway" in self.text, words, verifiers
+        for name, value in zip(("kind", "breaks_gateway", "terms", "verifiers"), values, strict=True):
+            object.__setattr__(self, name, value)
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,21 +169,26 @@ class CertificateFact:
             return
         is_fatal = not certificate.is_auto_tls and self.role is not Role.GATEWAY
         if now < certificate.not_before:
-            yield Problem(f"is not valid for another {duration(certificate.not_before - now)}", is_fatal)
+            text = f"is not valid for another {duration(certificate.not_before - now)}"
+            yield Problem(text, is_fatal, kind=Defect.NOT_YET_VALID)
         elif now >= certificate.not_after:
-            yield Problem(f"expired {duration(now - certificate.not_after)} ago", is_fatal, is_renewable=True)
+            text = f"expired {duration(now - certificate.not_after)} ago"
+            yield Problem(text, is_fatal, is_renewable=True, kind=Defect.EXPIRED)
         else:
-            yield Problem(f"expires in {duration(certificate.not_after - now)}", False, is_renewable=True)
+            text = f"expires in {duration(certificate.not_after - now)}"
+            yield Problem(text, is_fatal=False, is_renewable=True, kind=Defect.EXPIRING)
 
 
 class SharedProblem(NamedTuple):
     """One problem, with all certificates that have it."""
 
     message: str
-    is_fatal: bool
+    problem: Problem
     facts: list[CertificateFact]
-    is_renewable: bool
-    is_expiry: bool = False
+
+    @property
+    def is_fatal(self) -> bool:
+        return self.problem.is_fatal
 
 
 def shared_problems(facts: Iterable[CertificateFact], now: float) -> Iterator[SharedProblem]:
@@ -167,9 +205,15 @@ def shared_problems(facts: Iterable[CertificateFact], now: float) -> Iterator[Sh
             subject = f"an intermediate CA in {subject}"
         place = file or (f"presented at {group[0].url}" if len(group) == 1 and group[0].url else "")
         where = f" ({sanitize(place, 200)})" if place else ""
-        is_expiry = problem.is_renewable and not (problem.name or problem.usage)
-        message = f"{subject}{where} {problem.text}"
-        yield SharedProblem(message, problem.is_fatal, group, problem.is_renewable, is_expiry)
+        yield SharedProblem(f"{subject}{where} {problem.text}", problem, group)
+
+
+class Flaw(StrEnum):
+    """The kinds of `MemberSettings.problems` that another finding may report better."""
+
+    EMPTY_FILE = "empty-file"
+    LOST_ADDRESS = "lost-address"
+    MOVED_PEER_URL = "moved-peer-url"
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,6 +232,17 @@ class MemberSettings:
     """A listen address that the host no longer has, and the address that seems to replace it. Or empty."""
     writable: Mapping[str, str] = field(default_factory=dict)
     """Configuration files, TLS files and their directories that others can write, with the octal mode."""
+    flaws: Mapping[str, Flaw] = field(default_factory=dict)
+    """The kind of each entry of `problems` that has one."""
+
+    def __post_init__(self) -> None:  # transitional, until the providers fill `flaws`
+        kinds = {
+            "is missing or empty": Flaw.EMPTY_FILE,
+            "does not have the address": Flaw.LOST_ADDRESS,
+            "member list": Flaw.MOVED_PEER_URL,
+        }
+        flaws = {text: kind for text in self.problems for phrase, kind in kinds.items() if phrase in text}
+        object.__setattr__(self, "flaws", flaws)
 
     def get(self, name: str, default: str = "") -> str:
         return self.values[name].value if name in self.values else default

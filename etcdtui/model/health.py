@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from typing import NamedTuple
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.model.events import Severity
 from etcdtui.model.network import Link
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.tables import Json
+from etcdtui.suggestions import Command
+
+if TYPE_CHECKING:
+    from etcdtui.model.facts import Problem
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +29,9 @@ class EndpointHealth:
     error: str = ""
     note: str = ""
     """Additional information that is not an error, such as ``learner``."""
+    is_learner: bool = False
+    is_waiting: bool = False
+    """Whether it stands in for a result that has not arrived yet."""
 
 
 class Remedy(NamedTuple):
@@ -42,6 +50,23 @@ class Remedy(NamedTuple):
     def key(self) -> str:
         """Identifies the action and its target."""
         return f"{self.action} {self.row}"
+
+
+class Instruction(NamedTuple):
+    """A step of a manual fix that ends with etcdtui commands, or that is done on certain nodes."""
+
+    text: str
+    commands: tuple[Command, ...] = ()
+    nodes: tuple[str, ...] = ()
+
+    def sentence(self, target: Sequence[str]) -> str:
+        place = f"on {', '.join(self.nodes)}, " if self.nodes else ""
+        commands = " and ".join(f"`{command.line(target)}`" for command in self.commands)
+        return f"{place}{self.text} {commands}".rstrip()
+
+
+Step = str | Instruction
+Manual = tuple[Step, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,16 +88,33 @@ class Finding:
     """`check` of the finding that caused this finding; empty for a root cause."""
     candidates: tuple[Remedy, ...] = ()
     """Actions that fix the problem, best first. The first action that can be planned is offered."""
-    manual: str = ""
-    """The command or instruction to show if no candidate can be planned."""
+    manual: Manual = ()
+    """The steps to show if no candidate can be planned."""
     details: tuple[str, ...] = ()
     """Additional lines. The console shows them on Enter, and JSON output includes them."""
     refusals: tuple[str, ...] = ()
     """The planner's reason for refusing each candidate, if it refused all of them."""
-    root: str = ""
-    """The `message` of the finding that it follows, if several findings can have that check."""
+    root: object = None
+    """The `identity` of the finding that it follows, if several findings can have that check."""
     changes: tuple[str, ...] = ()
     """For each affected node, the files that are newer than its last good start, and a reboot."""
+    code: str = ""
+    """A `Code` for a problem. By default, the name of the check in kebab case."""
+    members: tuple[str, ...] = ()
+    """The members and nodes that the message names."""
+    terms: tuple[str, ...] = ()
+    """The settings, values and paths that it is about, or an error that names them."""
+    defects: tuple[Problem, ...] = ()
+    """The problems of certificates that it reports."""
+    repair: str = ""
+    """The manual fix of a member that has to be started afterwards, without that start."""
+    refused: tuple[str, ...] = ()
+    """The actions of `refusals`."""
+    identity: object = field(default_factory=object, compare=False, repr=False)
+    """Shared by all copies that `replace` makes."""
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "code", self.code or self.check.lower().replace(" ", "-"))
 
     @property
     def remedies(self) -> tuple[Remedy, ...]:
@@ -90,7 +132,7 @@ class Finding:
 
     def caused_by(self, check: str) -> Finding:
         """Return it as a consequence of another check's finding, without advice of its own."""
-        return replace(self, follows=check, remedy="", candidates=(), manual="")
+        return replace(self, follows=check, remedy="", candidates=(), manual=())
 
 
 @dataclass(frozen=True, slots=True)

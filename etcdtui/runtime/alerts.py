@@ -104,7 +104,7 @@ def _describe(finding: Finding, state: ClusterState) -> str:
         label, rows = "member", [row for row in state.rows if row.key == finding.row]
     else:
         label, rows = "not responding:", [row for row in state.rows if not row.reading.answered]
-    if all(sanitize(row.name, 60) in message for row in rows):
+    if all(row.name in finding.members for row in rows):
         return message
     return sanitize(f"{message} ({label} {names(rows)})", 500)
 

@@ -39,7 +39,7 @@ class Pending:
         in_time = self._is_recent("discovery", bool(work), state.taken_at, state.scaled(DISCOVERY_TIMEOUT))
         self.workers = [*work.values(), *(known.readings if is_electing else ())]
         if work and not in_time:
-            return replace(state, timed_out=tuple(work))
+            return replace(state, timed_out=tuple(work), nodes_timed_out=_are_nodes_late(state, known))
         pending = (*work, *(["the leader election"] if is_electing else []))
         return replace(state, pending=pending) if pending else state
 
@@ -50,11 +50,15 @@ class Pending:
         return holds and now - self._since.setdefault(condition, now) < seconds
 
 
+def _are_nodes_late(state: ClusterState, known: PollerState) -> bool:
+    """The poller reports an overdue list of nodes as an error that the provider has not raised."""
+    return bool(state.provider_error) and not known.provider_error
+
+
 def _unfinished(state: ClusterState, known: PollerState, began: Mapping[str, float]) -> dict[str, str]:
     """Return the missing results in the order of discovery, each with the worker that produces it."""
     work = {}
-    is_late = state.provider_error != known.provider_error
-    if "nodes" in began and (is_late or known.listed_for != known.members):
+    if "nodes" in began and (_are_nodes_late(state, known) or known.listed_for != known.members):
         work["the list of nodes"] = "nodes"
     if not state.provider_error:
         work |= {f"the probe of {sanitize(node.name)}": "nodes" for node in state.nodes if node.pending}
@@ -69,7 +73,8 @@ def _unfinished(state: ClusterState, known: PollerState, began: Mapping[str, flo
             work[f"the status of {sanitize(url)}"] = url
     direct = [row.reading for row in state.rows if row.reading.route is Route.DIRECT]
     can_ask = any(reading.answered or reading.state is State.NOT_PERMITTED for reading in direct)
-    is_unread = state.members_error == NO_ANSWER or not (state.members_known or state.members_error)
+    is_unasked = known.members_unasked or state.members_error == NO_ANSWER  # transitional
+    is_unread = is_unasked or not (state.members_known or state.members_error)
     last_joined = max((reading.answering_since or 0 for reading in known.readings.values()), default=0)
     # The first endpoint that answered may belong to another cluster than the majority.
     is_doubtful = began.get("members", 0) < last_joined and outnumbered_clusters(known.readings.values())

@@ -18,6 +18,7 @@ from etcdtui.errors import (
     NotPermitted,
     NotYet,
     ProviderError,
+    TlsFailed,
 )
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member, Node, Reading, RevisionGap, State
 from etcdtui.model.text import rtt_step
@@ -48,6 +49,8 @@ class PollerState:
     members_denied: bool = False
     members_pending: bool = False
     """Whether the last request for the member list had no result for a reason of our own."""
+    members_unasked: bool = False
+    """Whether no endpoint was there to ask for the member list at the last attempt."""
     alarms: tuple[Alarm, ...] | None = None
     alarms_error: str = ""
     nodes: tuple[Node, ...] = ()
@@ -102,6 +105,7 @@ def lost(previous: Reading, error: EtcdtuiError, ended: float) -> Reading:
         read_at=ended,
         answering_since=None,
         hint=error.hint,
+        tls_error=error.details if isinstance(error, TlsFailed) else None,
         pending=isinstance(error, NotYet),
         has_failed=previous.has_failed or not isinstance(error, NotYet),
     )

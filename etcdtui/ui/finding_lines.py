@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterable, Iterator, Mapping
 
 from etcdtui.model.events import Severity
 from etcdtui.model.findings import PLANNED_WORK
 from etcdtui.model.findings.rules import advice, cause_of, condensed, manual_of, ranked, unchecked
 from etcdtui.model.health import Finding
-from etcdtui.model.text import fill_target, plural, sanitize
+from etcdtui.model.text import plural, sanitize
 from etcdtui.ui.render import SIGN
 from etcdtui.ui.spans import Line, Span, cut, fitted
 
@@ -23,7 +24,7 @@ def finding_lines(
     *,
     details: bool = False,
     fold: bool = False,
-    target: str = "PROFILE",
+    target: str = "",
 ) -> Iterator[Line]:
     """Yield the problems by urgency, then advice, checks that could not run, and checks that passed.
 
@@ -52,8 +53,8 @@ def finding_lines(
             yield (Span(f"{_INDENT}{sanitize(cause)}", "dim"),)
         previous = cause
         yield from ((Span(f"{_INDENT}Changed: ", "dim"), Span(sanitize(line))) for line in finding.changes)
-        if manual := manual_of(finding):
-            yield (Span(f"{_INDENT}Manual: ", "dim"), Span(fill_target(sanitize(manual), target)))
+        if manual := manual_of(finding, shlex.split(target)):
+            yield (Span(f"{_INDENT}Manual: ", "dim"), Span(manual))
         if details:
             yield from (
                 (Span(f"{_INDENT}- {sanitize(line)}"),) for line in (*finding.details, *finding.refusals)

@@ -69,7 +69,9 @@ def _worst(state: ClusterState, *, demo: bool) -> Headline | None:
         detail = f": {_describe_rows(down, 'down')}" if down else ""
         return _headline_with_remedy(state, down, f"writes are rejected{detail}", Severity.CRITICAL)
     if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
-        remedy = next((f.remedy for f in _problems(state) if f.message.startswith("NOSPACE")), "")
+        from etcdtui.model.findings.codes import Code
+
+        remedy = next((f.remedy for f in _problems(state) if f.code is Code.ALARM_NOSPACE), "")
         return Headline("writes rejected: database full", Severity.CRITICAL, remedy)
     candidates = [f for f in _problems(state) if not down or f.check not in CHECKS_IMPLIED_BY_DOWN_MEMBERS]
     if demo:

@@ -18,7 +18,8 @@ from typing import IO
 import psutil
 import pytest
 
-from etcdtui.model.findings.base import warning
+from etcdtui.model.findings.base import run, warning
+from etcdtui.suggestions import Command
 from etcdtui.ui.finding_lines import finding_lines
 from tests.cli.command import Cli
 from tests.providers.local.support import wait_until
@@ -184,6 +185,6 @@ def test_advice_in_the_console_selects_the_open_cluster(cli: Cli, monkeypatch, a
     monkeypatch.setattr("etcdtui.cli.launch.in_terminal", lambda _instead, run: run())
     monkeypatch.setattr("etcdtui.ui.app.run_console", lambda app: apps.append(app) or 0)
     assert cli.here("launch", *arguments.split()).returncode == 0
-    finding = warning("settings", "wrong", manual="run `etcdtui restart n1 PROFILE`")
+    finding = warning("settings", "wrong", manual=run("run", Command("restart", ("n1",))))
     *_, advice = finding_lines([finding], {}, target=apps[0].session.target)
     assert advice[-1].text == f"run `etcdtui restart n1 {arguments}`"

@@ -174,6 +174,7 @@ def test_older_list_is_not_settled_after_a_fresh_poll_timed_out(
 @pytest.mark.parametrize(("error", "shown"), [("token expired", ["token expired"]), (NODES_TIMEOUT, [])])
 def test_timeout_does_not_hide_a_provider_error(error, shown):
     state = replace(simple(3), timed_out=("the list of nodes",), provider_error=error)
+    state = replace(state, nodes_timed_out=error == NODES_TIMEOUT)
     assert problems(state) == [*shown, state.timeout_sentence()]
 
 

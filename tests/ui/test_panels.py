@@ -252,7 +252,7 @@ async def test_health_check_keeps_the_old_result_while_it_runs_again() -> None:
         await feed(pilot, session, leader_killed())
         await shows(app, pilot, "Failure tolerance: 0")
         bad = EndpointHealth("http://127.0.0.1:1", "n1", False, 5.0, "context deadline exceeded")
-        learner = EndpointHealth("http://127.0.0.1:2", "n4", None, None, "", "learner")
+        learner = EndpointHealth("http://127.0.0.1:2", "n4", None, None, "", "learner", is_learner=True)
         finding = Finding("alarms", Severity.CRITICAL, "NOSPACE on n1")
         session.report = HealthReport((bad, learner), (finding,), NOW)
         session.health_gate.set()

@@ -26,6 +26,7 @@ from etcdtui.model.findings import (
 )
 from etcdtui.model.findings.base import ok as _ok
 from etcdtui.model.findings.base import warning as _warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
 from etcdtui.model.findings.preconditions import withhold_unsafe
 from etcdtui.model.findings.rules import link_causes
@@ -108,7 +109,7 @@ def _voter_count(state: ClusterState) -> Iterator[Finding]:
     voters = sum(1 for member in state.members if not member.is_learner)
     if voters and voters % 2 == 0:
         yield _warning(
-            "number of voters",
+            Code.EVEN_VOTERS,
             f"{voters} is even: it tolerates no more failures than {voters - 1} would",
             manual="add or remove one voter",
         )

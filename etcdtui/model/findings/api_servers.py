@@ -11,14 +11,15 @@ from etcdtui.model.dependents import Dependent, Readiness
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import Role
 from etcdtui.model.findings import certificates
-from etcdtui.model.findings.base import critical, not_checked, ok
+from etcdtui.model.findings.base import critical, not_checked, ok, run
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.notes import Note, task
 from etcdtui.model.text import sanitize
+from etcdtui.suggestions import Command
 
 CHECK, ACCESS = "API server", "client access"
 _LOG = "its log (with kubeadm: /var/log/pods/kube-system_kube-apiserver-*)"
-_CHECK_FLAGS = "check its --etcd-* flags"
 _ALLOW = Remedy("allow-api-servers", override=True)
 _CLUSTER_CAUSES = ("data loss", "alarms", "quorum")
 
@@ -28,7 +29,11 @@ def readiness(row: EndpointRow, server: Dependent) -> Finding:
         return ok(CHECK, server.sentence())
     if server.readiness is Readiness.UNKNOWN:
         return not_checked(CHECK, server.sentence(), row.key)
-    return critical(CHECK, server.sentence(), row=row.key, manual=instruction(server))
+    is_disconnected = server.is_disconnected and server.run and not server.repair
+    code = Code.API_SERVER_DISCONNECTED if is_disconnected else Code.API_SERVER_NOT_READY
+    fix = fix_of(server)
+    manual = run(f"{fix.text}:", fix.command) if fix.command else fix.text
+    return critical(code, server.sentence(), row=row, manual=manual)
 
 
 def fix_of(server: Dependent) -> Note:
@@ -49,7 +54,7 @@ def _instruction(server: Dependent) -> str:
         )
     restart = f"restart it (pid {server.run})"
     if server.is_disconnected:
-        return f"{_CHECK_FLAGS}, then {restart}: it reads etcd's CA file only at startup"
+        return f"check its --etcd-* flags, then {restart}: it reads etcd's CA file only at startup"
     return f"read {_LOG}. Unless it is still starting, {restart}"
 
 
@@ -58,8 +63,8 @@ def rejected_by_settings(row: EndpointRow, client: ApiClient, obstacle: Obstacle
     edits = (f"set {name}={value}" if value else f"remove {name}" for name, value in obstacle.changes.items())
     manual = f"{', '.join(edits)}, and restart etcd" if obstacle.changes else "correct its --etcd-* flags"
     return critical(
-        ACCESS, f"etcd rejects {client.label}: {obstacle.reason}", *([_ALLOW] if obstacle.changes else []),
-        row=row.key, manual=sanitize(f"on {client.node}, {manual}", 600),
+        Code.REJECTED_BY_SETTINGS, f"etcd rejects {client.label}: {obstacle.reason}",
+        *([_ALLOW] if obstacle.changes else []), row=row, manual=sanitize(f"on {client.node}, {manual}", 600),
     )  # fmt: skip
 
 
@@ -68,15 +73,13 @@ def rejected_by_auth(row: str, client: ApiClient, obstacle: Obstacle, *, can_log
     verb = "rejects" if obstacle.is_certain else "likely rejects"
     message = f"authentication is enabled, and {verb} {client.label}: {obstacle.reason}"
     if can_log_in:
-        manual = "with root's password in FILE, run `etcdtui allow-api-servers --password-file FILE PROFILE`"
-        return critical(ACCESS, message, _ALLOW, row=row, manual=manual)
-    manual = "log in as root with `user` in the profile, then run `etcdtui auth-disable PROFILE`"
-    return critical(ACCESS, message, Remedy("auth-disable"), row=row, manual=manual)
-
-
-def is_disconnected(finding: Finding) -> bool:
-    """Return whether a finding is about an API server that runs, but cannot use etcd."""
-    return finding.check == CHECK and _CHECK_FLAGS in finding.manual
+        remedy, text = _ALLOW, "with root's password in FILE, run"
+        command = Command("allow-api-servers", ("--password-file", "FILE"))
+    else:
+        remedy, text = Remedy("auth-disable"), "log in as root with `user` in the profile, then run"
+        command = Command("auth-disable")
+    manual = run(text, command)
+    return critical(Code.REJECTED_BY_AUTH, message, remedy, row=row, about=[client.node], manual=manual)
 
 
 def with_cause(state: ClusterState, finding: Finding, others: Sequence[Finding]) -> Finding:
@@ -85,7 +88,7 @@ def with_cause(state: ClusterState, finding: Finding, others: Sequence[Finding])
     if row is None or not finding.is_problem:
         return finding
     if cause := next((other for other in others if other.check == ACCESS and other.row == row.key), None):
-        return replace(finding.caused_by(ACCESS), root=cause.message)
+        return replace(finding.caused_by(ACCESS), root=cause.identity)
     if any(
         fact.role in (Role.API_CLIENT, Role.SERVER) or fact.file.endswith("/apiserver.crt")
         for fact in certificates.invalid_on(state, row)

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import partial
 
 from etcdtui.model.advertised import advertises_loopback, peer_hosts
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.metrics import peers_see
 from etcdtui.model.health import Finding, HealthReport, Remedy
 from etcdtui.model.membership import predict_promote
@@ -25,28 +27,33 @@ def leader(state: ClusterState) -> Iterator[Finding]:
     if not voters and state.pending:
         return
     if not voters:
-        yield critical(check, "leader unknown: no voter is responding", follows="members")
+        yield critical(Code.LEADER_UNKNOWN, "leader unknown: no voter is responding", follows="members")
         return
     claimants = [row for row, status in voters if status.is_leader]
     leaderless = [row for row, status in voters if not status.leader]
     leaderships = {(status.leader, status.raft_term) for _, status in voters}
+    named = [name for row, status in voters for name in (row.name, state.label(status.leader))]
     check_network = "check the network and the firewalls between the peer URLs"
     if len(leaderless) == len(voters):
         text, status = "no leader: no voter reports one", quorum_status(state)
         if status.known and len(voters) >= status.quorum:
             text += f", though {len(voters)} respond: check that they reach each other at their peer URLs"
-        yield critical(check, text, follows="quorum" if status.known and len(voters) < status.quorum else "")
+        follows = "quorum" if status.known and len(voters) < status.quorum else ""
+        yield critical(Code.NO_LEADER, text, follows=follows)
     elif len(claimants) > 1:
-        yield critical(check, f"{len(claimants)} members claim to be the leader: {names(claimants)}")
+        text = f"{len(claimants)} members claim to be the leader: {names(claimants)}"
+        yield critical(Code.SEVERAL_LEADERS, text, about=claimants)
     elif leaderless:
         text = f"{names(leaderless)} cut off from the leader: {sanitize(views(state), 200)}"
-        yield critical(check, text, manual=check_network)
+        yield critical(Code.CUT_OFF_FROM_LEADER, text, about=named, manual=check_network)
     elif len({leader_id for leader_id, _ in leaderships}) > 1:
         claims = ", ".join(f"{names([row])} says {_label(state, s.leader)}" for row, s in voters)
-        yield critical(check, f"the voters disagree about the leader: {claims}", manual=check_network)
+        text = f"the voters disagree about the leader: {claims}"
+        yield critical(Code.LEADERS_DIFFER, text, about=named, manual=check_network)
     elif len(leaderships) > 1:
         terms = ", ".join(str(term) for term in sorted({term for _, term in leaderships}))
-        yield warning(check, f"the voters agree on the leader but have different raft terms: {terms}")
+        text = f"the voters agree on the leader but have different raft terms: {terms}"
+        yield warning(Code.TERMS_DIFFER, text)
     else:
         leader_id, term = next(iter(leaderships))
         count = plural(len(voters), "responding voter")
@@ -65,20 +72,20 @@ def quorum(state: ClusterState) -> Iterator[Finding]:
     elif (state.pending or state.timed_out) and (not status.known or status.is_uncertain):
         yield not_checked(check, status.sentence())
     elif state.behind_proxy:
-        yield critical(check, "a linearizable read through the gRPC proxy failed")
+        yield critical(Code.QUORUM_LOST, "a linearizable read through the gRPC proxy failed")
     elif not status.known:
         text = "unknown: the member list could not be read"
-        yield warning(check, text, follows="" if state.answers else "members")
+        yield warning(Code.QUORUM_UNKNOWN, text, follows="" if state.answers else "members")
     elif status.is_uncertain:
-        yield warning(
-            check, status.sentence(), cause="Too few voters are reachable from here to determine the quorum."
-        )
+        cause = "Too few voters are reachable from here to determine the quorum."
+        yield warning(Code.QUORUM_UNKNOWN, status.sentence(), cause=cause)
     elif not status.has_quorum:
         yield _quorum_lost(state, status.sentence())
     elif any(row.is_pending for row in state.voters):
         yield not_checked(check, "the cluster has quorum, but its failure tolerance is not known yet")
     elif not status.failure_tolerance and status.voters > 1:
-        yield warning(check, status.sentence(), cause="If one more voter fails, etcd rejects all writes.")
+        cause = "If one more voter fails, etcd rejects all writes."
+        yield warning(Code.NO_FAILURE_TOLERANCE, status.sentence(), cause=cause)
     else:
         yield ok(check, status.sentence())
 
@@ -86,7 +93,7 @@ def quorum(state: ClusterState) -> Iterator[Finding]:
 def _quorum_lost(state: ClusterState, message: str) -> Finding:
     silent = [row for row in state.voters if not row.reading.answered]
     if not silent:
-        return critical("quorum", message)
+        return critical(Code.QUORUM_LOST, message)
     started = [row for row in silent if row.member is None or row.member.started]
     cause = f"etcd rejects writes until enough of {names(silent)} respond again."
     if len(started) < len(silent):
@@ -99,7 +106,7 @@ def _quorum_lost(state: ClusterState, message: str) -> Finding:
         f"start {names(started or silent)}. If too few can return, stop all members, back up the data "
         "directory of the member with the highest raft index, and start it once with --force-new-cluster"
     )
-    return critical("quorum", message, *quorum_remedies(state, {}), cause=cause, manual=manual)
+    return critical(Code.QUORUM_LOST, message, *quorum_remedies(state, {}), cause=cause, manual=manual)
 
 
 def quorum_remedies(state: ClusterState, broken: Mapping[str, str]) -> tuple[Remedy, ...]:
@@ -135,7 +142,7 @@ def members(state: ClusterState) -> Iterator[Finding]:
     results = [not_checked(check, state.timeout_sentence())] if state.timed_out else []
     if state.members_error and not (state.pending or state.timed_out):
         text = f"the member list could not be read: {sanitize(state.members_error, 200)}"
-        results.append(warning(check, text, follows="" if state.answers else check))
+        results.append(warning(Code.MEMBER_LIST_UNREADABLE, text, follows="" if state.answers else check))
     hidden = []
     for row in state.rows:
         if row.member is not None and not row.member.started:
@@ -143,7 +150,7 @@ def members(state: ClusterState) -> Iterator[Finding]:
         elif row.reading.route is Route.HIDDEN:
             if peers_see(state, row) is False:
                 text = f"{names([row])} is down: its peers are not connected to it"
-                results.append(warning(check, text, row=row.key, manual=_inspect(row)))
+                results.append(warning(Code.MEMBER_DOWN, text, row=row, manual=_inspect(row)))
             else:
                 hidden.append(row)
         elif row.is_pending and not (state.timed_out and not state.answers):
@@ -167,34 +174,33 @@ def _never_started(row: EndpointRow, member: Member) -> Finding:
     # The process of a member that is joining runs before the member has published its name.
     remove = () if runs(row) else (Remedy("remove-member", row.key),)
     return warning(
-        "members",
+        Code.MEMBER_NEVER_STARTED,
         f"member {member.hex_id} ({urls}) was added but never started{votes}",
         *_start(row),
         *remove,
-        row=row.key,
+        row=row,
         cause="Its etcd was not started after `member add`, or the peer URL is wrong.",
         manual=f"start etcd at {urls} with --initial-cluster-state=existing",
     )
 
 
 def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
-    check, name, node = "members", names([row]), row.node
+    name, node = names([row]), row.node
     # If nothing responds, this is the cause of all other findings.
     severity = Severity.WARNING if state.answers or state.members_known else Severity.CRITICAL
     reason = sanitize(row.reading.reason, 200)
     if node is not None and node.run_state is RunState.FROZEN:
         return problem(
-            severity, check, f"{name} is frozen: {sanitize(node.detail, 200)}", row=row.key,
+            severity, Code.MEMBER_FROZEN, f"{name} is frozen: {sanitize(node.detail, 200)}", row=row,
             cause="Its process was suspended by a signal.",
             manual=f"kill -CONT {node.pid}" if node.pid else "send SIGCONT to its process",
         )  # fmt: skip
     if waits_for_peers(state, row):
-        return problem(
-            severity, check, f"{name} is running and waits for its peers", row=row.key, follows=check
-        )
+        text = f"{name} is running and waits for its peers"
+        return problem(severity, Code.MEMBER_WAITING, text, row=row, follows="members")
     if row.state is State.DOWN and not _start(row) and peers_see(state, row):
         return problem(
-            severity, check, f"{name} is unreachable from here: {reason}", row=row.key,
+            severity, Code.MEMBER_UNREACHABLE, f"{name} is unreachable from here: {reason}", row=row,
             cause="Its peers are connected to it, so it runs. Only its client URL fails.",
             manual=f"check the route and the firewall to {sanitize(row.endpoint, 120)}",
         )  # fmt: skip
@@ -213,7 +219,8 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
         candidates = (Remedy("start-all"), *candidates)
     text = f"{name} is {row.state.value}: {reason}"
     manual = _inspect(row) if row.state is State.DOWN else ""
-    return problem(severity, check, text, *candidates, row=row.key, cause=cause, manual=manual)
+    code = Code.MEMBER_NOT_PERMITTED if row.state is State.NOT_PERMITTED else Code.MEMBER_DOWN
+    return problem(severity, code, text, *candidates, row=row, cause=cause, manual=manual)
 
 
 def _inspect(row: EndpointRow) -> str:
@@ -229,15 +236,16 @@ def learners(state: ClusterState) -> Iterator[Finding]:
     waiting = [(row, row.member) for row in state.rows if row.member is not None and row.member.is_learner]
     for row, member in waiting:
         text = f"{names([row])} is a learner that was not promoted"
+        report = partial(warning, Code.LEARNER_NOT_PROMOTED, row=row)
         if row.reading.route is Route.HIDDEN:
-            yield warning("learners", text, row=row.key, manual=f"etcdctl member promote {member.hex_id}")
+            yield report(text, manual=f"etcdctl member promote {member.hex_id}")
         elif not row.reading.answered:
-            yield warning("learners", f"{text}: it does not respond", row=row.key, follows="members")
+            yield report(f"{text}: it does not respond", follows="members")
         elif predict_promote(state, member.id).refused:
-            yield warning("learners", f"{text}: it is still catching up", row=row.key)
+            yield report(f"{text}: it is still catching up")
         else:
             text += ": it is in sync: promote it, or remove it"
-            yield warning("learners", text, Remedy("promote", row.key))
+            yield report(text, Remedy("promote", row.key))
     if not waiting and state.members_known:
         yield ok("learners", "no learners")
 
@@ -256,9 +264,10 @@ def nodes(state: ClusterState) -> Iterator[Finding]:
     ]
     for row, node in idle:
         yield warning(
-            "nodes",
+            Code.NODE_WITHOUT_MEMBER,
             f"{names([row])} is {node.run_state} and no member of this cluster runs on it",
             Remedy("replace-member", row.key),
+            row=row,
             manual="add a new member on this node, or remove the node",
         )
     if unknown := [sanitize(node.name, 60) for node in state.nodes if node.run_state is RunState.UNKNOWN]:
@@ -275,7 +284,8 @@ def errors(state: ClusterState) -> Iterator[Finding]:
             continue
         leaderless = text.endswith("no leader") and row.is_voter and not status.leader
         follows = "leader agreement" if leaderless else ""
-        yield warning("errors", f"{names([row])} reports: {sanitize(text, 200)}", follows=follows)
+        message = f"{names([row])} reports: {sanitize(text, 200)}"
+        yield warning(Code.STATUS_ERROR, message, about=[row], follows=follows)
     if not reported and state.answers:
         yield ok("errors", "no member reports an error")
 
@@ -289,9 +299,11 @@ def advertised(state: ClusterState) -> Iterator[Finding]:
     urls = sanitize(", ".join(sorted({url for member in affected for url in member.client_urls})), 120)
     labels = ", ".join(sanitize(member.label) for member in affected)
     yield warning(
-        "advertised addresses",
+        Code.LOOPBACK_ADVERTISED,
         f"{labels} run on different machines and advertise {urls}, so clients connect to themselves",
         manual="set --advertise-client-urls to an address that other machines can reach",
+        about=(member.label for member in affected),
+        terms=("advertise-client-urls", urls),
     )
 
 
@@ -300,8 +312,10 @@ def failed_reads(state: ClusterState, report: HealthReport, findings: list[Findi
     causes = [finding for finding in findings if finding.is_problem and finding.check != "known issues"]
     if state.alarms or any(f.check == "quorum" and f.severity is Severity.CRITICAL for f in causes):
         return
-    explained = " ".join(finding.message for finding in causes)
+    explained = {name for finding in causes for name in finding.members}
     for endpoint in report.endpoints:
-        name = sanitize(endpoint.name or endpoint.endpoint, 60)
+        name = endpoint.name or endpoint.endpoint
         if endpoint.health is False and name not in explained:
-            yield critical("members", f"{name}: {sanitize(endpoint.error)}")
+            yield critical(
+                Code.READ_FAILED, f"{sanitize(name, 60)}: {sanitize(endpoint.error)}", about=[name]
+            )

@@ -7,26 +7,55 @@ from functools import partial
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.events import Severity
-from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.facts import Problem
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.health import Finding, Instruction, Remedy, Step
 from etcdtui.model.text import sanitize
+from etcdtui.suggestions import Command
+
+
+def run(text: str, *commands: Command) -> Instruction:
+    return Instruction(text, commands)
+
+
+def on_node(node: str, text: str) -> Instruction:
+    return Instruction(text, nodes=(node,))
 
 
 def problem(
     severity: Severity,
-    check: str,
+    code: Code | str,
     message: str,
     *candidates: Remedy,
-    row: str = "",
+    check: str = "",
+    row: EndpointRow | str = "",
+    about: Iterable[EndpointRow | str] = (),
     cause: str = "",
     follows: str = "",
-    manual: str = "",
+    manual: Step | Iterable[Step] = (),
+    repair: str = "",
     details: Iterable[str] = (),
+    terms: Iterable[str] = (),
+    defects: Iterable[Problem] = (),
 ) -> Finding:
-    """Return a finding with its candidate remedies, the best first. See `Finding` for the arguments."""
+    """Return a finding with its candidate remedies, the best first. See `Finding` for the other arguments.
+
+    Args:
+        code: or the name of a check that has no codes.
+        check: replaces the check of the code.
+        row: the affected member, which the message names, or its key.
+        about: other members and nodes that the message names.
+    """
     best = candidates[0] if candidates else Remedy("")
+    check, code = (check or code.check, code) if isinstance(code, Code) else (code, "")
+    if isinstance(row, EndpointRow):
+        row, about = row.key, (row, *about)
+    steps = [manual] if isinstance(manual, Step) else manual
     return Finding(
         check, severity, message, best.action, row or best.row, cause, follows,
-        candidates=candidates, manual=manual, details=tuple(details),
+        candidates=candidates, manual=tuple(filter(None, steps)), details=tuple(details), code=code,
+        members=tuple(own if isinstance(own, str) else own.name for own in about),
+        terms=tuple(terms), defects=tuple(defects), repair=repair,
     )  # fmt: skip
 
 
@@ -46,7 +75,8 @@ def not_checked(check: str, reason: str, row: str = "") -> Finding:
 
 def failed_check(check: str, reason: object) -> Finding:
     """Like `not_checked`, but a warning: the user asked for this check, so the exit code must show it."""
-    return warning(check, f"not checked: {reason}", cause="The requested check could not run.")
+    cause = "The requested check could not run."
+    return warning(Code.CHECK_FAILED, f"not checked: {reason}", check=check, cause=cause)
 
 
 def names(rows: Iterable[EndpointRow]) -> str:

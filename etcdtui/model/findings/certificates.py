@@ -7,8 +7,9 @@ from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Severity
-from etcdtui.model.facts import DAY, CertificateFact, Role, SharedProblem, shared_problems
+from etcdtui.model.facts import DAY, CertificateFact, Defect, Role, SharedProblem, shared_problems
 from etcdtui.model.findings.base import not_checked, ok, problem
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import duration, plural, sanitize
 
@@ -46,7 +47,7 @@ def invalid_on(state: ClusterState, row: EndpointRow) -> list[CertificateFact]:
 
 def link_kubeadm_expiry(state: ClusterState, findings: tuple[Finding, ...]) -> tuple[Finding, ...]:
     """Mark an outage as a consequence of kubeadm's expired certificates, so that it has one fix."""
-    if not any(finding.cause == _KUBERNETES_CAUSE for finding in findings):
+    if not any(finding.code is Code.KUBEADM_CERTIFICATES_EXPIRY for finding in findings):
         return findings
     silent, needed = (
         [row for row in state.rows if not row.reading.answered],
@@ -62,14 +63,15 @@ def link_kubeadm_expiry(state: ClusterState, findings: tuple[Finding, ...]) -> t
         return finding.check == "members" and finding.row in rows and finding.follows in ("", "members")
 
     # `startup.explain` reports the same expiry from the error of the handshake.
-    kept = (f for f in findings if not (f.check == CHECK and f.row in rows and "has expired" in f.message))
+    kept = (f for f in findings if not (f.code is Code.TLS_EXPIRY_ERROR and f.row in rows))
     return tuple(f.caused_by(CHECK) if f.is_problem and is_explained(f) else f for f in kept)
 
 
 def _is_renewed_by_kubeadm(shared: SharedProblem) -> bool:
     fact = shared.facts[0]
     is_leaf = fact.certificate is not None and not fact.certificate.is_ca
-    return is_leaf and shared.is_expiry and (fact.role.is_kubernetes or fact.file.endswith(_KUBEADM_ETCD))
+    is_expiry = shared.problem.kind in (Defect.EXPIRING, Defect.EXPIRED)
+    return is_leaf and is_expiry and (fact.role.is_kubernetes or fact.file.endswith(_KUBEADM_ETCD))
 
 
 def _kubeadm_finding(problems: Sequence[SharedProblem], now: float) -> Finding:
@@ -80,17 +82,18 @@ def _kubeadm_finding(problems: Sequence[SharedProblem], now: float) -> Finding:
         remedies.append(Remedy("certs-renew"))
     urgent = [fact for shared in problems if shared.is_fatal for fact in shared.facts] or facts
     left = min(fact.certificate.not_after for fact in urgent if fact.certificate) - now
-    members = ", ".join(
-        sorted({fact.member for fact in urgent} - {""} or {fact.member for fact in facts} - {""})
-    )
+    members = sorted({fact.member for fact in urgent} - {""} or {fact.member for fact in facts} - {""})
     files = sorted({posixpath.basename(fact.file) for fact in urgent})
     more = f" and {len(files) - _MAX_NAMED} more" if files[_MAX_NAMED:] else ""
     when = f"expire in {duration(left)}" if left > 0 else f"expired {duration(-left)} ago"
+    text = f"kubeadm's certificates on {', '.join(members)} {when}: {', '.join(files[:_MAX_NAMED])}{more}"
     return problem(
         Severity.CRITICAL if left < DAY else Severity.WARNING,
-        CHECK,
-        sanitize(f"kubeadm's certificates on {members} {when}: {', '.join(files[:_MAX_NAMED])}{more}", 400),
+        Code.KUBEADM_CERTIFICATES_EXPIRY,
+        sanitize(text, 400),
         *remedies,
+        about=members,
+        defects=(shared.problem for shared in problems),
         cause=_KUBERNETES_CAUSE,
         manual="on each control plane, run `kubeadm certs renew all` or get new certificates from your "
         "external CA; then restart kube-apiserver, kube-controller-manager and kube-scheduler",
@@ -99,28 +102,41 @@ def _kubeadm_finding(problems: Sequence[SharedProblem], now: float) -> Finding:
 
 
 def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
-    first = shared.facts[0]
+    first, defect = shared.facts[0], shared.problem
     certificate, members = first.certificate, {fact.member for fact in shared.facts}
     is_imminent, remedies = False, []
     if certificate is not None and not certificate.is_auto_tls and not first.role.is_discovery:
         is_imminent = certificate.not_after - state.wall_time < DAY
-        if shared.is_renewable and first.role is not Role.KUBERNETES_CA:
+        if defect.is_renewable and first.role is not Role.KUBERNETES_CA:
             remedies.append(Remedy("certs-rotate-ca" if certificate.is_ca else "certs-renew"))
     nodes = sanitize(", ".join(sorted(members)), 200)
     stops_etcd = shared.is_fatal and not first.role.is_kubernetes
     rows = [row.key for row in state.rows if stops_etcd and members == {row.name}]
+    code, manual, repair = Code(defect.kind), _instruction(first), ""
+    terms = [first.file or first.url, *defect.terms]
+    if defect.breaks_gateway:
+        code, manual = Code.CERTIFICATE_BREAKS_GATEWAY, _GATEWAY_FIX
+        terms += "client-cert-file", "enable-grpc-gateway"
+    elif not manual:
+        file = sanitize(first.file, 200) or f"the {first.role}"
+        manual = repair = f"on {nodes}, replace {file} and its key with a valid pair from the cluster's CA"
     return problem(
         Severity.CRITICAL if shared.is_fatal or is_imminent else Severity.WARNING,
-        CHECK,
+        code,
         shared.message,
         *remedies,
         row=rows[0] if rows else "",
-        manual=_GATEWAY_FIX if "JSON gateway" in shared.message else _instruction(first, nodes),
+        about=(*sorted(members), *defect.verifiers),
+        manual=manual,
+        repair=repair,
+        terms=terms,
+        defects=[defect],
         details=dict.fromkeys(_details(fact) for fact in shared.facts if fact.certificate is not None),
     )
 
 
-def _instruction(fact: CertificateFact, members: str) -> str:
+def _instruction(fact: CertificateFact) -> str:
+    """Return the manual fix; empty for a certificate that a member presents."""
     if fact.certificate is not None and fact.certificate.is_auto_tls:
         return "delete the directory fixtures in the member's data directory, then restart the member"
     if fact.role is Role.KUBERNETES_CA:
@@ -137,8 +153,7 @@ def _instruction(fact: CertificateFact, members: str) -> str:
         return f"replace {sanitize(fact.file, 200) or 'the file'} with a valid {fact.role}"
     if fact.role in (Role.SERVER_CA, Role.PEER_CA):
         return "replace the CA file, then restart the members one at a time: etcd reads it only at startup"
-    file = sanitize(fact.file, 200) or f"the {fact.role}"
-    return f"on {members}, replace {file} and its key with a valid pair from the cluster's CA"
+    return ""
 
 
 def _details(fact: CertificateFact) -> str:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import shlex
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
 
@@ -32,8 +33,9 @@ def identity(state: ClusterState) -> Iterator[Finding]:
     foreign = [row for row, status in answers if not state.is_ours(status)]
     if foreign:
         yield critical(
-            "cluster ID",
+            Code.OTHER_CLUSTER,
             f"these endpoints belong to another cluster: {names(foreign)}",
+            about=foreign,
             manual="correct the list of endpoints. If they should be one cluster, " + _KEEP_ONE_SIDE,
         )
     elif state.cluster_id is not None:
@@ -42,7 +44,7 @@ def identity(state: ClusterState) -> Iterator[Finding]:
         if row.reading.route is Route.CLONE:
             original = next((r.endpoint for r, s in state.answering if s.member_id == status.member_id), "")
             yield critical(
-                "membership",
+                Code.DUPLICATE_MEMBER_ID,
                 f"{sanitize(original, 120)} and {sanitize(row.endpoint, 120)} are different etcd processes "
                 f"with the same member ID {status.member_id:x}",
                 cause="They were bootstrapped separately with the same settings, or a data directory was "
@@ -66,7 +68,7 @@ def _unlisted(state: ClusterState) -> Iterator[Finding]:
     if outside and leaders - {0}:
         inside = [row for row, status in state.answering if status.member_id in listed]
         text = f"split brain: {names(outside)} and {names(inside)} have different leaders and member lists"
-        yield critical("membership", text, manual=_KEEP_ONE_SIDE)
+        yield critical(Code.SPLIT_BRAIN, text, about=(*outside, *inside), manual=_KEEP_ONE_SIDE)
 
 
 def compare_member_lists(state: ClusterState, lists: Mapping[str, Collection[Member]]) -> Iterator[Finding]:
@@ -86,11 +88,12 @@ def compare_member_lists(state: ClusterState, lists: Mapping[str, Collection[Mem
         for holders in groups.values()
     ]
     text = f"the member lists differ ({sanitize('; '.join(views), 300)})"
+    named = (*lists, *(member.label for members in lists.values() for member in members))
     if any(not status.leader for status in state.answers):
         # A member without a leader has only missed the change.
-        yield warning("membership", text, follows="leader agreement")
+        yield warning(Code.MEMBER_LISTS_DIFFER, text, about=named, follows="leader agreement")
     else:
-        yield critical("membership", text, manual=_KEEP_ONE_SIDE)
+        yield critical(Code.MEMBER_LISTS_DIFFER, text, about=named, manual=_KEEP_ONE_SIDE)
 
 
 def revisions(state: ClusterState) -> Iterator[Finding]:
@@ -108,7 +111,8 @@ def revisions(state: ClusterState) -> Iterator[Finding]:
         )
         ahead = {gap.ahead for gap in gaps}
         majority = sum(voter.member_id in ahead for voter in state.voters) * 2 > len(state.voters)
-        yield _diverged(text, state.row_of_member(behind) if majority else None)
+        named = map(state.label, (behind, *sorted(ahead)))
+        yield _diverged(Code.REVISION_GAP, text, named, state.row_of_member(behind) if majority else None)
 
 
 def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]) -> Finding:
@@ -128,24 +132,26 @@ def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]
     odd = [row for row in state.voters if hashes.get(row.name, common) != common]
     if count * 2 <= len(hashes) or not odd:
         members = sanitize(", ".join(hashes), 200)
-        return _diverged(f"the data of {members} differs at revision {revision}: no majority agrees", None)
-    return _diverged(f"{names(odd)} has different data than the majority at revision {revision}", odd[0])
+        text = f"the data of {members} differs at revision {revision}: no majority agrees"
+        return _diverged(Code.HASH_MISMATCH, text, hashes, None)
+    text = f"{names(odd)} has different data than the majority at revision {revision}"
+    return _diverged(Code.HASH_MISMATCH, text, (row.name for row in odd), odd[0])
 
 
 def add_hashes(findings: list[Finding], hashes: Finding, *, is_requested: bool) -> list[Finding]:
     """Add the result of `compare_hashes`. Unlike a CORRUPT alarm, it always names the right member."""
     if hashes.severity is not Severity.CRITICAL:
         return [*findings, hashes] if is_requested else findings
-    alarms = [f for f in findings if f.check == "alarms" and f.message.startswith("CORRUPT")]
+    alarms = [f for f in findings if f.code is Code.ALARM_CORRUPT]
     return [*(replace(f.caused_by("data"), row="") if f in alarms else f for f in findings), hashes]
 
 
-def _diverged(message: str, row: EndpointRow | None) -> Finding:
+def _diverged(code: Code, message: str, about: Iterable[str], row: EndpointRow | None) -> Finding:
     """Return a finding about diverged data. `row` is the member to replace; None if no majority agrees."""
     if row is None:
         manual = "save a snapshot from each member, decide which member has the right data, and restore it"
-        return critical("data", message, manual=manual)
-    return critical("data", message, replace_diverged(row), manual=replace_manually(row))
+        return critical(code, message, about=about, manual=manual)
+    return critical(code, message, replace_diverged(row), about=about, manual=replace_manually(row))
 
 
 def replace_diverged(row: EndpointRow) -> Remedy:
@@ -179,11 +185,10 @@ def lag(state: ClusterState) -> Iterator[Finding]:
         if (unapplied := status.raft_index - applied) > APPLY_LAG_WARNING:
             report = critical if unapplied > APPLY_LAG_CRITICAL else warning
             text = f"{names([row])} has {unapplied} committed entries that are not applied yet"
-            results.append(report(check, text))
+            results.append(report(Code.APPLY_LAG, text, about=[row]))
         if (behind := newest - status.raft_index) > MEMBER_LAG_WARNING:
-            results.append(
-                warning(check, f"{names([row])} is {behind} entries behind the most up-to-date member")
-            )
+            text = f"{names([row])} is {behind} entries behind the most up-to-date member"
+            results.append(warning(Code.RAFT_LAG, text, about=[row]))
     yield from results
     if not results and state.answers:
         yield ok(check, "all responding members are up to date")

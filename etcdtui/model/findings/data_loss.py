@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
-from etcdtui.model.events import Severity
 from etcdtui.model.facts import DAY
 from etcdtui.model.findings.base import critical, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import as_sentence, duration, sanitize
@@ -28,13 +28,14 @@ def data_loss(state: ClusterState) -> Iterator[Finding]:
             "mount the old disks again, or restore a snapshot. If the cluster was emptied on purpose, "
             "confirm that with --accept-data-loss for `snapshot save` or `start-all`"
         )
-        yield critical(CHECK, loss.sentence(), Remedy("restore", override=True), manual=manual)
+        yield critical(Code.ALL_COPIES_LOST, loss.sentence(), Remedy("restore", override=True), manual=manual)
         return
     name = sanitize(loss.keeper, 60)
     yield critical(
-        CHECK,
+        Code.ONE_COPY_LEFT,
         loss.sentence(),
         Remedy("recover-quorum", options=(("node", loss.keeper),), override=True),
+        about=[loss.keeper],
         cause="The other members lost their data and elected a leader without it. "
         f"Do not start, restart or replace {name}.",
         manual=f"stop all members, back up the data directory of {name}, and start it once with "
@@ -54,10 +55,11 @@ def subordinate(findings: Iterable[Finding]) -> Iterator[Finding]:
 def lost_data(state: ClusterState, row: EndpointRow, problem: str, hint: str, has_files: bool) -> Finding:
     """Report a stopped member whose data is gone or older than before."""
     serves = quorum_status(state).has_quorum
-    severity, remedy = (Severity.WARNING, "replace-member") if serves else (Severity.CRITICAL, "")
+    report, remedy = (warning, "replace-member") if serves else (critical, "")
     if len(state.nodes) == 1 and has_files:
         remedy, hint = "salvage", "no other member has a copy: salvage the data, or restore a backup"
-    return Finding("lost data", severity, problem, remedy, row.key, as_sentence(hint))
+    remedies = [Remedy(remedy, row.key)] if remedy else []
+    return report(Code.MEMBER_DATA_LOST, problem, *remedies, row=row, cause=as_sentence(hint))
 
 
 def unread_volume(state: ClusterState, row: EndpointRow) -> Iterator[Finding]:
@@ -66,10 +68,10 @@ def unread_volume(state: ClusterState, row: EndpointRow) -> Iterator[Finding]:
     is_absent = row.member is not None and row.member.never_joined and state.leader_id is not None
     if is_down and is_absent and state.data_loss is None:
         yield warning(
-            "lost data",
+            Code.VOLUME_NEVER_JOINED,
             f"{sanitize(row.name, 60)} has never joined this cluster: its volume may have the only copy of "
             "earlier data",
-            row=row.key,
+            row=row,
             cause="If the other pods lost their volumes, they have founded an empty cluster.",
             manual="if keys are missing, run `stop-all`, then `recover-quorum`, which compares the volumes",
         )
@@ -83,4 +85,4 @@ def restored_data(leader: EndpointStatus, revision: int, raft_index: int, ago: f
     if leader.revision < revision and leader.raft_index < raft_index and ago < DAY:
         before = f"{duration(ago)} ago" if ago >= 0 else "before"
         text = f"the revision is {leader.revision}, and was {revision} {before}"
-        yield warning("restored data", f"{text}: an older snapshot was restored")
+        yield warning(Code.REVISION_WENT_BACK, f"{text}: an older snapshot was restored")

@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 from etcdtui.model.findings.base import critical, ok, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 
 
 def permission(action: str, purpose: str, is_granted: bool, is_essential: bool) -> Finding:
     if is_granted:
         return ok("rights", f"may {action}")
-    return (critical if is_essential else warning)("rights", f"may not {action}: needed to {purpose}")
+    report = critical if is_essential else warning
+    return report(Code.PERMISSION_MISSING, f"may not {action}: needed to {purpose}")
 
 
 def restorable(obstacle: str = "") -> Finding:
-    return warning("restore", obstacle) if obstacle else ok("restore", "snapshots can probably be restored")
+    if obstacle:
+        return warning(Code.RESTORE_UNAVAILABLE, obstacle)
+    return ok("restore", "snapshots can probably be restored")
 
 
 def unmanaged_nodes(reason: str, hint: str) -> Finding:
@@ -21,4 +25,4 @@ def unmanaged_nodes(reason: str, hint: str) -> Finding:
 
 
 def failed_alert(failure: str) -> Finding:
-    return warning("alerts", f"an alert was not delivered: {failure}")
+    return warning(Code.ALERT_NOT_DELIVERED, f"an alert was not delivered: {failure}")

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from etcdtui.model.findings.base import ok, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.model.upgrade import DEFAULT_QUOTA
@@ -64,7 +65,7 @@ def flood(prefix: DominantPrefix, rate: float, writer: str) -> Iterator[Finding]
         quota = "quota" if prefix.quota else "default quota"
         text += f", which fills the {quota} in {duration(prefix.room_in_keys / rate)}"
     yield warning(
-        "flood",
+        Code.PREFIX_FLOOD,
         text,
         manual=f"if these keys are not wanted, stop {writer or 'their writer'} first. "
         f"Then review their deletion with purge {shlex.quote(name)} --dry-run",
@@ -80,6 +81,6 @@ def most_written(writes: Counter[str], sizes: Counter[str], took: float) -> Find
     rate = f"{total / took:.0f} writes a second"
     if not most:
         return ok("writes", f"{rate}, and no prefix gets more than half of them")
-    report = warning if total / took >= HIGH_WRITE_RATE else ok
     share = f"{writes[most] * 100 // total} % are below {sanitize(most, 100)}"
-    return report("writes", f"{rate}: {share}, {si_bytes(round(sizes[most] / took))}/s")
+    text = f"{rate}: {share}, {si_bytes(round(sizes[most] / took))}/s"
+    return warning(Code.WRITE_FLOOD, text) if total / took >= HIGH_WRITE_RATE else ok("writes", text)

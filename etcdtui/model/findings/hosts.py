@@ -8,11 +8,13 @@ from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.events import Severity
-from etcdtui.model.findings.base import ok, problem, warning
-from etcdtui.model.findings.mounts import hides_etcd
+from etcdtui.model.findings.base import critical, ok, problem, warning
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.mounts import START_ALL, hides_etcd
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.mounts import MissingMount
 from etcdtui.model.text import sanitize
+from etcdtui.suggestions import Command
 
 CHECK = "drift"
 
@@ -29,12 +31,14 @@ class HostFacts(NamedTuple):
     """The configuration file in its start command, if that file is missing or empty."""
     unmounted: Sequence[MissingMount] = ()
     """For a host without etcd, the missing mounts where etcd's files usually are."""
+    trouble: str = ""
+    """The reason why its running etcd does not respond."""
 
 
 def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     """Yield a finding for each mismatch, or an OK finding, and the advice to harden the hosts."""
-    texts = (f"{sanitize(host.name)}: {text}" for host in hosts if host.has_etcd for text in host.mismatches)
-    mismatches = [*_without_etcd(hosts, state), *(warning(CHECK, text) for text in texts)]
+    installed = (finding for host in hosts if host.has_etcd for finding in _mismatches(host))
+    mismatches = [*_without_etcd(hosts, state), *installed]
     yield from mismatches or [ok(CHECK, "members, units, processes and data agree")]
     unused = {row.node.name for row in state.rows if row.node and not row.member and state.members_known}
     if names := [sanitize(host.name) for host in hosts if host.starts_empty and host.name not in unused]:
@@ -42,7 +46,19 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
         # Planning a remedy reads root's files, and advice does not justify a password prompt.
         would_prompt = any(host.needs_password for host in hosts)
         remedies = Remedy("harden"), Remedy("harden", options=(("restart", "yes"),))
-        yield problem(Severity.ADVICE, "initial state", text, *(() if would_prompt else remedies))
+        yield problem(Severity.ADVICE, Code.NOT_HARDENED, text, *(() if would_prompt else remedies))
+
+
+def _mismatches(host: HostFacts) -> Iterator[Finding]:
+    name = sanitize(host.name)
+    for text in host.mismatches:
+        if "running but not responding" in text:  # transitional, until the provider fills `trouble`
+            yield warning(Code.PROCESS_NOT_RESPONDING, f"{name}: {text}", about=[host.name])
+            continue
+        yield warning(Code.HOST_MISMATCH, f"{name}: {text}", about=[host.name])
+    if host.trouble:
+        text = f"{name}: it is running but not responding: {sanitize(host.trouble)}"
+        yield warning(Code.PROCESS_NOT_RESPONDING, text, about=[host.name])
 
 
 def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
@@ -51,7 +67,7 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
         if own.unmounted:
             yield hides_etcd(own.name, own.unmounted, "")
     for path in () if state.rows else sorted({host.lost_file for host in hosts if not host.unmounted} - {""}):
-        yield _lost_file(", ".join(host.name for host in hosts if host.lost_file == path), path)
+        yield _lost_file([host.name for host in hosts if host.lost_file == path], path)
     for row in state.rows:
         if row.member is None or row.reading.answered:
             continue
@@ -61,34 +77,32 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
         if named and named.unmounted:
             yield hides_etcd(named.name, named.unmounted, row.key)
         elif named and named.lost_file:
-            yield _lost_file(named.name, named.lost_file, row.key)
+            yield _lost_file([named.name], named.lost_file, row.key)
         elif host is not None and not host.has_etcd:
             label = f"member {sanitize(row.member.label)} ({row.member.hex_id})"
             yield warning(
-                CHECK,
+                Code.MEMBER_WITHOUT_NODE,
                 f"{label} is down, and nothing on {host.name} is set up to run it: no unit, static pod or "
                 "process. Remove the member to free the host",
                 Remedy("remove-member", row.key),
+                row=row,
             )
 
 
-def _lost_file(hosts: str, file: str, row: str = "") -> Finding:
-    name, path = sanitize(hosts), sanitize(file, 200)
-    manual = (
-        f"on {name}, restore {path} from a backup or with your configuration management; "
-        "then run `etcdtui start-all PROFILE`"
-    )
+def _lost_file(hosts: Sequence[str], file: str, row: str = "") -> Finding:
+    name, path = sanitize(", ".join(hosts)), sanitize(file, 200)
+    manual = f"on {name}, restore {path} from a backup or with your configuration management", START_ALL
     text = f"{name}: the configuration file {path} is missing or empty"
-    return problem(Severity.CRITICAL, "files", text, row=row, manual=manual)
+    return critical(Code.CONFIG_FILE_BROKEN, text, row=row, about=hosts, manual=manual)
 
 
 def failed_login(host: str, reason: str) -> Finding:
-    return problem(Severity.CRITICAL, host, reason)
+    return critical(Code.LOGIN_FAILED, reason, check=host)
 
 
 def root_access(host: str, access: str, *, is_enough: bool, can_ask: bool) -> Finding:
     """Judge an account's permissions on a host. With `can_ask`, a sudo password may still give it root."""
     if is_enough:
         return ok(host, access)
-    severity = Severity.WARNING if can_ask else Severity.CRITICAL
-    return problem(severity, host, f"{access}; changes need root, see `etcdtui rights`")
+    text = f"{access}; changes need root, see {Command('rights')}"
+    return (warning if can_ask else critical)(Code.PERMISSION_MISSING, text, check=host)

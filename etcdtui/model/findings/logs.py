@@ -10,7 +10,8 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import startup
-from etcdtui.model.findings.base import names
+from etcdtui.model.findings.base import names, problem
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.log_line import read_line
 from etcdtui.model.text import plural, sanitize
@@ -21,7 +22,7 @@ MAX_CLOCK_SKEW = 60.0
 
 
 class _Symptom(NamedTuple):
-    check: str
+    code: Code
     pattern: str
     """Matches the message of etcd 3.5 and newer, of etcd 3.4, or of systemd."""
     threshold: int
@@ -35,16 +36,17 @@ _NOT_THE_NETWORK = (
 )
 """Errors of a lost peer connection that mean a stopped member, or a problem that another check reports."""
 _SYMPTOMS = (
-    _Symptom("memory", r"killed by the OOM killer|'oom-kill'|Out of memory: Killed process \d+ \(etcd\)", 1,
+    _Symptom(Code.OOM_KILLED,
+             r"killed by the OOM killer|'oom-kill'|Out of memory: Killed process \d+ \(etcd\)", 1,
              "ran out of memory and was killed"),
-    _Symptom("certificates", r"certificate has expired|not yet valid", 3,
+    _Symptom(Code.TLS_EXPIRY_LOGGED, r"certificate has expired|not yet valid", 3,
              "logged that a certificate has expired or is not yet valid", Severity.CRITICAL),
-    _Symptom("restarts", r'"level":"(?:panic|fatal)"|^[\d: .-]+ C \| ', 2, "crashed"),
-    _Symptom("disk latency", r'"slow fdatasync"|sync duration of \S+, expected less than', 3,
+    _Symptom(Code.MEMBER_RESTARTED, r'"level":"(?:panic|fatal)"|^[\d: .-]+ C \| ', 2, "crashed"),
+    _Symptom(Code.SLOW_DISK, r'"slow fdatasync"|sync duration of \S+, expected less than', 3,
              "has a slow disk: a WAL fsync took over 1 s"),
-    _Symptom("network", rf"peer (\w+ )?became inactive(?!.*(?:{_NOT_THE_NETWORK}))", 10,
+    _Symptom(Code.PEER_CONNECTION_FLAPS, rf"peer (\w+ )?became inactive(?!.*(?:{_NOT_THE_NETWORK}))", 10,
              "lost the connection to a peer"),
-    _Symptom("slow requests", r"apply request took too long|took too long \(", 200,
+    _Symptom(Code.SLOW_APPLIES, r"apply request took too long|took too long \(", 200,
              "took over 100 ms to apply requests"),
 )  # fmt: skip
 _LOGGED_REQUESTS = (
@@ -62,15 +64,19 @@ class Log(NamedTuple):
     """The lines of the last hour, each with its Unix time."""
     startup_error: str
     slow_clients: Sequence[str]
+    is_in_bbolt: bool = False
+    """Whether `startup_error` is an unknown panic in the database."""
 
 
 def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Finding]:
     """Report why a member does not start, and the errors that it logged repeatedly."""
-    if log.startup_error and startup.recognize(startup.reported_reason(row)) is None:
-        if startup.recognize(log.startup_error):
-            yield from startup.explain(state, row, log.startup_error)
+    if (error := log.startup_error) and startup.reported_failure(row) is None:
+        if log.is_in_bbolt:
+            yield from startup.explain(state, row, startup.DAMAGED_DATABASE, f"{error}, in bbolt at startup")
+        elif failure := startup.recognize(error):
+            yield from startup.explain(state, row, failure, error)
         else:
-            yield startup.unknown_failure(state, row, log.startup_error)
+            yield startup.unknown_failure(state, row, error)
     matches: dict[_Symptom, list[str]] = {}
     for logged_at, line in log.recent:
         symptom = next((symptom for symptom in _SYMPTOMS if re.search(symptom.pattern, line)), None)
@@ -78,12 +84,13 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
             matches.setdefault(symptom, []).append(line)
     for symptom, matched in matches.items():
         # The crashes of a member that is down are part of the finding about that.
-        if len(matched) >= symptom.threshold and (row.reading.answered or symptom.check != "restarts"):
+        is_reported = symptom.code is Code.MEMBER_RESTARTED and not row.reading.answered
+        if len(matched) >= symptom.threshold and not is_reported:
             count = f"{plural(len(matched), 'time')} in the last hour{_detail(symptom, matched)}"
             text = f"{names([row])} {symptom.text} {count}"
-            if symptom.check == "slow requests":
+            if symptom.code is Code.SLOW_APPLIES:
                 text = "; ".join((text, *log.slow_clients, "see diagnose --clients"))
-            yield Finding(symptom.check, symptom.severity, text)
+            yield problem(symptom.severity, symptom.code, text, about=[row])
 
 
 def slow_requests(groups: Sequence[str]) -> Finding:
@@ -96,22 +103,22 @@ def _is_obsolete(
     symptom: _Symptom, line: str, logged_at: float, now: float, facts: ClusterFacts | None
 ) -> bool:
     """Return whether a line is about a problem that has been fixed, or that the facts describe better."""
-    if symptom.check == "restarts":
+    if symptom.code is Code.MEMBER_RESTARTED:
         # The member runs, so a known reason for not starting is gone.
         return startup.recognize(line) is not None
-    if symptom.check != "certificates" or facts is None or not facts.certificate_count:
+    if symptom.code is not Code.TLS_EXPIRY_LOGGED or facts is None or not facts.certificate_count:
         return False
     # Newer lines are about a certificate that etcdtui cannot read, such as another client's.
     return facts.valid_since is None or not facts.valid_since < logged_at < now + MAX_CLOCK_SKEW
 
 
 def _detail(symptom: _Symptom, lines: list[str]) -> str:
-    if symptom.check == "restarts":
+    if symptom.code is Code.MEMBER_RESTARTED:
         return f": {sanitize(read_line(lines[-1]).text, 200)}"
-    if symptom.check == "certificates":
+    if symptom.code is Code.TLS_EXPIRY_LOGGED:
         hosts = dict.fromkeys(host for line in lines for host in _REMOTE_ADDRESS.findall(line))
         return f", for connections from {sanitize(', '.join(hosts), 120)}" if hosts else ""
     largest = max((int(size) for line in lines for size in _RESPONSE_SIZE.findall(line)), default=0)
-    if symptom.check == "slow requests" and largest > 1 << 20:
+    if symptom.code is Code.SLOW_APPLIES and largest > 1 << 20:
         return f"; the largest response had {largest >> 20} MB"
     return ""

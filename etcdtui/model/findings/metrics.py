@@ -9,8 +9,8 @@ import math
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.events import Severity
-from etcdtui.model.findings.base import critical, names, not_checked, ok
+from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.measures import SLOW_COMMIT_THRESHOLD, SLOW_FSYNC_THRESHOLD, TREND_WINDOW, Measures
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
@@ -103,9 +103,9 @@ def _disk(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Findin
         (stats.slow_commits, stats.commit, "backend commits", SLOW_COMMIT_THRESHOLD),
     ):
         if within is not None and slow >= MIN_SLOW_WRITES and slow * 100 >= total:
-            severity = Severity.CRITICAL if within > CRITICAL_LATENCY else Severity.WARNING
+            report = critical if within > CRITICAL_LATENCY else warning
             text = f"{_name(row)} has a slow disk: {slow} of {total} {what} took over {limit:g} s"
-            yield Finding("disk latency", severity, text)
+            yield report(Code.SLOW_DISK, text, about=[row])
 
 
 def _up_for(state: ClusterState, row: EndpointRow) -> float:
@@ -124,7 +124,7 @@ def _clocks(measured: Sequence[tuple[EndpointRow, Measures]]) -> Iterator[Findin
         text = (
             f"the clock of {_name(fast[2])} is {duration(difference)} ahead of the clock of {_name(slow[2])}"
         )
-        yield Finding("clocks", Severity.WARNING, text)
+        yield warning(Code.CLOCK_SKEW, text, about=(fast[2], slow[2]))
 
 
 def _memory(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
@@ -133,7 +133,7 @@ def _memory(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Find
         text = (
             f"{_name(row)} uses {si_bytes(round(stats.own_memory))} of its memory limit of {si_bytes(limit)}"
         )
-        yield Finding("memory", Severity.CRITICAL, f"{text}: it will be OOM-killed at the limit")
+        yield critical(Code.MEMORY_NEAR_LIMIT, f"{text}: it will be OOM-killed at the limit", about=[row])
 
 
 def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
@@ -160,10 +160,10 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
             )
             update = Remedy("update-peer-urls", other.key, (("peer_urls", ",".join(own)),))
             manual = f"etcdctl member update {other.key} --peer-urls={sanitize(','.join(own), 120)}"
-            yield critical("peer URLs", text, update, manual=manual)
+            yield critical(Code.PEER_URL_MISMATCH, text, update, row=other, manual=manual, terms=(*own, urls))
         else:
             text = f"{_name(row)} is not connected to {_name(other)}, though both respond"
-            yield Finding("network", Severity.CRITICAL, f"{text}: check the route to {urls}")
+            yield critical(Code.PEERS_DISCONNECTED, f"{text}: check the route to {urls}", about=(row, other))
 
 
 def _network(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
@@ -171,7 +171,7 @@ def _network(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator
         if seconds > MAX_ROUND_TRIP:
             target = _name(other) if (other := state.row_by_key(peer)) else sanitize(peer, 20)
             text = f"{_name(row)}: a round trip to {target} takes {seconds * 1000:.0f} ms"
-            yield Finding("network", Severity.WARNING, text)
+            yield warning(Code.PEER_LATENCY, text, about=(row, other or peer))
     for peer, rate in stats.lost_messages.items():
         other = state.row_by_key(peer)
         connected = stats.active_peers is None or peer in stats.active_peers
@@ -182,13 +182,13 @@ def _network(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator
             and _up_for(state, other) > stats.seconds
         ):
             text = f"{_name(row)} cannot reach {_name(other)}: {rate:.0f} messages per second are lost"
-            yield Finding("network", Severity.CRITICAL, text)
+            yield critical(Code.PEER_MESSAGES_LOST, text, about=(row, other))
 
 
 def _elections(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     if row.member_id == state.leader_id and stats.leader_changes >= MAX_ELECTIONS:
         text = f"the leader changed {stats.leader_changes:.0f} times in the last 15 minutes"
-        yield Finding("elections", Severity.WARNING, text)
+        yield warning(Code.FREQUENT_ELECTIONS, text)
 
 
 def _requests(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
@@ -196,13 +196,13 @@ def _requests(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Fi
         text = (
             f"{_name(row)}: {stats.failed_calls:.0f} of {stats.calls:.0f} requests failed in the last minute"
         )
-        yield Finding("failed calls", Severity.WARNING, text)
+        yield warning(Code.REQUESTS_FAILING, text, about=[row])
 
 
 def _files(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     if stats.files and stats.max_files and stats.files > stats.max_files * FILES_SHARE:
         text = f"{_name(row)} has {stats.files:.0f} of {stats.max_files:.0f} files open"
-        yield Finding("open files", Severity.WARNING, text)
+        yield warning(Code.OPEN_FILES_HIGH, text, about=[row])
 
 
 def _growth(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
@@ -211,7 +211,7 @@ def _growth(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Find
         if 0 < left < QUOTA_HORIZON:
             pace = si_bytes(round(stats.growth * 60))
             text = f"{_name(row)} grows by {pace} per minute and reaches its quota in {duration(left)}"
-            yield Finding("database size", Severity.WARNING, text, "compact")
+            yield warning(Code.DATABASE_GROWING, text, Remedy("compact"), about=[row])
 
 
 def _restarts(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
@@ -220,17 +220,17 @@ def _restarts(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterato
         return
     if "OOMKilled" in node.last_end:
         text = f"{_name(row)} ran out of memory and was killed {duration(since)} ago"
-        yield Finding("memory", Severity.WARNING, f"{text}, {plural(node.restarts, 'restart')} in total")
+        yield warning(Code.OOM_KILLED, f"{text}, {plural(node.restarts, 'restart')} in total", about=[row])
     else:
         why = f" after {sanitize(node.last_end, 60)}" if node.last_end else ""
         text = f"{_name(row)} was restarted by its service manager {duration(since)} ago{why}"
-        yield Finding("restarts", Severity.WARNING, f"{text}, {plural(node.restarts, 'time')} in total")
+        yield warning(Code.MEMBER_RESTARTED, f"{text}, {plural(node.restarts, 'time')} in total", about=[row])
 
 
 def _watchers(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     if stats.slow_watchers and stats.slow_watchers >= SLOW_WATCHERS:
         text = f"{_name(row)}: {stats.slow_watchers:.0f} watchers are behind: their clients read too slowly"
-        yield Finding("slow watchers", Severity.WARNING, text)
+        yield warning(Code.WATCHERS_BEHIND, text, about=[row])
 
 
 def _name(row: EndpointRow) -> str:

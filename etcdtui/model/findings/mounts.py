@@ -2,22 +2,23 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.findings.base import critical, names, not_checked, warning
-from etcdtui.model.health import Finding
+from etcdtui.model.findings.base import critical, names, not_checked, run, warning
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.health import Finding, Step
 from etcdtui.model.mounts import MissingMount, NodeStorage, describe_missing, mount_step
 from etcdtui.model.quorum import quorum_status, runs
 from etcdtui.model.text import sanitize
+from etcdtui.suggestions import Command
 
 CHECK = "mounts"
 _KEEP = (
     "The data is probably intact on that disk. If the disk is gone for good, mount a new one there or remove "
     "the entry, then diagnose again."
 )
-_START = "then run `etcdtui start-all PROFILE`"
+START_ALL = run("then run", Command("start-all"))
 
 
 def storage_of(state: ClusterState, row: EndpointRow) -> NodeStorage:
@@ -45,9 +46,9 @@ def mounts(state: ClusterState) -> Iterator[Finding]:
             yield not_checked(CHECK, reason, row.key)
         elif missing and row not in broken:
             yield warning(
-                CHECK,
+                Code.RUNNING_WITHOUT_MOUNT,
                 describe_missing(name, missing),
-                row=row.key,
+                row=row,
                 cause="The member runs on the disk below the mount point. Mounting will hide that data.",
                 manual=f"stop {name} and copy its data directory to another place; "
                 f"{mount_step(name, missing)}; start it with the data directory that has your keys. "
@@ -60,30 +61,31 @@ def _broken(state: ClusterState, rows: Sequence[EndpointRow]) -> Finding:
     for row in rows:
         groups.setdefault(missing_on(state, row), []).append(row)
     return critical(
-        CHECK,
+        Code.DISK_NOT_MOUNTED,
         "; ".join(describe_missing(names(own), missing) for missing, own in groups.items()),
         row=rows[0].key if len(rows) == 1 else "",
         cause=_KEEP,
-        manual="; ".join(_steps(state, groups)),
+        about=rows,
+        manual=_steps(state, groups),
     )
 
 
 def _steps(
     state: ClusterState, groups: Mapping[tuple[MissingMount, ...], list[EndpointRow]]
-) -> Iterator[str]:
+) -> Iterator[Step]:
     # A running etcd would write some of its files to each disk.
     if running := [row for rows in groups.values() for row in rows if runs(row)]:
-        stop_all = sanitize(f"run `etcdtui stop-all --override={shlex.quote(state.name)} PROFILE`")
+        stop_all = run("run", Command("stop-all", (f"--override={state.name}",)))
         is_serving = quorum_status(state).has_quorum and state.data_loss is None
         yield f"stop etcd on {names(running)}" if is_serving else stop_all
     yield from (mount_step(names(rows), missing) for missing, rows in groups.items())
-    yield _START
+    yield START_ALL
 
 
 def hides_etcd(host: str, missing: Sequence[MissingMount], row: str) -> Finding:
     """Report a host that seems to have no etcd, because its files are on the missing disk too."""
-    manual = f"{mount_step(host, missing)}; {_START}"
-    return critical(CHECK, describe_missing(host, missing), row=row, cause=_KEEP, manual=manual)
+    text, manual = describe_missing(host, missing), (mount_step(host, missing), START_ALL)
+    return critical(Code.DISK_NOT_MOUNTED, text, row=row, about=[host], cause=_KEEP, manual=manual)
 
 
 def subordinate(state: ClusterState, findings: Iterable[Finding]) -> Iterator[Finding]:

@@ -94,10 +94,10 @@ def withhold_unsafe(state: ClusterState, findings: Iterable[Finding]) -> tuple[F
         if not any(unmet):
             return finding
         safe = [remedy for remedy, failed in zip(finding.remedies, unmet, strict=True) if not failed]
-        check, instead = unmet[0] or (None, finding.manual)
+        check, instead = unmet[0] or (None, "")
         is_explained = any(mounts.is_cut_off(state, row) for row in state.rows if row.activity is None)
         if check is _disks_are_mounted and is_explained and not safe:
             return finding.caused_by(mounts.CHECK)
-        return replace(finding.offering(*safe), manual=instead)
+        return replace(finding.offering(*safe), manual=(instead,) if instead else finding.manual)
 
     return tuple(map(gate, findings))

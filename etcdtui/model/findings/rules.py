@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from etcdtui.model.events import Severity
@@ -227,7 +227,7 @@ def ranked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
     for finding in wrong:
         if finding.follows:
             same = [n for n, cause in enumerate(causes) if finding.follows in (cause.check, cause.follows)]
-            own = [n for n in same if finding.root and finding.root in (causes[n].message, causes[n].root)]
+            own = [n for n in same if finding.root and finding.root in (causes[n].identity, causes[n].root)]
             causes.insert(max(own or same, default=len(causes) - 1) + 1, finding)
     return tuple(causes)
 
@@ -271,11 +271,12 @@ def cause_of(finding: Finding) -> str:
     return finding.cause or (rule.cause if rule is not None else "")
 
 
-def manual_of(finding: Finding) -> str:
-    """Return the manual fix for a problem without a remedy; empty if there is no advice."""
+def manual_of(finding: Finding, target: Sequence[str] = ()) -> str:
+    """Return the manual fix for a problem without a remedy. `target` has the cluster's arguments."""
     if finding.remedy or finding.follows:
         return ""
-    return finding.manual or next(iter(finding.refusals), "")
+    steps = finding.manual or finding.refusals[:1]
+    return sanitize("; ".join(step if isinstance(step, str) else step.sentence(target) for step in steps))
 
 
 def advice(findings: Iterable[Finding]) -> tuple[Finding, ...]:

@@ -4,16 +4,20 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Mapping
+from functools import partial
+from itertools import chain
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.durations import parse_duration
-from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts, MemberSettings
-from etcdtui.model.findings.base import critical, not_checked, ok, warning
+from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts, Flaw, MemberSettings
+from etcdtui.model.findings.base import critical, names, not_checked, ok, run, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.settings.effective import differences
 from etcdtui.model.settings.setting import describe
 from etcdtui.model.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.suggestions import Command
 
 CHECK, COMPACTION = "settings", "compaction"
 UNCOMPACTED_REVISIONS = 100_000
@@ -49,36 +53,38 @@ def permissions(state: ClusterState) -> Iterator[Finding]:
     for name, own in (state.facts or ClusterFacts()).settings.items():
         for file in own.writable.items():
             members.setdefault(file, []).append(name)
-    for (path, mode), names in members.items():
-        shown, hosts = sanitize(path, 300), sanitize(", ".join(names), 200)
+    for (path, mode), affected in members.items():
+        shown, hosts = sanitize(path, 300), sanitize(", ".join(affected), 200)
         yield warning(
-            "file permissions",
+            Code.FILE_WRITABLE,
             f"other accounts on {hosts} can write {shown} (mode {mode:0>4})",
+            about=affected,
             manual=f"run `chmod go-w {shlex.quote(shown)}` on {hosts}, and check that nobody has changed it",
         )
 
 
 def _fatal_settings(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
-    latent: dict[str, list[str]] = {}
-    for row in state.rows:
-        for text in facts.settings[row.name].problems if row.name in facts.settings else ():
-            if _has_moved(row) and "member list" in text:
+    latent: dict[tuple[Code, str], list[EndpointRow]] = {}
+    for row in (row for row in state.rows if row.name in facts.settings):
+        own = facts.settings[row.name]
+        runs = row.node is None or row.node.run_state in (RunState.RUNNING, RunState.FROZEN)
+        for text in own.problems:
+            flaw = own.flaws.get(text)
+            if (flaw is Flaw.MOVED_PEER_URL and _has_moved(row)) or (flaw is Flaw.LOST_ADDRESS and own.moved):
                 # The check "peer URLs" reports this.
                 continue
-            if facts.settings[row.name].moved and "does not have the address" in text:
-                continue
-            if (
-                row.reading.answered
-                or row.node is None
-                or row.node.run_state in (RunState.RUNNING, RunState.FROZEN)
-            ):
-                latent.setdefault(text, []).append(sanitize(row.name, 60))
+            code = Code.SETTINGS_FILE_EMPTY if flaw is Flaw.EMPTY_FILE else None
+            if row.reading.answered or runs:
+                latent.setdefault((code or Code.SETTING_BLOCKS_RESTART, text), []).append(row)
             else:
-                message = f"{sanitize(row.name, 60)} does not start: {text}"
-                yield critical(CHECK, message, row=row.key, manual="correct that, then start the member")
-    for text, members in latent.items():
-        message = f"{', '.join(members)} would not rejoin after a restart: {text}"
-        yield warning(CHECK, message, manual="correct that before the next restart or reboot")
+                yield critical(
+                    code or Code.SETTING_BLOCKS_START, f"{names([row])} does not start: {text}", row=row,
+                    manual="correct that, then start the member", repair="correct that", terms=[text],
+                )  # fmt: skip
+    for (code, text), rows in latent.items():
+        message = f"{names(rows)} would not rejoin after a restart: {text}"
+        manual = "correct that before the next restart or reboot"
+        yield warning(code, message, about=rows, manual=manual, terms=[text])
 
 
 def _addresses(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
@@ -89,13 +95,15 @@ def _addresses(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
         return
     moves = dict(sorted(moves.items()))
     text = ", ".join(f"{name} from {old} to {new}" for name, (old, new) in moves.items())
-    addresses = " ".join(f"{name}={new}" for name, (_, new) in moves.items())
+    addresses = tuple(f"{name}={new}" for name, (_, new) in moves.items())
     yield critical(
-        "peer URLs",
+        Code.ADDRESS_CHANGED,
         f"the host's address has changed: {sanitize(text, 400)}",
-        Remedy("change-address", options=(("addresses", addresses),)),
+        Remedy("change-address", options=(("addresses", " ".join(addresses)),)),
+        about=moves,
+        terms=(address for move in moves.values() for address in move),
         cause="etcd still uses the old address, so its peers cannot reach it and it cannot restart.",
-        manual=f"restore the old address, or run `etcdtui change-address {sanitize(addresses, 400)} PROFILE`",
+        manual=run("restore the old address, or run", Command("change-address", addresses)),
     )
 
 
@@ -118,9 +126,11 @@ def _quotas(state: ClusterState) -> Iterator[Finding]:
             str(quota) if is_exact else si_bytes(quota): names for quota, names in sorted(by_quota.items())
         }
         yield warning(
-            CHECK,
+            Code.QUOTAS_DIFFER,
             f"the members have different quotas: {_by_value(listed)}",
             _set(f"quota-backend-bytes={max(by_quota)}"),
+            about=chain(*listed.values()),
+            terms=["quota-backend-bytes"],
             cause="The member with the smallest quota raises NOSPACE for the whole cluster.",
             manual=f"set quota-backend-bytes={max(by_quota)} on all members, and restart them one at a time",
         )
@@ -132,9 +142,11 @@ def _timeouts(members: Mapping[str, MemberSettings]) -> Iterator[Finding]:
     for name, default in COMPARED_SETTINGS.items():
         if len(by_value := differences(valid, name, default)) > 1:
             yield warning(
-                CHECK,
+                Code.TIMEOUTS_DIFFER,
                 f"the members have different values of {name}: {_by_value(by_value, ' ms')}",
                 _set(f"{name}={max(by_value, key=lambda value: len(by_value[value]))}"),
+                about=chain(*by_value.values()),
+                terms=(name, *by_value),
                 cause="Different timeouts cause needless elections.",
                 manual=f"set the same {name} on all members, and restart them one at a time",
                 details=(
@@ -181,25 +193,32 @@ def compaction(state: ClusterState) -> Iterator[Finding]:
     else:
         reason = "" if compacted or working else "it has never been compacted"
     broken = {name: flaw for name, flaw in flaws.items() if flaw}
+    report = partial(warning, manual=manual, terms=values)
+    # With a duration, the mode `revision` never compacts.
+    has_wrong_mode = any(
+        name in broken and own.get(_MODE) == "revision" and _retention_hours(own)
+        for name, own in facts.settings.items()
+    )
     if old and reason and facts.kubernetes_compacts is None:
         yield not_checked(COMPACTION, "could not read whether Kubernetes compacts the store")
     elif old and reason:
-        yield warning(
-            COMPACTION,
+        yield report(
+            Code.NOT_COMPACTED,
             f"the store is not being compacted and keeps {old:,} old revisions: {reason}",
             enable,
             Remedy("compact", options=(("keep", str(min(KEPT_REVISIONS, old // 10))),)),
             cause=f"The database grows until NOSPACE. To prevent that, {manual}.",
-            manual=manual,
+            about=[leader] if leader is not None and leader.name in flaws else [],
         )
-    elif broken and (working or any(_MODE in flaw for flaw in broken.values())):
+    elif broken and (working or has_wrong_mode):
         when = f" while {sanitize(' or '.join(broken), 200)} is the leader" if working else ""
         text = f"auto-compaction never runs{when}: {'; '.join(dict.fromkeys(broken.values()))}"
-        yield warning(COMPACTION, text, enable, cause=_LEADER_ONLY, manual=manual)
+        named = broken if working else ()
+        yield report(Code.COMPACTION_NEVER_RUNS, text, enable, about=named, cause=_LEADER_ONLY)
     elif len({(own.get(_MODE) or "periodic", _retention_hours(own)) for own in working}) > 1:
         listed = _by_value(differences(facts.settings, _RETENTION, "0"))
         text = f"the members have different values of {_RETENTION} or {_MODE}: {listed}"
-        yield warning(COMPACTION, text, enable, cause=_LEADER_ONLY, manual=manual)
+        yield report(Code.COMPACTION_DIFFERS, text, enable, about=facts.settings, cause=_LEADER_ONLY)
 
 
 def compaction_flaw(own: MemberSettings) -> str | None:

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, ok, problem, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, StatefulSet
 from etcdtui.model.quorum import is_healthy_voter, quorum_of
 from etcdtui.model.text import duration, sanitize
+from etcdtui.suggestions import Command
 
 CHECK = "drift"
 CRASH_LOOP_RESTARTS = 3
@@ -28,6 +31,7 @@ existing cluster.
 """
 MEMBER_REMOVED_MESSAGES = ("permanently removed from the cluster", "etcdserver: member not found")
 """Fatal messages of etcd and of start scripts when the data directory belongs to a removed member."""
+_UNUSABLE_DATA = (*DATA_LOST_MESSAGES, *MEMBER_REMOVED_MESSAGES)
 DISK_FULL_MESSAGE = "no space left on device"
 NEW_PVC_MAX_AGE = 3600.0
 """Maximum age in seconds at which a recreated PVC is reported as the cause of its member's failure."""
@@ -43,7 +47,8 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
     for workload in workloads:
         if workload.deletion_reason:
             text = f"{workload.deletion_reason}, with all pods, PVCs and data"
-            findings += [critical(CHECK, f"{text}: save a snapshot while etcd runs", Remedy("snapshot-save"))]
+            text += ": save a snapshot while etcd runs"
+            findings.append(critical(Code.STATEFULSET_DELETED, text, Remedy("snapshot-save")))
             continue
         findings += (
             *(_membership(workload, state) if state.members_known else ()),
@@ -59,12 +64,12 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
     return tuple(dict.fromkeys(findings)) or (ok(CHECK, "replicas, pods, PVCs and members agree"),)
 
 
-def _warning(message: str, remedy: str = "", pod: str = "") -> Finding:
-    return warning(CHECK, message, *([Remedy(remedy, pod)] if remedy else []))
+def _of_pod(code: Code, pod: str, message: str, action: str = "") -> Finding:
+    return warning(code, message, *([Remedy(action, pod)] if action else []), about=[pod])
 
 
-def _scale_to(voters: int, message: str) -> Finding:
-    return warning(CHECK, message, Remedy("scale", options=(("voters", str(voters)),)))
+def _scale_to(voters: int) -> Remedy:
+    return Remedy("scale", options=(("voters", str(voters)),))
 
 
 def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
@@ -74,26 +79,29 @@ def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]
         label = f"member {sanitize(member.label)} ({member.hex_id})"
         left = sum(not other.is_learner and other is not member for other in state.members)
         if pod and pod not in (*workload.wanted, *workload.stopped, *workload.pods):
-            yield _scale_to(left, f"{label} has no pod and no StatefulSet replica: remove the member")
+            text = f"{label} has no pod and no StatefulSet replica: remove the member"
+            yield warning(Code.MEMBER_WITHOUT_NODE, text, _scale_to(left), about=[member.label])
         elif not member.started and pod in workload.pods:
-            yield _warning(f"{label} was added and has not started in {pod}: check its log")
+            text = f"{label} was added and has not started in {pod}: check its log"
+            yield _of_pod(Code.POD_NOT_JOINED, pod, text)
         elif not member.started and not pod:
-            yield _scale_to(left, f"{label} was added and belongs to no pod: remove the member")
+            text = f"{label} was added and belongs to no pod: remove the member"
+            yield warning(Code.MEMBER_WITHOUT_NODE, text, _scale_to(left), about=[member.label])
     for name, status in workload.pods.items():
         is_running = status.run_state is RunState.RUNNING and not status.deleted_at
         if is_running and name not in workload.member_pods.values():
-            text = f"pod {name} is running but is not a member"
-            yield _warning(f"{text}: replace it, which adds a new member", "replace-member", name)
+            text = f"pod {name} is running but is not a member: replace it, which adds a new member"
+            yield _of_pod(Code.POD_WITHOUT_MEMBER, name, text, "replace-member")
 
 
 def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
     """Report pods that keep failing. The remedy depends on etcd's last log message."""
     for name, pod in workload.pods.items():
         why = workload.failures.get(name) or sanitize(pod.summary, 80)
-        is_lost = any(phrase in why for phrase in (*DATA_LOST_MESSAGES, *MEMBER_REMOVED_MESSAGES))
+        is_lost = any(phrase in why for phrase in _UNUSABLE_DATA)  # text of etcd
         if pod.waiting_reason == HALTED:
             text = f"{name} was halted by etcdtui, because its data belongs to no member of this cluster"
-            yield _warning(f"{text}: replace the member", "replace-member", name)
+            yield _of_pod(Code.POD_FAILING, name, f"{text}: replace the member", "replace-member")
             continue
         row = state.row_of_node(name)
         is_silent = name in workload.retrying and row is not None and row.state is State.DOWN
@@ -103,30 +111,31 @@ def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
             continue
         text = f"{name} keeps failing ({pod.restarts} restarts, {why})"
         if is_lost or name in workload.self_joining:
-            yield _warning(f"{text}: replace the member", "replace-member", name)
+            yield _of_pod(Code.POD_FAILING, name, f"{text}: replace the member", "replace-member")
         elif is_silent and not workload.failures.get(name):
             text += ": its start script hides etcd's errors; if the settings are correct, replace the member"
-            yield _warning(text, "replace-member", name)
+            yield _of_pod(Code.POD_FAILING, name, text, "replace-member")
         else:
-            yield _warning(f"{text}: {'expand its PVC' if DISK_FULL_MESSAGE in why else 'check its log'}")
+            advice = "expand its PVC" if DISK_FULL_MESSAGE in why else "check its log"  # text of etcd
+            yield _of_pod(Code.POD_FAILING, name, f"{text}: {advice}")
 
 
 def _stuck_pods(workload: StatefulSet, now: float) -> Iterator[Finding]:
     """Report pods that Kubernetes cannot start or terminate."""
     for name, pod in workload.pods.items():
-        summary = sanitize(pod.summary, 160)
+        summary, report = sanitize(pod.summary, 160), partial(_of_pod, Code.POD_NOT_STARTING, name)
         if pod.deleted_at is not None:
             if now - pod.deleted_at > KUBELET_WAIT:
                 machine = sanitize(pod.machine or "its machine", 80)
                 text = f"{name} should have terminated {duration(now - pod.deleted_at)} ago on {machine}"
                 advice = "kill the pod once you are sure that machine is off"
-                yield _warning(f"{text}: {advice}", "kill-node", name)
+                yield _of_pod(Code.POD_NOT_TERMINATING, name, f"{text}: {advice}", "kill-node")
         elif pod.waiting_reason == "Unschedulable":
-            yield _warning(f"{name} is {summary}: free up or add the resources it requests")
+            yield report(f"{name} is {summary}: free up or add the resources it requests")
         elif pod.waiting_reason in IMAGE_PULL_ERRORS:
-            yield _warning(f"{name} does not start, {summary}: use an image that its machine can pull")
+            yield report(f"{name} does not start, {summary}: use an image that its machine can pull")
         elif pod.waiting_reason in CONFIG_ERRORS:
-            yield _warning(f"{name} does not start, {summary}: correct that in the StatefulSet's template")
+            yield report(f"{name} does not start, {summary}: correct that in the StatefulSet's template")
 
 
 def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
@@ -134,22 +143,28 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
     for pvc, pod, phase, _ in workload.claims:
         if pvc in workload.foreign_claims and not _is_healthy(state, pod):
             text = f"PVC {pvc} holds the data of another cluster, which may have accepted writes"
-            command = f"kubectl -n {workload.namespace} delete pvc {pvc}"
+            text += ": copy the data that you need, then run"
             if pod in (*workload.wanted, *workload.stopped):
-                command = f"etcdtui replace-member {pod} --accept-data-loss"
-            yield _warning(f"{text}: copy the data that you need, then run `{command}`")
+                command = Command("replace-member", (pod, "--accept-data-loss"))
+                yield _of_pod(Code.PVC_FOREIGN, pod, f"{text} {command}")
+            else:
+                yield warning(Code.PVC_FOREIGN, f"{text} `kubectl -n {workload.namespace} delete pvc {pvc}`")
         elif pod not in workload.pods:
             if state.members_known and pod not in (*workload.member_pods.values(), *workload.stopped):
-                yield _warning(f"PVC {pvc} holds the data of a removed member: scaling up deletes it first")
+                text = f"PVC {pvc} holds the data of a removed member: scaling up deletes it first"
+                yield warning(Code.PVC_LEFT_OVER, text)
         elif phase == "Missing":
-            yield _warning(f"{pod} runs without PVC {pvc}: replace the member", "replace-member", pod)
+            text = f"{pod} runs without PVC {pvc}: replace the member"
+            yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Terminating":
             text = f"PVC {pvc} is being deleted, and its data will be lost when pod {pod} terminates"
-            yield _warning(f"{text}: replace the member while the others are healthy", "replace-member", pod)
+            text += ": replace the member while the others are healthy"
+            yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Lost":
-            yield _warning(f"PVC {pvc} has lost its volume: replace the member", "replace-member", pod)
+            text = f"PVC {pvc} has lost its volume: replace the member"
+            yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Pending":
-            yield _warning(f"PVC {pvc} is not bound: check its events and StorageClass")
+            yield warning(Code.PVC_UNBOUND, f"PVC {pvc} is not bound: check its events and StorageClass")
 
 
 def _is_healthy(state: ClusterState, pod: str) -> bool:
@@ -169,7 +184,8 @@ def _new_pvcs(workload: StatefulSet, state: ClusterState, now: float) -> Iterato
         if pod in unhealthy and when and when - first > INITIAL_PVC_WINDOW and now - when < NEW_PVC_MAX_AGE:
             text = f"PVC {pvc} was created {duration(max(0.0, now - when))} ago, and {pod} is not healthy"
             advice = "if it ran before that, its data is lost: replace the member before others fail"
-            yield critical(CHECK, f"{text}; {advice}", Remedy("replace-member", unhealthy[pod]))
+            remedy = Remedy("replace-member", unhealthy[pod])
+            yield critical(Code.PVC_RECREATED, f"{text}; {advice}", remedy, about=[pod])
 
 
 def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
@@ -177,22 +193,25 @@ def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
     for name in workload.wanted:
         if name not in workload.pods:
             why = f" ({workload.failures[name]})" if workload.failures.get(name) else ""
-            yield _warning(f"{name} has no pod{why}: Kubernetes creates it once the cause is fixed")
+            text = f"{name} has no pod{why}: Kubernetes creates it once the cause is fixed"
+            yield _of_pod(Code.POD_NOT_STARTING, name, text)
     for left, name in enumerate(workload.stopped, len(workload.wanted)):
         if state.members_known and name not in workload.member_pods.values():
-            text = f"{name} is stopped and its member was removed"
-            yield _scale_to(left, f"{text}: scale to {left} to decommission it")
+            text = f"{name} is stopped and its member was removed: scale to {left} to decommission it"
+            yield warning(Code.POD_WITHOUT_MEMBER, text, _scale_to(left), about=[name])
         elif not any(c.pod == name and c.name in workload.foreign_claims for c in workload.claims):
-            yield _warning(f"{name} is stopped: start it", "start-all")
+            yield warning(Code.POD_STOPPED, f"{name} is stopped: start it", Remedy("start-all"), about=[name])
 
 
 def _unsafe_setup(workload: StatefulSet) -> Iterator[Finding]:
     """Report a data directory that would be lost with its pod, and an autoscaler."""
     if why := workload.ephemeral_reason:
-        yield _warning(f"{workload.wanted[0]}: {why}; a node drain or an update would delete it")
+        pod = workload.wanted[0]
+        yield _of_pod(Code.EPHEMERAL_DATA, pod, f"{pod}: {why}; a node drain or an update would delete it")
     if workload.autoscaler is not None:
         scaler, advice = workload.autoscaler
-        yield _warning(f"{scaler}, but ignores etcd membership: it stops voters and adds idle pods: {advice}")
+        text = f"{scaler}, but ignores etcd membership: it stops voters and adds idle pods: {advice}"
+        yield warning(Code.AUTOSCALER, text)
 
 
 def _outdated_pods(workload: StatefulSet) -> Iterator[Finding]:
@@ -210,9 +229,11 @@ def _outdated_pods(workload: StatefulSet) -> Iterator[Finding]:
             command = f"kubectl -n {workload.namespace} patch sts {workload.name} -p '{patch}'"
             text += f", and its updateStrategy has partition {workload.partition}"
             text += ": a restart keeps the old one"
-            yield _warning(f"{text}; to update them by a rolling restart, first {command}")
+            text += f"; to update them by a rolling restart, first {command}"
+            yield warning(Code.POD_OUTDATED, text, about=names)
         else:
-            yield _warning(f"{text}: a rolling restart updates them", "rolling-restart")
+            text += ": a rolling restart updates them"
+            yield warning(Code.POD_OUTDATED, text, Remedy("rolling-restart"), about=names)
 
 
 def _shared_budgets(workloads: Sequence[StatefulSet], voters: int) -> Iterator[Finding]:
@@ -224,7 +245,7 @@ def _shared_budgets(workloads: Sequence[StatefulSet], voters: int) -> Iterator[F
     if voters - lost < (quorum := quorum_of(voters)):
         text = f"a drain may evict {lost} of {voters} voters in all StatefulSets, and quorum is {quorum}"
         advice = f"cover all of their pods with one PodDisruptionBudget with minAvailable {quorum}"
-        yield _warning(f"{text}: {advice}")
+        yield warning(Code.BUDGET_UNSAFE, f"{text}: {advice}")
 
 
 def _budgets(workload: StatefulSet) -> Iterator[Finding]:
@@ -234,17 +255,18 @@ def _budgets(workload: StatefulSet) -> Iterator[Finding]:
         return
     if not workload.budgets:
         # Many charts create none by default, and the cluster is healthy without one.
-        yield problem(
-            Severity.ADVICE, CHECK, "no PodDisruptionBudget covers the pods: a drain may break quorum"
-        )
+        text = "no PodDisruptionBudget covers the pods: a drain may break quorum"
+        yield problem(Severity.ADVICE, Code.BUDGET_MISSING, text)
     elif len(workload.budgets) > 1:
         names = ", ".join(sanitize(budget.name) for budget in workload.budgets)
-        yield _warning(f"PodDisruptionBudgets {names} cover the same pods: Kubernetes then evicts none")
+        text = f"PodDisruptionBudgets {names} cover the same pods: Kubernetes then evicts none"
+        yield warning(Code.BUDGETS_OVERLAP, text)
     for name, kept, covers_other_pods, is_ours in workload.budgets:
         if kept < (quorum := quorum_of(size)):
             text = f"PodDisruptionBudget {sanitize(name)} keeps {kept} of {size} pods, quorum is {quorum}"
             if covers_other_pods:
-                yield _warning(f"{text}: it covers other pods too, so create a separate budget for etcd")
+                text += ": it covers other pods too, so create a separate budget for etcd"
             else:
                 text += f": set minAvailable to {quorum}"
-                yield _scale_to(size, text) if is_ours else _warning(text)
+            remedies = [_scale_to(size)] if is_ours and not covers_other_pods else []
+            yield warning(Code.BUDGET_UNSAFE, text, *remedies)

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
+from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.space import low_disks, measured_quota, summary
 from etcdtui.model.text import duration, sanitize, si_bytes
+from etcdtui.suggestions import Command
 
 QUOTA_WARNING, QUOTA_CRITICAL = 80, 95
 """Thresholds in percent of the quota. 95 is the threshold of etcd's own alert."""
@@ -18,6 +21,7 @@ IN_USE_PERCENT, IN_USE_BYTES = 50, 100 * 1024 * 1024
 
 SNAPSHOT_LATE, SNAPSHOT_MISSED = 13 / 12, 2
 """Multiples of the snapshot interval. For daily snapshots: a warning after 26 hours, critical after 48."""
+_ALARM_CODES = {"NOSPACE": Code.ALARM_NOSPACE, "CORRUPT": Code.ALARM_CORRUPT}
 
 
 def disks(state: ClusterState) -> Iterator[Finding]:
@@ -26,7 +30,8 @@ def disks(state: ClusterState) -> Iterator[Finding]:
     nodes = [row.node for row in state.rows if row.node is not None and row.member is not None]
     low = [(node, severity, text) for node in nodes for severity, text in low_disks(node.disks)]
     for node, severity, text in low:
-        yield Finding("disk space", severity, f"{sanitize(node.name)}: {text}; etcd exits when it is full")
+        message = f"{sanitize(node.name)}: {text}; etcd exits when it is full"
+        yield problem(severity, Code.DISK_SPACE_LOW, message, about=[node.name])
     if not low and any(node.disks for node in nodes):
         yield ok("disk space", "the data disks have enough free space")
 
@@ -41,26 +46,26 @@ def alarms(state: ClusterState) -> Iterator[Finding]:
         yield ok("alarms", "no alarm is active")
     for kind in dict.fromkeys(alarm.kind for alarm in state.alarms):
         member_ids = [alarm.member_id for alarm in state.alarms if alarm.kind == kind]
-        text = f"{sanitize(kind, 20)} on {sanitize(', '.join(map(state.label, member_ids)), 200)}"
+        labels = list(map(state.label, member_ids))
+        text = f"{sanitize(kind, 20)} on {sanitize(', '.join(labels), 200)}"
+        report = partial(critical, _ALARM_CODES.get(kind, Code.ALARM_UNKNOWN), text, about=labels)
         if kind == "NOSPACE" and _were_removed(state, member_ids):
             cause = "The member was removed, but its alarm remains. etcd rejects writes."
             candidates = Remedy("disarm-alarm", options=(("alarm", kind),)), Remedy("free-space")
-            yield critical("alarms", text, *candidates, cause=cause, manual="etcdctl alarm disarm")
+            yield report(*candidates, cause=cause, manual="etcdctl alarm disarm")
         elif kind == "NOSPACE":
-            yield critical(
-                "alarms",
-                text,
+            yield report(
                 # Defragmenting the only member blocks the cluster, which rejects writes anyway.
                 Remedy("free-space", override=len(state.members) == 1),
                 cause="The database reached its quota. etcd rejects writes until the alarm is disarmed.",
                 manual="etcdctl compact with the current revision, etcdctl defrag on each member, then "
                 "etcdctl alarm disarm. If live keys fill the quota, delete some, or raise the quota with "
-                "`etcdtui settings set quota-backend-bytes=SIZE`",
+                f"{Command('settings set', ('quota-backend-bytes=SIZE',))}",
             )
         elif kind == "CORRUPT":
-            yield _corrupt(state, text, member_ids)
+            yield _corrupt(state, report, member_ids)
         else:
-            yield critical("alarms", text, Remedy("disarm-alarm"), manual="etcdctl alarm disarm")
+            yield report(Remedy("disarm-alarm"), manual="etcdctl alarm disarm")
 
 
 def _were_removed(state: ClusterState, member_ids: list[int]) -> bool:
@@ -68,20 +73,20 @@ def _were_removed(state: ClusterState, member_ids: list[int]) -> bool:
     return state.members_known and {0, *(member.id for member in state.members)}.isdisjoint(member_ids)
 
 
-def _corrupt(state: ClusterState, text: str, member_ids: list[int]) -> Finding:
+def _corrupt(state: ClusterState, report: Callable[..., Finding], member_ids: list[int]) -> Finding:
     cause = "A member's data differs from the other members. etcd rejects reads and writes."
-    disarm = "etcdctl alarm disarm"
+    disarm, compare = "etcdctl alarm disarm", Command("diagnose", ("--data",))
     rows = [row for row in state.rows if row.member is not None and row.member.id in member_ids]
     if state.revision_gaps:
-        return critical("alarms", text, follows="data")
+        return report(follows="data")
     if len(rows) == 1:
-        manual = f"{replace_manually(rows[0])}, as `etcdtui diagnose --data` shows. Then: {disarm}"
-        return critical("alarms", text, replace_diverged(rows[0]), cause=cause, manual=manual)
+        manual = f"{replace_manually(rows[0])}, as {compare} shows. Then: {disarm}"
+        return report(replace_diverged(rows[0]), cause=cause, manual=manual)
     if not _were_removed(state, member_ids):
-        manual = f"find the member with `etcdtui diagnose --data` and replace it. Then: {disarm}"
-        return critical("alarms", text, cause=cause, manual=manual)
+        manual = f"find the member with {compare} and replace it. Then: {disarm}"
+        return report(cause=cause, manual=manual)
     cause = "The member was removed, but its alarm remains. etcd rejects reads and writes."
-    return critical("alarms", text, Remedy("disarm-alarm"), cause=cause, manual=disarm)
+    return report(Remedy("disarm-alarm"), cause=cause, manual=disarm)
 
 
 def database(state: ClusterState) -> Iterator[Finding]:
@@ -95,23 +100,24 @@ def database(state: ClusterState) -> Iterator[Finding]:
         if not quota and row.endpoint in state.metrics_errors:
             without_quota.append(row)
         if quota and (percent := size * 100 / quota) > QUOTA_WARNING:
-            report = critical if percent > QUOTA_CRITICAL else warning
+            report = partial(critical if percent > QUOTA_CRITICAL else warning, Code.QUOTA_ALMOST_FULL)
             sizes = f"{si_bytes(size)} of {si_bytes(quota)}"
             text = f"{names([row])} has used {percent:.0f} % of its quota: {sizes}"
             if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
-                results.append(report(check, text, follows="alarms"))
+                results.append(report(text, about=[row], follows="alarms"))
                 continue
             if used is not None and used * 100 < quota * IN_USE_PERCENT:
                 remedy = Remedy("defrag", options=(("min_free_bytes", "0"), ("min_free_percent", "25")))
             else:
                 remedy = Remedy("free-space", options=(("before_alarm", "yes"),))
             cause = "At the quota etcd rejects writes. If live keys fill it, delete keys or raise the quota."
-            results.append(report(check, text, remedy._replace(override=alone), cause=cause))
+            results.append(report(text, remedy._replace(override=alone), about=[row], cause=cause))
         elif used is not None and used > IN_USE_BYTES and used * 100 < size * IN_USE_PERCENT:
             text = (
                 f"{names([row])} uses {si_bytes(used)} of {si_bytes(size)}; defragment it to reclaim the rest"
             )
-            results.append(warning("fragmentation", text, Remedy("defrag", override=alone)))
+            remedy = Remedy("defrag", override=alone)
+            results.append(warning(Code.DATABASE_FRAGMENTED, text, remedy, about=[row]))
     yield from results
     if without_quota:
         yield not_checked(check, f"the quota of {names(without_quota)} is unknown without metrics")
@@ -126,11 +132,11 @@ def snapshots(state: ClusterState) -> Iterator[Finding]:
         return
     why = f": {sanitize(backups.trouble, 200)}" if backups.trouble else ""
     if backups.saved_at is None:
-        yield warning(name, f"no snapshot has been saved yet{why}")
+        yield warning(Code.NO_SNAPSHOT, f"no snapshot has been saved yet{why}")
         return
     age = max(0.0, state.wall_time - backups.saved_at)
     if age > backups.every * SNAPSHOT_LATE:
         make = critical if age > backups.every * SNAPSHOT_MISSED else warning
-        yield make(name, f"no good snapshot for {duration(age)}{why}")
+        yield make(Code.SNAPSHOT_OVERDUE, f"no good snapshot for {duration(age)}{why}")
     else:
         yield ok(name, f"the last one was saved {duration(age)} ago")

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
 from etcdtui.model.facts import COMPARED_SETTINGS
 from etcdtui.model.findings.base import critical, names, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 
 _STEP_DOWN_MARGIN = 0.5
@@ -19,13 +20,15 @@ def hanging(row: EndpointRow, log: Iterable[str], metrics: bytes, timed_out: boo
     name = names([row])
     if any("too many open files" in line for line in log):
         manual = "stop the client that leaks connections, or raise the limit (LimitNOFILE)"
-        yield critical("open files", f"{name} has no file descriptors left", row=row.key, manual=manual)
+        yield critical(
+            Code.OPEN_FILES_EXHAUSTED, f"{name} has no file descriptors left", row=row, manual=manual
+        )
     elif b"\netcd_disk_defrag_inflight 1" in metrics:
         text, cause = f"{name} is being defragmented", "A member answers no requests during defragmentation."
-        yield critical("stuck member", text, row=row.key, cause=cause, manual="wait; do not restart it")
+        yield critical(Code.DEFRAGMENTING, text, row=row, cause=cause, manual="wait; do not restart it")
     elif timed_out:
         text = f"{name} is stuck: it serves its metrics, but status requests time out"
-        yield critical("stuck member", text, row=row.key, manual=_CHECK_DISK)
+        yield critical(Code.STATUS_TIMEOUT, text, row=row, manual=_CHECK_DISK)
 
 
 def step_down_time(state: ClusterState, row: EndpointRow) -> float:
@@ -43,6 +46,6 @@ def stale_term(
     terms = f"it stays in raft term {before.raft_term}, while the quorum is in term {term}"
     if after is None:
         text = f"{names([row])} is stuck, or was cut off less than {wait:g} s ago: {terms}"
-        yield warning("stuck member", text, row=row.key, manual=f"if this stays, {_CHECK_DISK}")
+        yield warning(Code.STALE_RAFT_TERM, text, row=row, manual=f"if this stays, {_CHECK_DISK}")
     elif (after.raft_term, after.leader) == (before.raft_term, before.leader):
-        yield critical("stuck member", f"{names([row])} is stuck: {terms}", row=row.key, manual=_CHECK_DISK)
+        yield critical(Code.STALE_RAFT_TERM, f"{names([row])} is stuck: {terms}", row=row, manual=_CHECK_DISK)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.base import critical, names, ok, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.upgrade import downgrade_target
@@ -18,34 +19,37 @@ from etcdtui.model.versions import (
     known_issues,
     parse_version,
 )
+from etcdtui.suggestions import Command
 
 
 def versions(state: ClusterState) -> Iterator[Finding]:
-    check = "version skew"
     rows_by_version: dict[Version, list[EndpointRow]] = {}
     for row, status in state.answering:
         if (version := parse_version(status.version)) is not None:
             rows_by_version.setdefault(version, []).append(row)
     if not rows_by_version:
         return
-    listed = ", ".join(f"{version} ({names(rows)})" for version, rows in sorted(rows_by_version.items()))
+    listed = ", ".join(f"{version} ({names(own)})" for version, own in sorted(rows_by_version.items()))
+    rows = [row for own in rows_by_version.values() for row in own]
     oldest, newest = min(rows_by_version), max(rows_by_version)
     downgrade = downgrade_target(state)
     if oldest[0] != newest[0] or newest[1] - oldest[1] > 1:
         text = f"members are more than one minor version apart: {listed}"
-        yield critical(check, text, manual="upgrade the oldest members, one minor version at a time")
+        manual = "upgrade the oldest members, one minor version at a time"
+        yield critical(Code.VERSIONS_TOO_FAR_APART, text, about=rows, manual=manual)
     elif oldest != newest and downgrade:
-        yield warning(check, f"members run different versions: {listed}")
+        yield warning(Code.VERSIONS_DIFFER, f"members run different versions: {listed}", about=rows)
     elif oldest != newest:
         upgrade = Remedy("upgrade", options=(("version", str(newest)),))
         manual = f"upgrade the other members to {newest}, one at a time"
-        yield warning(check, f"members run different versions: {listed}", upgrade, manual=manual)
+        text = f"members run different versions: {listed}"
+        yield warning(Code.VERSIONS_DIFFER, text, upgrade, about=rows, manual=manual)
     else:
-        yield ok(check, f"all responding members run {newest}")
+        yield ok("version skew", f"all responding members run {newest}")
     if downgrade:
         text = f"a downgrade to {sanitize(downgrade, 20)} is enabled and not finished"
         manual = "finish it, or cancel it: etcdctl downgrade cancel"
-        yield warning(check, text, Remedy("downgrade"), manual=manual)
+        yield warning(Code.DOWNGRADE_UNFINISHED, text, Remedy("downgrade"), manual=manual)
     yield from _known_issues(rows_by_version)
 
 
@@ -58,7 +62,7 @@ def _known_issues(rows_by_version: Mapping[Version, list[EndpointRow]]) -> Itera
     listed = ", ".join(f"{version} ({names(rows_by_version[version])})" for version in affected)
     target = first_fixed(max(rows_by_version))
     text = f"etcd {listed} has {plural(len(details), 'known issue')}: upgrade to {target} or newer"
-    yield warning("known issues", text, details=details)
+    yield warning(Code.VERSION_HAS_ISSUES, text, details=details)
 
 
 def binary_defect(running: str) -> str:
@@ -69,9 +73,9 @@ def binary_defect(running: str) -> str:
 
 
 def outdated_binary(running: str, newer: list[str], how_to_get: str) -> Finding:
-    advice = f"{', '.join(newer)} can be installed with `etcdtui upgrade`" if newer else how_to_get
+    advice = f"{', '.join(newer)} can be installed with {Command('upgrade')}" if newer else how_to_get
     remedies = [Remedy("upgrade")] if newer else []
-    return warning("known issues", f"etcd {running} {binary_defect(running)}: {advice}", *remedies)
+    return warning(Code.VERSION_HAS_ISSUES, f"etcd {running} {binary_defect(running)}: {advice}", *remedies)
 
 
 def merge_known_issues(findings: tuple[Finding, ...]) -> tuple[Finding, ...]:

@@ -15,7 +15,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, RunState
 from etcdtui.providers.base import UNATTENDED, Provider
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows
@@ -174,7 +174,7 @@ class DataLossWatcher:
             return {}
         from etcdtui.ops.engine.data_checks import stored_data
 
-        disks, names, has_pods = {}, [], isinstance(self._provider, Orchestrated)
+        disks, names, has_pods = {}, [], traits(self._provider).has_volumes
         for name, row in voting_rows(state).items():
             if row.node is None or row.node.unreachable or row.node.run_state is RunState.UNKNOWN:
                 continue

@@ -69,8 +69,11 @@ def check(
         on_result(result)
 
     run_all((partial(run, row) for row in rows), "health", dial_timeout + timeout + 0.5)
-    endpoints = tuple(results.get(row.endpoint) or _unfinished(row) for row in rows)
-    late = (not_checked("members", f"{e.name}: {_UNFINISHED}") for e in endpoints if _UNFINISHED in e.note)
+    # Threads that are overdue must not change the results any more.
+    finished = dict(results)
+    endpoints = tuple(finished.get(row.endpoint) or _unfinished(row) for row in rows)
+    unknown = (row for row in rows if row.endpoint not in finished and row.state is not State.DOWN)
+    late = (not_checked("members", f"{row.name}: {_UNFINISHED}") for row in unknown)
     return HealthReport(endpoints, (*findings(state), *late, *unreached), wall_time)
 
 
@@ -110,7 +113,7 @@ def _check_row(
     took, error = _with_retries(lambda left: reader.get(b"health", left), dial_timeout, timeout)
     if error is not None and not is_permission_denied(error):
         if is_from_learner(error):
-            return EndpointHealth(row.endpoint, row.name, None, note=LEARNER_NOTE)
+            return EndpointHealth(row.endpoint, row.name, None, note=LEARNER_NOTE, is_learner=True)
         return EndpointHealth(row.endpoint, row.name, False, took, _message(error))
     note = "permission denied for the key; quorum confirmed" if error is not None else ""
     alarm = _alarm_error(reader, timeout - took) if _lists_alarms(row, state) else ""

@@ -26,8 +26,8 @@ def read_log(state: ClusterState, row: EndpointRow, lines: Sequence[str]) -> Log
     """Summarize the last lines of a member's log, given oldest first."""
     recent, hosts = list(last_hour(lines, state.wall_time)), slow_clients.member_hosts(state)
     groups = slow_clients.top_groups((line for _, line in recent), 2)
-    error = "" if row.reading.answered else _startup_error(row, lines)
-    return Log(recent, error, [group.describe(hosts) for group in groups])
+    error, is_in_bbolt = ("", False) if row.reading.answered else _startup_error(row, lines)
+    return Log(recent, error, [group.describe(hosts) for group in groups], is_in_bbolt)
 
 
 def relevant_run(row: EndpointRow, lines: Sequence[str]) -> list[str]:
@@ -40,24 +40,24 @@ def relevant_run(row: EndpointRow, lines: Sequence[str]) -> list[str]:
     return previous if exit_reason(previous, fatal_only=True) and len(run) < len(previous) else run
 
 
-def _startup_error(row: EndpointRow, lines: Sequence[str]) -> str:
-    """Return the error that keeps a member from serving; empty if there is none."""
+def _startup_error(row: EndpointRow, lines: Sequence[str]) -> tuple[str, bool]:
+    """Return the error that keeps a member from serving, if any, and `Log.is_in_bbolt`."""
     run = relevant_run(row, lines)
     has_served = any(READY in line for line in run)
     if row.node is not None and row.node.run_state is RunState.RUNNING:
         # A member that has served logs the same messages about other members.
         texts = () if has_served else (read_line(line).text for line in run[-200:])
         known = ((text, startup.recognize(text)) for text in texts)
-        return next((text for text, failure in known if failure and failure.while_running), "")
+        return next((text for text, failure in known if failure and failure.while_running), ""), False
     fatal = exit_reason(run, fatal_only=True)
     reason = fatal or exit_reason(run[-3:])
     if startup.recognize(reason):
-        return reason
+        return reason, False
     if has_served or len(run) >= LINES:
-        return ""
+        return "", False
     # A damaged database causes many different panics. The stack of the first goroutine shows their origin.
     stack = "\n".join(run).partition("\ngoroutine ")[2].partition("\n\n")[0]
-    return f"{fatal}, in bbolt at startup" if fatal and "/bbolt" in stack else fatal
+    return fatal, "/bbolt" in stack
 
 
 def exit_error(run: Sequence[str]) -> str:

@@ -15,13 +15,15 @@ from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import OnlyCopy
+from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, KeepsData
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import without_trials
 from etcdtui.providers.base import Provider, reach_hint
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 from etcdtui.runtime.worker import Worker
 from etcdtui.shared_threads import run_all
 
@@ -29,7 +31,7 @@ PLANNING_TIMEOUT = 30.0
 """Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""
 RETRY_INTERVAL = 10.0
 """Seconds until a console plans a refused remedy again although the cluster looks the same."""
-_DATA_GUARDS = frozenset({"data-is-newer", "data-is-older", "keeps-data", "only-copy"})
+_DATA_GUARDS = (DataIsNewer, DataIsOlder, KeepsData, OnlyCopy)
 
 
 class _DataAtRisk(GuardRefused):
@@ -71,7 +73,7 @@ class RemedyPlanner:
         refusals = [verdict for verdict in guards.review(plan, state) if not verdict.ok]
         final = [verdict for verdict in refusals if not (remedy.override and verdict.overridable)]
         for verdict in final:
-            if verdict.loses_data or verdict.check.name in _DATA_GUARDS:
+            if verdict.loses_data or verdict.check.is_a(*_DATA_GUARDS):
                 raise _DataAtRisk(verdict.reason)
         if final:
             raise GuardRefused(final[0].reason)
@@ -95,8 +97,9 @@ class RemedyPlanner:
                 return finding.offering(remedy)
             refusals = (_refusal(candidate, reasons.get(candidate, late)) for candidate in finding.remedies)
             instead = (_instead(best, reasons.get(best, late)) for best in finding.remedies[:1])
-            manual = next(instead, "") or finding.manual
-            return replace(finding.offering(), refusals=tuple(refusals), manual=manual)
+            manual = tuple(filter(None, instead)) or finding.manual
+            refused = tuple(candidate.action for candidate in finding.remedies)
+            return replace(finding.offering(), refusals=tuple(refusals), refused=refused, manual=manual)
 
         run_all((partial(choose, candidates) for candidates in groups), "remedies", PLANNING_TIMEOUT)
         return tuple(map(result, findings))
@@ -118,7 +121,7 @@ def _refusal(remedy: Remedy, error: Exception) -> str:
 def _instead(remedy: Remedy, error: Exception) -> str:
     """Return the advice that replaces the manual equivalent of a refused remedy. Empty if that is safe."""
     if isinstance(error, ManagedElsewhere) and error.is_distribution and remedy.action in PRECONDITIONS:
-        return error.hint
+        return error.advice
     return (
         _refusal(remedy, error) if isinstance(error, _DataAtRisk) and remedy.action in PRECONDITIONS else ""
     )
@@ -126,7 +129,7 @@ def _instead(remedy: Remedy, error: Exception) -> str:
 
 def _without_helper_pods(provider: Provider) -> Provider:
     """Return a provider whose planning creates nothing: Kubernetes reads a stopped member's data in a pod."""
-    if not isinstance(provider, Orchestrated):
+    if not traits(provider).has_volumes:
         return provider
 
     def refuse(node: str) -> None:

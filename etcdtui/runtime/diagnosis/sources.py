@@ -11,7 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from etcdtui import paths
-from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NodeError, UsageError
+from etcdtui.errors import DeadlineExceeded, EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.dependents import Readiness
 from etcdtui.model.evidence import NodeEvidence
@@ -38,7 +38,8 @@ from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.base import HasNodes
 from etcdtui.providers.capabilities import HasDependents
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.data_dir import DataDamaged
+from etcdtui.providers.traits import traits
 from etcdtui.runtime.alerts import failed_deliveries
 from etcdtui.runtime.diagnosis import slow_clients
 from etcdtui.runtime.diagnosis.evidence import collect
@@ -191,15 +192,13 @@ def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterab
     node, stranger = row.node, state.members_known and row.member is None
     if node is None or stranger or not node.run_state.has_ended or mounts.missing_on(state, row):
         return
-    if isinstance(session.provider, Orchestrated):
+    if traits(session.provider).has_volumes:
         yield from data_loss.unread_volume(state, row)
         return
     try:
         check = check_start(session.provider, state, node.name)
-    except NodeError as error:
-        if "/member is damaged" not in error.message:
-            raise
-        yield from startup.explain(state, row, error.message)
+    except DataDamaged as error:
+        yield from startup.explain(state, row, startup.UNREADABLE_DATA, error.message)
         return
     has_files = check.held is not None and not check.held.empty
     # Intact data that cannot start at all is held back by a setting, which has its own check.

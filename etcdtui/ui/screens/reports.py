@@ -105,7 +105,7 @@ class DetailsScreen(ValuesScreen, AboutMember):
             self.show_pairs(details(state, row))
 
 
-WAITING = EndpointHealth("", "", None, note="waiting for its answer")
+WAITING = EndpointHealth("", "", None, note="waiting for its answer", is_waiting=True)
 """Placeholder result for an endpoint that has not responded yet."""
 
 
@@ -121,10 +121,10 @@ def preliminary_report(state: ClusterState, *, checked: bool) -> HealthReport:
 
 
 def _verdict(item: EndpointHealth) -> Span:
-    if item.note == WAITING.note:
+    if item.is_waiting:
         return Span("·", "dim")
     if item.health is None:
-        return Span("◐ learner", "learner") if item.note.startswith("learner") else Span("? unknown", "dim")
+        return Span("◐ learner", "learner") if item.is_learner else Span("? unknown", "dim")
     return Span("✔ healthy", "ok") if item.health else Span("✖ unhealthy", "bad")
 
 
@@ -135,7 +135,7 @@ def _took(seconds: float | None) -> str:
 
 
 def report_lines(
-    report: HealthReport, remedies: Mapping[str, str], *, details: bool = False, target: str = "PROFILE"
+    report: HealthReport, remedies: Mapping[str, str], *, details: bool = False, target: str = ""
 ) -> list[Line]:
     """Render a health report: the endpoints, the findings by severity, then the matrix of the members.
 
@@ -202,7 +202,7 @@ class HealthScreen(Panel[Finding]):
         compare: Callable[[], None],
         remedies: Mapping[str, str],
         keys: Mapping[str, str],
-        target: str = "PROFILE",
+        target: str = "",
     ) -> None:
         super().__init__("Health check", self.KEYS)
         self._start_check = start

@@ -5,6 +5,7 @@ from itertools import permutations
 
 import pytest
 
+from etcdtui.errors import CertificateRefused
 from etcdtui.model.cluster import RunState
 from etcdtui.model.dependents import Dependent, Readiness
 from etcdtui.model.evidence import FileStatus, NodeEvidence, Probe, Start
@@ -17,12 +18,14 @@ from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.causes.network import shapes
 from etcdtui.model.findings.causes.odd_one import sides
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
-from etcdtui.model.findings.rules import condensed, ranked
+from etcdtui.model.findings.rules import condensed, manual_of, ranked
 from etcdtui.model.health import Remedy
 from etcdtui.model.network import Layer, Link, matrix
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
+from etcdtui.runtime.readings import lost
 from tests.model.build import down, member, node, snapshot, up
 
 NOW, CONFIG, NAMES = 1e9, "/etc/etcd.env", ("n1", "n2", "n3")
@@ -76,7 +79,7 @@ def test_unknown_failure_lists_the_layers_and_the_most_frequent_error():
     first, *others = problems(incident(log=log, starts=[Start()]))
     assert first.check == "unknown cause" and '"failed to frobnicate: code 6" (7 times)' in first.message
     assert first.cause == "These layers work: host, process, DNS, TCP, TLS, identity. Not checked: socket."
-    assert others and all(other.root == first.message and not other.manual for other in others)
+    assert others and all(other.root is first.identity and not other.manual for other in others)
 
 
 @pytest.mark.parametrize("edited", [NOW - 60, NOW - 9000])
@@ -84,7 +87,9 @@ def test_unusual_setting_is_blamed_only_if_its_file_is_newer_than_the_last_good_
     case = incident(RunState.FAILED, {"pre-vote": "0"}, files={CONFIG: file(edited)}, exit_error="bad")
     first = problems(case)[0]
     if edited > NOW - 7200:
-        assert first.manual == f"on n3, remove `pre-vote` from {CONFIG}; then run `etcdtui start n3 PROFILE`"
+        assert manual_of(first, ["prod"]) == (
+            f"on n3, remove `pre-vote` from {CONFIG}; then run `etcdtui start n3 prod`"
+        )
         assert first.changes == (f"n3: {CONFIG} at 01:45:40 UTC (last good start: 23:46:40 UTC, 2h00m ago)",)
     else:
         assert "pre-vote" not in first.message and not first.changes
@@ -101,7 +106,7 @@ def test_wrong_data_directory_is_corrected_instead_of_replacing_the_member():
     case = incident(RunState.FAILED, {"data-dir": "/new"}, starts=starts, files=files)
     case.findings.append(critical("lost data", "n3: its data is gone", Remedy("replace-member", "3")))
     results = problems(case)
-    assert "set `data-dir=/old`" in results[0].manual and not any(own.remedy for own in results)
+    assert "set `data-dir=/old`" in manual_of(results[0]) and not any(own.remedy for own in results)
 
 
 @pytest.mark.parametrize("earlier", [{}, {"data-dir": "/old"}])
@@ -109,7 +114,7 @@ def test_data_directory_that_has_the_data_is_never_changed(earlier):
     files = dict.fromkeys(("/old/member/wal/0.wal", "/new/member/wal/0.wal", CONFIG), file(NOW - 60))
     starts, error = [Start(earlier, NOW - 7200), Start()], "cannot open /new/member/snap/db"
     case = incident(RunState.FAILED, {"data-dir": "/new"}, starts=starts, files=files, exit_error=error)
-    assert (results := problems(case)) and not any("`data-dir" in own.manual for own in results)
+    assert (results := problems(case)) and not any("`data-dir" in str(own.manual) for own in results)
 
 
 def test_side_with_the_data_is_the_reference_even_against_a_quorum():
@@ -161,10 +166,11 @@ def test_api_server_and_failed_read_follow_a_blocked_peer_port(leader):
             url: Probe(Layer.DNS, Layer.TCP, "timeout")
         }
     server = Dependent("kube-apiserver", "n3", run="7", readiness=Readiness.NOT_READY, is_disconnected=True)
-    symptoms = [api_servers.readiness(case.rows[2], server), critical("members", "n3: deadline exceeded")]
+    failed_read = critical(Code.READ_FAILED, "n3: deadline exceeded", about=["n3"])
+    symptoms = [api_servers.readiness(case.rows[2], server), failed_read]
     first, *others = problems(replace(case, findings=symptoms))
     assert first.message.startswith("no peer reaches n3") and "still work" not in first.cause
-    assert [(other.follows, other.manual) for other in others] == [("network", "")] * 2
+    assert [(other.follows, other.manual) for other in others] == [("network", ())] * 2
 
 
 def test_unknown_startup_error_does_not_hide_the_remedy_for_a_pod():
@@ -176,10 +182,29 @@ def test_unknown_startup_error_does_not_hide_the_remedy_for_a_pod():
     assert all(other.follows == "drift" for other in others)
 
 
-def test_missing_client_certificate_is_not_blamed_on_a_setting():
-    refused = replace(down(), hint="give a client certificate and its key")
+@pytest.mark.parametrize("tls_error", ["", "SSL routines:OPENSSL_internal:TLSV1_ALERT_CERTIFICATE_REQUIRED"])
+def test_missing_client_certificate_is_not_blamed_on_a_setting(tls_error):
+    refused = lost(down(), CertificateRefused("TLS failed", details=tls_error), NOW)
     log = ["embed: rejected connection: tls: client didn't provide a certificate"]
     case = incident(
         settings={"max-wals": "1"}, readings=[up(1), up(2), refused], files={CONFIG: file(NOW)}, log=log
     )
     assert "settings" not in [finding.check for finding in problems(case)]
+
+
+def test_expired_certificate_in_a_handshake_is_recognized_by_the_error_of_the_tls_library():
+    reading = lost(down(), CertificateRefused("it is too old", details="certificate has expired"), NOW)
+    first = problems(incident(readings=[up(1), up(2), reading]))[0]
+    assert (first.code, first.message) == (
+        "tls-expiry-error",
+        "n3: a certificate has expired (it is too old)",
+    )
+
+
+def test_fix_of_a_stopped_member_ends_with_the_command_that_starts_it():
+    case = incident(RunState.FAILED)
+    error = "listen tcp: bind: address already in use"
+    (finding,) = startup.explain(case.state, case.rows[2], startup.recognize(error), error)
+    assert manual_of(finding) == "stop that process (`ss -ltnp` shows it), then start the member"
+    first = problems(replace(case, findings=[finding]))[0]
+    assert manual_of(first, ["p"]) == "stop that process (`ss -ltnp` shows it); then run `etcdtui start n3 p`"

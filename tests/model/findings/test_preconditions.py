@@ -96,7 +96,7 @@ def test_no_random_cluster_with_unmounted_disks_gets_destructive_advice():
 def test_missing_mount_comes_first_and_explains_the_error(error):
     assert ranked(findings(failed(error)))[0].remedy == "replace-member"
     first, *others = results = ranked(findings(failed(error, UNMOUNTED)))
-    assert first.manual == "on n3, run `mount /disk`; then run `etcdtui start-all PROFILE`"
+    assert manual_of(first, ["prod"]) == "on n3, run `mount /disk`; then run `etcdtui start-all prod`"
     assert [other.follows for other in others if other.row] == ["mounts"] * 2
     assert "member" not in advice(results)
 
@@ -126,7 +126,7 @@ def test_restore_is_withheld_while_a_host_was_not_reached():
     state = replace(snapshot([up(1), up(2), down()], nodes=[node(1), node(2), node(3, RunState.UNKNOWN)]))
     state = replace(state, data_loss=DataLoss(1, 50, 1, 0.0))
     (finding,) = withhold_unsafe(state, [critical("data loss", "", Remedy("restore"))])
-    assert not finding.remedy and "check the host and the data disk of n3" in finding.manual
+    assert not finding.remedy and "check the host and the data disk of n3" in manual_of(finding)
 
 
 def test_manual_fix_does_not_bypass_a_guard_that_protects_data(monkeypatch):

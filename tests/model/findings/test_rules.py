@@ -9,21 +9,24 @@ from pathlib import Path
 import pytest
 
 from etcdtui.model.events import Severity
+from etcdtui.model.facts import Defect
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.base import ok, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import RULES, ranked, rule_of
 from etcdtui.model.health import Finding
 from tests.ui.scripted import healthy
 
 ROOT = Path(__file__).parents[3]
-OWN = {"clients", "performance", "rights", "restore"}
-"""Checks without a rule, because they only report success or permissions."""
+OWN = {"clients", "drift", "performance", "rights", "restore"}
+"""Checks without a rule, because they only report success or permissions, or belong to a provider."""
 
 
 def test_every_check_has_a_rule() -> None:
     sources = [p.read_text(encoding="utf-8") for p in (ROOT / "etcdtui").rglob("*.py")]
     pattern = r'(?:\bFinding|\b_?ok|\b_?warning|\b_?critical)\(\s*"([a-zA-Z ]+)"'
     names = {name for text in sources for name in re.findall(pattern, text)}
-    assert len(names) > 15
+    names |= {code.check for code in Code} - {""}
     assert names - OWN <= {rule.name for rule in RULES}
 
 
@@ -44,6 +47,23 @@ def test_most_urgent_finding_comes_first() -> None:
 def test_documented_table_matches_the_rules() -> None:
     table = "".join(f"| [{r.name}]({r.link}) | {r.limit} | {r.cause} |\n" for r in RULES)
     assert table in (ROOT / "docs" / "findings.md").read_text(encoding="utf-8"), table
+
+
+def test_documented_codes_match_the_enum() -> None:
+    page = (ROOT / "docs" / "findings.md").read_text(encoding="utf-8")
+    documented = re.findall(r"^\| `([a-z-]+)` \| ([\w ]+) \|", page, re.MULTILINE)
+    assert documented == [(code.value, code.check or "any") for code in Code]
+
+
+def test_every_code_is_used() -> None:
+    sources = "".join(file.read_text(encoding="utf-8") for file in (ROOT / "etcdtui").rglob("*.py"))
+    used = {Code[name] for name in re.findall(r"\bCode\.([A-Z_]+)\b", sources)}
+    assert used | set(map(Code, Defect)) == set(Code)
+
+
+def test_finding_without_a_code_is_named_after_its_check() -> None:
+    items = ok("cluster ID", ""), warning("my check", ""), Finding("elections", Severity.WARNING, "")
+    assert [finding.code for finding in items] == ["cluster-id", "my-check", "elections"]
 
 
 @pytest.mark.parametrize(

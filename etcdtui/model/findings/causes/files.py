@@ -8,10 +8,13 @@ import shlex
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.evidence import FileStatus
-from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
+from etcdtui.model.facts import Flaw
+from etcdtui.model.findings.base import on_node
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.unknown import frequent_error
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.health import Step
 
-CHECK = "files"
 _LIMITS = (
     (
         "open files",
@@ -34,40 +37,37 @@ def broken_binary(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     others = incident.references(row)
     source = next((other for other in others if incident.node(other).binary), None)
-    step = f"on {row.name}, install the etcd version that it last ran as {node.binary}"
+    step: Step = on_node(row.name, f"install the etcd version that it last ran as {node.binary}")
     if source and len({status.version for status in incident.state.answers}) == 1:
         step = f"copy {incident.node(source).binary} from {source.name} to {node.binary} on {row.name}"
     defect = "does not exist" if file is None else "is not an executable" if file.size else "is empty"
     text = f"{row.name} does not start: the binary {node.binary} {defect}"
-    return Cause(CHECK, "binary", (row,), text, steps=(step,), needs_restart=True)
+    return Cause(Code.BINARY_BROKEN, "binary", (row,), text, steps=(step,), needs_restart=True)
 
 
 def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a configuration file that is gone, or that belongs to another member."""
     node, settings = incident.node(row), incident.settings(row)
-    identity, defect = ("name", "initial-advertise-peer-urls"), ""
+    identity, defect, related = ("name", "initial-advertise-peer-urls"), "", []
     path = settings.values["name"].where if "name" in settings.values else "".join(node.sources[:1])
-    if any(problem.endswith("is missing or empty") for problem in settings.problems):
-        defect = "is missing or empty"
+    if Flaw.EMPTY_FILE in settings.flaws.values():
+        defect, related = "is missing or empty", incident.with_code(Code.SETTINGS_FILE_EMPTY)
     for other in incident.rows:
         own = incident.settings(other)
         is_copy = all(settings.get(name) == own.get(name) != "" for name in identity)
         if is_copy and other is not row and is_running(other) and not is_running(row):
-            defect = f"has the name and the URLs of {other.name}"
+            defect, related = f"has the name and the URLs of {other.name}", []
     if not defect:
         return None
     return Cause(
-        CHECK,
+        Code.CONFIG_FILE_BROKEN,
         "configuration",
         (row,),
         f"{row.name}: the configuration file {path} {defect}",
         "Without its own settings, etcd does not find its data or its peers.",
-        (f"on {row.name}, restore {path} from a backup or with your configuration management",),
+        (on_node(row.name, f"restore {path} from a backup or with your configuration management"),),
         needs_restart=not incident.serves(row),
-        explains=(
-            *incident.problems("peer URLs") * (not incident.serves(row)),
-            *(own for own in incident.problems("settings") if own.message.endswith(defect)),
-        ),
+        explains=(*incident.problems("peer URLs") * (not incident.serves(row)), *related),
         is_warning=incident.serves(row),
     )
 
@@ -75,8 +75,8 @@ def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
 def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the file whose owner and mode keep etcd out. ACLs are not read, so an error must confirm it."""
     node, settings, account = incident.node(row), incident.settings(row), _account(incident, row)
-    denials = [own for own in incident.problems("certificates") if "is not readable for" in own.message]
-    errors = [own.message for own in denials if mentions(own.message, row.name)]
+    denials = incident.with_code(Code.CERTIFICATE_UNREADABLE)
+    errors = [file for own in denials if row.name in own.members for file in own.terms]
     errors += (line for line in (node.exit_error, *node.log[-20:]) if "permission denied" in line.lower())
     data = [settings.get(name).rstrip("/") for name in ("data-dir", "wal-dir") if settings.get(name)]
     for path, file in sorted(node.files.items()) if errors and account else ():
@@ -88,14 +88,14 @@ def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
             continue
         text = f"etcd's account {account} may not access {path} (owner {file.owner}, mode {file.mode:04o})"
         return Cause(
-            CHECK,
+            Code.FILE_ACCESS_DENIED,
             "permissions",
             (row,),
             f"{row.name}: {text}: permission denied",
             "The owner or the mode is wrong.",
-            (f"on {row.name}, run `{_grant(incident, row, path, account, needed)}`",),
+            (on_node(row.name, f"run `{_grant(incident, row, path, account, needed)}`"),),
             needs_restart=not is_running(row),
-            explains=tuple(own for own in denials if path in own.message),
+            explains=tuple(own for own in denials if any(path in file for file in own.terms)),
         )
     return None
 
@@ -144,7 +144,7 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     data = incident.settings(row).get("data-dir")
     return Cause(
-        "lost data",
+        Code.STARTED_WITHOUT_WAL,
         "",
         (row,),
         f"{row.name} found no WAL in its data directory {data}, and started as a new member",
@@ -163,9 +163,9 @@ def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:
         is_full = name == "open files" and limit is not None and node.open_files >= limit - 1
         if not incident.serves(row) and (is_full or re.search(pattern, error)):
             text = f"{row.name} has reached its limit of {name}{f' ({limit})' if limit else ''}"
-            step = f"on {row.name}, raise etcd's limit of {name} (systemd: {setting})"
+            step = on_node(row.name, f"raise etcd's limit of {name} (systemd: {setting})")
             return Cause(
-                "limits",
+                Code.RESOURCE_LIMIT,
                 name,
                 (row,),
                 f"{text}: {error[:240]}" if error else text,

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shlex
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
@@ -11,13 +10,15 @@ from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.events import Severity
 from etcdtui.model.facts import Role
 from etcdtui.model.findings import api_servers
-from etcdtui.model.findings.base import names, problem
+from etcdtui.model.findings.base import names, problem, run
 from etcdtui.model.findings.causes.changes import changes
-from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import ranked
-from etcdtui.model.health import Finding
+from etcdtui.model.health import Finding, Instruction, Step
 from etcdtui.model.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.suggestions import Command
 
 _OF_CLUSTER = frozenset({"quorum", "leader agreement", "members", "errors"})
 _SYMPTOMS = _OF_CLUSTER | {"network", "index lag", "restarts", "failed calls", "stuck member"}
@@ -36,7 +37,7 @@ def explanation(incident: Incident, row: EndpointRow) -> Finding | None:
         return None
     facts = [fact for fact in incident.facts.certificates if fact.member in (row.name, "")]
     defects = [
-        (fact, own.text)
+        (fact, own)
         for fact in facts
         for own in fact.problems_at(incident.state.wall_time)
         if own.is_fatal and (fact.role is Role.KUBELET or not fact.role.is_kubernetes)
@@ -46,13 +47,9 @@ def explanation(incident: Incident, row: EndpointRow) -> Finding | None:
         is_final = finding.severity is Severity.CRITICAL or finding.check in ("lost data", "startup")
         if finding.follows or not is_final or finding.check in _NOT_CAUSES:
             continue
-        if finding.row == row.key or (
-            finding.check == "certificates"
-            and any(
-                text in (said := " ".join((finding.message, *finding.details)))
-                and (not fact.member or mentions(said, row.name))
-                for fact, text in defects
-            )
+        if finding.row == row.key or any(
+            own in finding.defects and (not fact.member or row.name in finding.members)
+            for fact, own in defects
         ):
             is_unknown_error = finding.check == "startup" and finding.severity is Severity.WARNING
             # The StatefulSet's checks also know the errors of a chart's start script.
@@ -75,7 +72,7 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
     """Return all findings. `known` has the findings of other checks that explain a member, by its name."""
     groups: dict[tuple[str, str], list[Cause]] = {}
     for cause in causes:
-        groups.setdefault((cause.check, cause.topic), []).append(cause)
+        groups.setdefault((cause.code.check, cause.topic), []).append(cause)
     roots = {_finding(incident, group): group for group in groups.values()}
     by_name = {row.name: root for root, group in roots.items() for own in group for row in own.rows}
     by_name |= known
@@ -88,9 +85,10 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
     def root_of(finding: Finding) -> Finding | None:
         if finding in listed or not finding.is_problem or finding in known.values():
             return listed.get(finding)
-        is_symptom = finding.check in _SYMPTOMS or "running but not responding" in finding.message
+        is_symptom = finding.check in _SYMPTOMS or finding.code is Code.PROCESS_NOT_RESPONDING
         rows = _rows(incident, finding) if finding.check not in ("quorum", "leader agreement") else []
-        if api_servers.is_disconnected(finding) and rows and (root := by_name.get(rows[0].name)):
+        is_disconnected = finding.code is Code.API_SERVER_DISCONNECTED and not finding.follows
+        if is_disconnected and rows and (root := by_name.get(rows[0].name)):
             return root if root.check == "network" or not incident.serves(rows[0]) else None
         for row in rows:
             if (
@@ -113,27 +111,24 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
     results = []
     for finding in incident.findings:
         if root := root_of(finding):
-            results.append(replace(finding.caused_by(root.check), root=root.message))
+            results.append(replace(finding.caused_by(root.check), root=root.identity))
             continue
         rows = [row for row in failing if known.get(row.name) == finding]
-        advice = finding.manual.removesuffix(", then start the member")
-        if (stopped := [row for row in rows if not is_running(row)]) and (
-            advice != finding.manual or advice.endswith("cluster's CA")
-        ):
-            finding = replace(finding, manual="; ".join((advice, *_restart(incident, stopped))))
+        if finding.repair and (stopped := [row for row in rows if not is_running(row)]):
+            finding = replace(finding, manual=(finding.repair, *_restart(incident, stopped)))
         if finding.is_problem and finding.check == "members" and not finding.follows:
             rows = [row for row in failing if row.key == finding.row]
         results.append(replace(finding, changes=_changes(incident, rows)))
     critical = {finding.root for finding in results if finding.severity is Severity.CRITICAL}
     return tuple(
-        replace(finding, severity=Severity.CRITICAL) if finding.message in critical else finding
+        replace(finding, severity=Severity.CRITICAL) if finding.identity in critical else finding
         for finding in (*roots, *results)
     )
 
 
 def _rows(incident: Incident, finding: Finding) -> list[EndpointRow]:
     rows = [row for row in incident.rows if finding.row in (row.key, row.name)]
-    return rows or [row for row in incident.rows if mentions(finding.message, row.name)]
+    return rows or [row for row in incident.rows if row.name in finding.members]
 
 
 def _changes(incident: Incident, rows: Iterable[EndpointRow]) -> tuple[str, ...]:
@@ -148,32 +143,32 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
     severity = Severity.WARNING if all(cause.is_warning for cause in group) else Severity.CRITICAL
     finding = problem(
         Severity.ADVICE if first.is_advice else severity,
-        first.check,
+        first.code,
         sanitize(first.message, 700) + (others and f"; likewise {others}"),
         *first.remedies,
         row=rows[0].key if len(rows) == 1 else "",
+        about=rows,
         cause=sanitize(first.reason),
-        manual=sanitize("; ".join(_merged(steps))),
+        manual=_merged(steps),
         details=(sanitize(line, 700) for line in (*first.details, *(own.message for own in group[1:]))),
     )
     return replace(finding, changes=_changes(incident, rows))
 
 
-def _merged(steps: Iterable[str]) -> Iterator[str]:
+def _merged(steps: Iterable[Step]) -> Iterator[Step]:
     """Join the steps that differ only in their node."""
-    nodes: dict[str, list[str]] = {}
-    for step in steps:
-        match = re.fullmatch(r"on (\S+), (.*)", step)
-        nodes.setdefault(match[2] if match else step, []).extend([match[1]] if match else [])
-    return (f"on {', '.join(own)}, {step}" if own else step for step, own in nodes.items())
+    nodes: dict[Instruction, list[str]] = {}
+    for step in (Instruction(own) if isinstance(own, str) else own for own in steps):
+        nodes.setdefault(step._replace(nodes=()), []).extend(step.nodes)
+    return (step._replace(nodes=tuple(own)) for step, own in nodes.items())
 
 
-def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[str]:
+def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
     """Return the step that brings the members back. A restart needs a quorum, and a start does not."""
     nodes = [row.node for row in rows if row.node]
     if not nodes:
         return []
-    commands = [f"{'start' if node.run_state.has_ended else 'restart'} {node.name}" for node in nodes]
+    commands = [Command("start" if node.run_state.has_ended else "restart", (node.name,)) for node in nodes]
     are_names_safe = all(re.fullmatch(r"\w[\w.:@-]*", node.name, re.ASCII) for node in nodes)
     is_new_cluster = len(rows) > 1 and all(map(incident.started_empty, rows))
     quorum = quorum_status(incident.state)
@@ -185,12 +180,12 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[str]:
         return [f"then restart etcd on {names(rows)}, one at a time"]
     if is_new_cluster or not quorum.has_quorum:
         # The cluster is out of service, so the guard of the quorum cannot pass.
-        override = f" --override={shlex.quote(incident.state.name)}"
-        commands = [] if all(node.run_state.has_ended for node in nodes) else [f"stop-all{override}"]
+        override = (f"--override={incident.state.name}",)
+        commands = [] if all(node.run_state.has_ended for node in nodes) else [Command("stop-all", override)]
         # The new cluster has the IDs of the old one, whose data may look older by now.
         is_replaced = is_new_cluster and len(rows) == len(incident.rows)
-        commands.append(f"start-all{override * is_replaced}")
-    return ["then run " + " and ".join(f"`etcdtui {command} PROFILE`" for command in commands)]
+        commands.append(Command("start-all", override if is_replaced else ()))
+    return [run("then run", *commands)]
 
 
 def _has_joined(incident: Incident, row: EndpointRow) -> bool:
@@ -206,12 +201,12 @@ def without_conflicts(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     conflicting = _REBUILDS | _KEEPS_CLUSTER if first.remedy in _REBUILDS else _REBUILDS
 
     def settle(finding: Finding) -> Finding:
-        is_refused = first.remedy in _REBUILDS and any(
-            refusal.partition(" ")[0] in _KEEPS_CLUSTER for refusal in finding.refusals
-        )
+        # The reason for refusing a single start stays useful beside a recovery.
+        refused = _KEEPS_CLUSTER.intersection(finding.refused) - {"start-node"}
+        is_refused = first.remedy in _REBUILDS and refused
         if not is_refused and (finding.remedy not in conflicting or finding.remedies == first.remedies):
             return finding
         action = first.remedy.removesuffix("-node")
-        return replace(finding.offering(), manual=f"use the fix `{action}` first, then diagnose again")
+        return replace(finding.offering(), manual=(f"use the fix `{action}` first, then diagnose again",))
 
     return tuple(map(settle, findings))

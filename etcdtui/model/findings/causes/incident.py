@@ -11,24 +11,29 @@ from functools import cached_property
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState
 from etcdtui.model.evidence import Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.facts import ClusterFacts, MemberSettings
-from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.health import Finding, Manual, Remedy
 
 PROBATION_PERIOD = 3600.0
 """Seconds during which a start is not yet taken as good: a member can start and still be unusable."""
+_CLIENT_REJECTED = re.compile(
+    r"(?i)certificate[_ ]required|BAD_CERTIFICATE|ALERT_(UNKNOWN_CA|HANDSHAKE_FAILURE)|Unwrap failed"
+)
+"""The errors of a TLS client if the server wants a certificate that the client does not have."""
 
 
 @dataclass(frozen=True, slots=True)
 class Cause:
     """A root cause. Causes with the same check and topic on several nodes become one finding."""
 
-    check: str
+    code: Code
     topic: str
     rows: tuple[EndpointRow, ...]
     """The members whose failure it explains."""
     message: str
     reason: str = ""
     """See `Finding.cause`."""
-    steps: tuple[str, ...] = ()
+    steps: Manual = ()
     """The manual fix."""
     needs_restart: bool = False
     remedies: tuple[Remedy, ...] = ()
@@ -128,6 +133,9 @@ class Incident:
     def problems(self, *checks: str) -> list[Finding]:
         return [finding for finding in self.findings if finding.is_problem and finding.check in checks]
 
+    def with_code(self, *codes: Code) -> list[Finding]:
+        return [finding for finding in self.findings if finding.code in codes]
+
     def exit_error(self, row: EndpointRow) -> str:
         return "" if is_running(row) else self.node(row).exit_error
 
@@ -150,7 +158,8 @@ class Incident:
     def lacks_client_certificate(self, row: EndpointRow) -> bool:
         """Return whether a member is silent because etcdtui has no certificate for it."""
         is_logged = any("didn't provide a certificate" in line for line in self.node(row).log)
-        return is_logged and "client certificate" in f"{row.reading.reason} {row.reading.hint}"
+        error = row.reading.tls_error
+        return is_logged and error is not None and (not error or bool(_CLIENT_REJECTED.search(error)))
 
     def has_moved(self, row: EndpointRow) -> bool:
         """Return whether the host has lost an address that etcd has used. A mistyped one was never used."""

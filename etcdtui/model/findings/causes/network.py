@@ -9,13 +9,14 @@ from http import HTTPStatus
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.events import Severity
 from etcdtui.model.evidence import parse_address
+from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, without_row
 from etcdtui.model.findings.causes.links import are_connected, client_links, own_link
 from etcdtui.model.findings.causes.unknown import frequent_error
-from etcdtui.model.health import Remedy
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.health import Remedy, Step
 from etcdtui.model.network import Layer, Link
 
-CHECK = "network"
 _BLOCKED = "etcd runs, so a firewall, a NetworkPolicy or a route blocks it. A restart does not help."
 _OPEN_CONNECTIONS = "Open connections still work, so this becomes an outage at the next restart."
 
@@ -73,7 +74,8 @@ def unreachable_peers(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     reason = _firewall(incident, (), words) or "The other members are down, or the path to them is broken."
     step = "start those members, or open the path to their peer ports; --ssh with all hosts shows which"
-    return Cause(CHECK, "", (row,), f"{row.name} runs, but cannot reach {_join(texts)}", reason, (step,))
+    text = f"{row.name} runs, but cannot reach {_join(texts)}"
+    return Cause(Code.PEERS_UNREACHABLE, "", (row,), text, reason, (step,))
 
 
 def shapes(links: Sequence[Link], layer: Layer) -> Iterator[tuple[str, list[Link], Collection[str]]]:
@@ -110,8 +112,8 @@ def _cause(
     if layer is Layer.DNS:
         text = f"name resolution fails for {_join(address.host for _, address in sources)} ({error})"
         reason = "DNS or /etc/hosts has a wrong record, or none."
-        steps = [
-            f"on {names}, make {address.host} resolve to {_address_of(incident, rows[target])}"
+        steps: list[Step] = [
+            on_node(names, f"make {address.host} resolve to {_address_of(incident, rows[target])}")
             for (target, address), names in sources.items()
         ]
     elif layer is Layer.TCP:
@@ -135,17 +137,16 @@ def _cause(
         steps = [f"compare the peer TLS settings, certificates and addresses of {_join(sorted(blamed))}"]
     affected = tuple(row for name, row in rows.items() if name in blamed and is_running(row))
     # A member can still have a leader although its reads already fail.
-    failures = " ".join(
-        own.message for own in incident.problems("members") if own.severity is Severity.CRITICAL
-    )
-    is_latent = all(incident.serves(row) and not mentions(failures, row.name) for row in affected)
+    failures = (own for own in incident.problems("members") if own.severity is Severity.CRITICAL)
+    failing = {name for own in failures for name in own.members}
+    is_latent = all(incident.serves(row) and row.name not in failing for row in affected)
     is_latent &= not any(
         are_connected(incident, rows[link.source], rows[link.target]) is False
         for link in links
         if side == "peer"
     )
     return Cause(
-        CHECK,
+        {Layer.DNS: Code.DNS_FAILS, Layer.TCP: Code.TCP_FAILS}.get(layer, Code.TLS_FAILS),
         f"{side} {layer} {where}",
         affected,
         f"{where}: {text}",
@@ -181,17 +182,15 @@ def _join(words: Iterable[str]) -> str:
 def http_api(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a member that serves gRPC but not HTTP, unless the check of its certificates explains that."""
     link = own_link(incident, row)
-    if link.failed is not Layer.HTTP_API or any(
-        "HTTP API" in finding.message and mentions(finding.message, row.name)
-        for finding in incident.problems("certificates")
-    ):
+    is_explained = any(row.name in own.members for own in incident.with_code(Code.CERTIFICATE_BREAKS_GATEWAY))
+    if link.failed is not Layer.HTTP_API or is_explained:
         return None
     step = (
         f"check that {row.name} accepts its own server certificate as a client certificate (clientAuth), "
         "and can connect to its own listen-client-urls"
     )
     text = f"{row.name} serves gRPC, but its HTTP API fails: {link.detail}"
-    return Cause("HTTP API", "", (), text, steps=(step,), is_warning=True)
+    return Cause(Code.HTTP_API_FAILS, "", (), text, steps=(step,), is_warning=True)
 
 
 def no_http_api(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -204,7 +203,7 @@ def no_http_api(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     members = _join(own for own, code in codes.items() if code == HTTPStatus.NOT_FOUND)
     return Cause(
-        "HTTP API",
+        Code.HTTP_API_DISABLED,
         name,
         (),
         f"the HTTP API of {members} returns 404: {name} is off",

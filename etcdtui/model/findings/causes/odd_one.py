@@ -6,17 +6,17 @@ import re
 from collections.abc import Callable, Hashable, Iterator, Sequence
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.facts import CertificateFact, Role
-from etcdtui.model.findings.base import names
-from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, peer_urls
+from etcdtui.model.facts import CertificateFact, Defect, Role
+from etcdtui.model.findings.base import names, on_node
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
 from etcdtui.model.findings.causes.links import identity_of
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
-from etcdtui.model.health import Remedy
+from etcdtui.model.health import Remedy, Step
 from etcdtui.model.quorum import quorum_of, quorum_status
 from etcdtui.model.text import duration
 
-_UNTRUSTED = "is issued by"
 _CAS = (Role.PEER_CA, Role.SERVER_CA)
 JOIN_ERROR = "member count is unequal|unmatched member while checking PeerURLs"
 Rows = Sequence[EndpointRow]
@@ -49,21 +49,24 @@ def sides(incident: Incident, value_of: Callable[[EndpointRow], Hashable]) -> tu
 
 def other_ca(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a node that does not trust the cluster's CA. Both sides then reject each other."""
-    findings = [own for own in incident.problems("certificates") if _UNTRUSTED in own.message]
-    related = tuple(own for own in findings if mentions(own.message, row.name))
-    texts, steps = {}, {}
+    related = tuple(
+        own
+        for own in incident.problems("certificates")
+        if row.name in own.members and any(defect.kind is Defect.UNTRUSTED for defect in own.defects)
+    )
+    texts, steps = {}, dict[str, Step]()
     for role in _CAS:
         if (own := _ca(incident, row, role)) is None:
             continue
         reference, odd = sides(incident, lambda other, role=role: _fingerprint(incident, other, role))  # type: ignore[misc]
         if own.certificate is None and not is_running(row):
             reference = incident.references(row)
-        elif not any(own.file in finding.message for finding in related):
+        elif not any(own.file in finding.terms for finding in related):
             continue
         elif row not in odd:
             if not odd and _only_ca_has_changed(incident, row, own):
                 texts[own.file] = f"the CA in {own.file} has changed, and did not issue the certificates"
-                steps[own.file] = f"on {row.name}, restore the cluster's CA certificate in {own.file}"
+                steps[own.file] = on_node(row.name, f"restore the cluster's CA certificate in {own.file}")
             continue
         if reference and (right := _ca(incident, reference[0], role)) and right.certificate:
             texts[own.file] = (
@@ -76,9 +79,10 @@ def other_ca(incident: Incident, row: EndpointRow) -> Cause | None:
     if not texts:
         return None
     foreign = [fact.file for fact in _own(incident, row) if fact.file and _is_foreign(incident, row, fact)]
-    reissue = f"on {row.name}, replace {' and '.join(dict.fromkeys(foreign))} with certificates from that CA"
+    files = " and ".join(dict.fromkeys(foreign))
+    reissue = on_node(row.name, f"replace {files} with certificates from that CA")
     return Cause(
-        "certificates",
+        Code.CA_DIFFERS,
         "CA",
         (row,),
         f"{row.name}: {'; '.join(texts.values())}",
@@ -109,7 +113,7 @@ def _only_ca_has_changed(incident: Incident, row: EndpointRow, ca: CertificateFa
 
 def _is_foreign(incident: Incident, row: EndpointRow, fact: CertificateFact) -> bool:
     """Return whether others reject a certificate too, so that the right CA file alone does not help."""
-    is_rejected = any(own.is_fatal and own.text.startswith(_UNTRUSTED) for own in fact.problems)
+    is_rejected = any(own.is_fatal and own.kind is Defect.UNTRUSTED for own in fact.problems)
     return is_rejected and incident.has_changed(row, fact.file) is not False
 
 
@@ -127,7 +131,7 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     has_quorum = quorum_status(incident.state).has_quorum and all(map(incident.serves, reference))
     keep = f"stop {row.name}, and keep the data of {names(reference)}; then diagnose again"
     return Cause(
-        "cluster ID",
+        Code.OTHER_CLUSTER,
         row.name,
         (row,),
         f"{row.name}: it belongs to another cluster (cluster ID mismatch: {ids})",
@@ -145,7 +149,7 @@ def never_formed(incident: Incident, row: EndpointRow) -> Cause | None:
     if len(set(ids.values())) < 2 or row.name not in ids or reference or incident.state.answers:
         return None
     return Cause(
-        "cluster ID",
+        Code.CLUSTER_NEVER_FORMED,
         "",
         (row,),
         "the members have different cluster IDs: " + ", ".join(f"{ids[name]} ({name})" for name in ids),
@@ -168,7 +172,7 @@ def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
         if row.member and other.member and other is not row and other.member.hex_id == own_id and is_same:
             data = incident.settings(row).get("data-dir")
             return Cause(
-                "membership",
+                Code.COPIED_WAL,
                 row.name,
                 (row, other),
                 f"{row.name} has the WAL of {other.name} in its data directory {data}: both use the member "
@@ -180,7 +184,7 @@ def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
                 ),
                 explains=(
                     *incident.problems("membership", "network", "peer URLs"),
-                    *(own for own in incident.problems("certificates") if "advertises" in own.message),
+                    *incident.with_code(Code.CERTIFICATE_LACKS_ADVERTISED_NAME),
                 ),
             )
     return None
@@ -195,9 +199,9 @@ def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
     if waiting := [other.member for other in incident.rows if other.member and not other.member.started]:
         text = f"{row.name} has the peer URL {urls[0]}, but was added with {', '.join(waiting[0].peer_urls)}"
         step = f"run `etcdctl member update {waiting[0].hex_id} --peer-urls={','.join(urls)}`"
-        return Cause("peer URLs", row.name, (row,), text, steps=(step,), needs_restart=True)
+        return Cause(Code.PEER_URL_MISMATCH, row.name, (row,), text, steps=(step,), needs_restart=True)
     return Cause(
-        "startup",
+        Code.MEMBER_NOT_ADDED,
         row.name,
         (row,),
         f"{row.name} was never added: it is not in the member list, so it cannot join ({symptom[0]})",
@@ -218,9 +222,9 @@ def other_version(incident: Incident, row: EndpointRow) -> Cause | None:
     if not error or not own or not right or len(versions) > 1 or own.split(".")[:2] == right.split(".")[:2]:
         return None
     text = f"{row.name} does not start: its binary has version {own}, and the cluster {right}: {error[:240]}"
-    step = f"on {row.name}, install etcd {right}{node.binary and f' as {node.binary}'}"
+    step = on_node(row.name, f"install etcd {right}{node.binary and f' as {node.binary}'}")
     reason = "etcd changes its minor version only one step at a time, and some settings change with it."
-    return Cause("version skew", "", (row,), text, reason, (step,), needs_restart=True)
+    return Cause(Code.BINARY_VERSION_WRONG, "", (row,), text, reason, (step,), needs_restart=True)
 
 
 def other_clocks(incident: Incident) -> Iterator[Cause]:
@@ -231,14 +235,13 @@ def other_clocks(incident: Incident) -> Iterator[Cause]:
         gaps = sorted(max(low - latest, earliest - high) for earliest, latest in others)
         if len(others) > 1 and (gap := gaps[(len(gaps) - 1) // 2]) > MAX_CLOCK_SKEW:
             breaks_tls = any("not yet valid" in line for line in incident.node(row).log)
-            logged = [own for own in incident.problems("certificates") if " logged " in own.message]
             yield Cause(
-                "clocks",
+                Code.CLOCK_SKEW,
                 row.name,
                 (row,) * breaks_tls,
                 f"the clock of {row.name} differs from the others by {duration(gap)}",
                 "At that time, the certificates of its peers are not valid." * breaks_tls,
-                (f"on {row.name}, set the clock and check its NTP service (timedatectl)",),
-                explains=(*incident.problems("clocks"), *logged),
+                (on_node(row.name, "set the clock and check its NTP service (timedatectl)"),),
+                explains=tuple(incident.with_code(Code.CLOCK_SKEW, Code.TLS_EXPIRY_LOGGED)),
                 is_warning=not breaks_tls,
             )

@@ -9,6 +9,7 @@ from dataclasses import replace
 from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.evidence import parse_address
+from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.differences import (
     DATA_SETTINGS,
     Difference,
@@ -20,11 +21,11 @@ from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, 
 from etcdtui.model.findings.causes.links import covers, own_link
 from etcdtui.model.findings.causes.odd_one import JOIN_ERROR
 from etcdtui.model.findings.causes.unknown import frequent_error
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
-from etcdtui.model.settings.values import QUOTA, TYPES, change_warnings, is_per_member
+from etcdtui.model.settings.values import _WORKING_RANGES, QUOTA, TYPES, is_per_member, parse_value
 
-CHECK = "settings"
 _REASON = "etcd reads its settings only at startup."
 _LIKELY = "No rule explains the failure, so this setting is only its likely cause."
 _REQUEST_LIMITS = ("max-request-bytes", "max-txn-ops", "max-concurrent-streams")
@@ -51,6 +52,7 @@ def moved_data(incident: Incident, row: EndpointRow) -> Cause | None:
     cause = _cause(incident, row, moved, "does not use its data")
     return replace(
         cause,
+        code=Code.DATA_DIR_CHANGED,
         reason=f"Its WAL is still in {old[1] or old[0]}. Do not replace the member or restore a snapshot.",
         explains=(*cause.explains, *incident.problems("data loss", "restored data", "cluster ID", "data")),
     )
@@ -61,14 +63,16 @@ def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     if incident.serves(row):
         return None
     settings, unusual = incident.settings(row), differences(incident, row)
-    errors = [] if is_running(row) else [*settings.problems, incident.exit_error(row)]
-    errors += (finding.message for finding in incident.problems("certificates") if _is_fatal(finding))
-    for error in errors:
-        if named := [own for own in unusual.values() if _is_named(error, own.name, own.value)]:
+    # Each error to show comes with the text that may name a setting.
+    errors = {} if is_running(row) else {own: own for own in (*settings.problems, incident.exit_error(row))}
+    invalid = (own for own in incident.problems("certificates") if own.code is not Code.CERTIFICATE_EXPIRING)
+    errors |= {finding.message: _terms(finding) for finding in invalid}
+    for error, terms in errors.items():
+        if named := [own for own in unusual.values() if _is_named(terms, own.name, own.value)]:
             return _cause(incident, row, named, _failure(row), error)
     # If all members have a new restriction, none is unusual. The certificates have worked before.
-    for error in errors if is_running(row) and _is_edited(incident, row) else ():
-        if rules := [name for name in filter(_SECURITY.fullmatch, settings.values) if mentions(error, name)]:
+    for error, terms in errors.items() if is_running(row) and _is_edited(incident, row) else ():
+        if rules := [name for name in filter(_SECURITY.fullmatch, settings.values) if mentions(terms, name)]:
             return _to_check(incident, row, rules, error)
     return None
 
@@ -142,11 +146,11 @@ def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     where = settings.values["force-new-cluster"].where
     return Cause(
-        "membership",
+        Code.FORCED_NEW_CLUSTER,
         "force-new-cluster",
         (row,),
         f"split brain: {row.name} runs with force-new-cluster ({where}), so it has removed all other members",
-        steps=(f"on {row.name}, remove `force-new-cluster` from {where}", split[0].manual),
+        steps=(on_node(row.name, f"remove `force-new-cluster` from {where}"), *split[0].manual),
         explains=tuple(incident.problems("membership", "nodes", "data", "number of voters")),
     )
 
@@ -154,18 +158,20 @@ def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
 def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a quota or a request limit that makes a running member reject ordinary requests."""
     unusual = differences(incident, row)
-    alarms = [alarm for alarm in incident.problems("alarms") if "NOSPACE" in alarm.message]
+    alarms = incident.with_code(Code.ALARM_NOSPACE)
     for name in (*_REQUEST_LIMITS, *[QUOTA] * bool(alarms)) if is_running(row) else ():
         value, own = incident.settings(row).get(name), unusual.get(name)
         if not value.isdecimal() or (name == QUOTA and own is None and not _is_edited(incident, row)):
             continue
-        warning = next((text for text in change_warnings({name: value}, 0) if "below" in text), "")
+        lowest, if_lower, *_ = _WORKING_RANGES[name]
+        is_low = 0 < int(value) < int(parse_value(name, lowest))
         status = row.reading.answer
-        if warning or (name == QUOTA and own and status and 0 < int(value) < status.db_size * 1.1):
-            own = own or Difference(name, value, None, warning.rpartition(": ")[2])
+        if is_low or (name == QUOTA and own and status and 0 < int(value) < status.db_size * 1.1):
+            own = own or Difference(name, value, None, if_lower)
             cause = _cause(incident, row, [own], "has a limit that is too low")
             return replace(
                 cause,
+                code=Code.LIMIT_TOO_LOW,
                 remedies=(_remedy(own),),
                 explains=(*cause.explains, *alarms, *incident.problems("database size") * bool(alarms)),
                 is_warning=incident.serves(row) and not alarms,
@@ -206,8 +212,8 @@ def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
             cause = _cause(incident, row, suspects, _failure(row), text)
             if optional and not any(_SECURITY.fullmatch(own.name) for own in optional):
                 return cause
-            step = f"on {row.name}, correct {' or '.join(own.name for own in chosen)} in {chosen[0].where}"
-            return replace(cause, steps=(step,))
+            step = f"correct {' or '.join(own.name for own in chosen)} in {chosen[0].where}"
+            return replace(cause, steps=(on_node(row.name, step),))
     topics = set(re.findall(r"[a-z]+", error.lower())) - {"listen", "peer", "client", "enable", "max"}
     related = [name for name in settings.values if name in TYPES and name.partition("-")[0] in topics]
     return _to_check(incident, row, related, error)
@@ -227,7 +233,7 @@ def _to_check(incident: Incident, row: EndpointRow, names: Sequence[str], error:
         return None
     values = incident.settings(row).values
     suspects = [Difference(name, values[name].value, None, "") for name in names]
-    step = f"on {row.name}, check {' and '.join(names)} in {values[names[0]].where}"
+    step = on_node(row.name, f"check {' and '.join(names)} in {values[names[0]].where}")
     return replace(_cause(incident, row, suspects, _failure(row), error), steps=(step,), reason=_LIKELY)
 
 
@@ -246,8 +252,8 @@ def _is_edited(incident: Incident, row: EndpointRow) -> bool | None:
     return incident.has_changed(row, *incident.node(row).sources)
 
 
-def _is_fatal(finding: Finding) -> bool:
-    return "expires in" not in finding.message
+def _terms(finding: Finding) -> str:
+    return " ".join((*finding.members, *finding.terms))
 
 
 def _is_named(error: str, name: str, value: str | None) -> bool:
@@ -279,10 +285,10 @@ def _cause(
         text = f"{name} is not set" if value is None else f"it has {name}={value}"
         texts.append(source if f"{name}={value}" in error else f"{text}, but {source}" if source else text)
         edit = f"remove `{name}` from" if expected is None else f"set `{name}={expected}` in"
-        steps.append(f"on {row.name}, {edit} {where}")
+        steps.append(on_node(row.name, f"{edit} {where}"))
     related = incident.problems("settings", "certificates", "peer URLs", "advertised addresses", "compaction")
     return Cause(
-        CHECK,
+        Code.SETTING_BREAKS_MEMBER,
         suspects[0].name,
         (row,),
         f"{row.name} {failure}: {'; '.join(filter(None, (error[:300], *texts)))}",
@@ -293,7 +299,7 @@ def _cause(
             finding
             for finding in related
             for own in suspects
-            if _is_named(f"{finding.message} {finding.manual}", own.name, own.value)
+            if _is_named(_terms(finding), own.name, own.value)
             or (finding.check == "peer URLs" and own.name.endswith("-urls"))
         ),
     )

@@ -6,14 +6,15 @@ import re
 from collections.abc import Sequence
 
 from etcdtui.model.cluster import EndpointRow, State
+from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.links import own_link
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.metrics import peers_see
 from etcdtui.model.log_line import read_line
 from etcdtui.model.network import Layer, Link
 from etcdtui.model.text import plural
 
-CHECK = "unknown cause"
 RECENT_LINES = 300
 _NOISE = re.compile(r"rejected connection.*(EOF|reset by peer|look like a TLS)|[Dd]eprecated|recommended")
 """Lines that etcdtui's own probes cause, and the warnings of every start."""
@@ -48,7 +49,7 @@ def unknown(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Caus
         step = (
             f"connect with --ssh or --context, or check the log of {row.name} and the path to {row.endpoint}"
         )
-        return Cause(CHECK, row.name, (row,), text, steps=(step,), is_warning=True)
+        return Cause(Code.CLIENT_URL_SILENT, row.name, (row,), text, steps=(step,), is_warning=True)
     if row.node is None or not is_running(row) or own.failed is None:
         return None
     paths = [link for link in links if link.source != link.target and row.name in link[:2]]
@@ -72,5 +73,5 @@ def unknown(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Caus
     error = frequent_error(incident, row)
     logged = f"; the most frequent error in its log is {error}" if error else ""
     text = f"{row.name} runs, but fails at the layer {first.failed}: {first.detail}{logged}"
-    step = f"on {row.name}, read etcd's log before you restart or replace anything"
-    return Cause(CHECK, str(first.failed), (row,), text, reason, (step,), is_warning=True)
+    read_log = on_node(row.name, "read etcd's log before you restart or replace anything")
+    return Cause(Code.NOT_SERVING, str(first.failed), (row,), text, reason, (read_log,), is_warning=True)
