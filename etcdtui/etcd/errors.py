@@ -313,6 +313,8 @@ def _host(target: Target) -> str:
     return sanitize(urlsplit(target.url).netloc if "//" in target.url else target.url) or target.address
 
 
+_ETCD_PREFIXES = ("etcdserver:", "auth:", "mvcc:", "raft:")
+_RESPONSE_TOO_LARGE = "message larger than max"
 _CANCELLED = "RST_STREAM with error code 8"
 """gRPC reports this if the deadline expires on the server slightly before it does on the client."""
 
@@ -329,7 +331,7 @@ def explain(code: str, details: str, target: Target, timeout: float) -> EtcdErro
         timeout: the request timeout in seconds.
     """
     known = explanation(details)
-    from_etcd = details.startswith(("etcdserver:", "auth:", "mvcc:", "raft:"))
+    from_etcd = details.startswith(_ETCD_PREFIXES)
     if code == "DEADLINE_EXCEEDED" or _CANCELLED in details:
         return DeadlineExceeded(NO_ANSWER.format(timeout=timeout), details=details)
     if code in ("UNAVAILABLE", "CANCELLED") and not from_etcd:
@@ -343,7 +345,7 @@ def explain(code: str, details: str, target: Target, timeout: float) -> EtcdErro
             # Tables and findings show only the message.
             return known.error(f"{message}: {target.login.hint}", details=details)
         return known.error(f"{message}: {known.meaning}", known.hint, details)
-    if "message larger than max" in details:
+    if _RESPONSE_TOO_LARGE in details:
         return Refused(
             f"{_host(target)} sent a message that is too large for etcd", "check that it is etcd", details
         )
@@ -424,6 +426,54 @@ def is_from_learner(error: EtcdError) -> bool:
 def is_auth_not_enabled(error: EtcdError) -> bool:
     """Return whether a login failed because the cluster has authentication disabled. Clients ignore this."""
     return "authentication is not enabled" in error.details
+
+
+def is_from_etcd(error: EtcdError) -> bool:
+    """Return whether etcd itself returned the error, and not gRPC or the connection."""
+    return error.details.startswith(_ETCD_PREFIXES)
+
+
+def verbatim_message(error: EtcdError) -> str:
+    """Return the message that etcdctl prints for an error from etcd or its proxy; empty for other errors."""
+    return error.details if is_from_etcd(error) or error.details.startswith("rpc error") else ""
+
+
+def is_compacted(error: EtcdError) -> bool:
+    return "has been compacted" in error.details
+
+
+def is_future_revision(error: EtcdError) -> bool:
+    return "future revision" in error.details
+
+
+def is_overloaded(error: EtcdError) -> bool:
+    return "too many requests" in error.details
+
+
+def is_request_too_large(error: EtcdError) -> bool:
+    """Return whether a request exceeds ``--max-txn-ops`` or ``--max-request-bytes``."""
+    return "too many operations" in error.details or "too large" in error.details
+
+
+def is_response_too_large(error: EtcdError) -> bool:
+    return _RESPONSE_TOO_LARGE in error.details
+
+
+def is_lease_missing(error: EtcdError) -> bool:
+    return "lease not found" in error.details
+
+
+def is_member_missing(error: EtcdError) -> bool:
+    return "etcdserver: member not found" in error.details
+
+
+def is_unhealthy_cluster(error: EtcdError) -> bool:
+    """Return whether etcd rejected a membership change because too few members are connected."""
+    return "etcdserver: unhealthy cluster" in error.details
+
+
+def lacks_root_role(error: EtcdError) -> bool:
+    return "root user does not have root role" in error.details
 
 
 _FATAL_LEVELS = ("fatal", "panic", "dpanic")

@@ -47,6 +47,8 @@ class Prediction:
     remedy: str = ""
     wait: float = 0.0
     """Seconds until etcd would accept the change; 0 if waiting does not help."""
+    too_few_connected: bool = False
+    """Whether the refusal is only inferred from etcdtui's own connections to the members."""
 
 
 ALLOWED = Prediction(False)
@@ -108,11 +110,12 @@ def _too_few_connected(state: ClusterState, needed: int, remedy: str) -> Predict
         voters = len(connected) + len(disconnected)
         text = f"{len(connected)} of {voters} voters are connected, etcd requires {needed}"
         reasons = "; ".join(f"{sanitize(row.name)} {unhealthy_reason(state, row)}" for row in disconnected)
-        return Prediction(True, UNHEALTHY, f"{text}; {reasons}" if disconnected else text, remedy)
+        explanation = f"{text}; {reasons}" if disconnected else text
+        return Prediction(True, UNHEALTHY, explanation, remedy, too_few_connected=True)
     wait = waits[needed - 1]
     if wait > 0:
         text = f"etcd requires members to be connected for {MIN_CONNECTED:g} s; {wait:.1f} s to go"
-        return Prediction(True, UNHEALTHY, text, "wait", wait)
+        return Prediction(True, UNHEALTHY, text, "wait", wait, too_few_connected=True)
     return ALLOWED
 
 

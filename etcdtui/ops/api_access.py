@@ -5,20 +5,24 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import Any
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NotPermitted, UsageError
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model import client_access
 from etcdtui.model.client_access import ROOT, ApiClient
+from etcdtui.model.notes import Note, warning
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.text import sanitize
 from etcdtui.ops import dependents, lockout
+from etcdtui.ops.arguments.access import GrantRoot
+from etcdtui.ops.arguments.nodes import QuorumAfterLoss
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Lock, executor
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
+from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
@@ -26,17 +30,14 @@ from etcdtui.ops.settings import review_lines
 from etcdtui.providers.base import Authenticated, Provider
 from etcdtui.providers.capabilities import HasApiClients, has_hosts, managed
 from etcdtui.providers.node_config import HasNodeConfig
-
-GRANT = "auth.grant-root"
+from etcdtui.suggestions import Command
 
 
 def plan_allow(request: Request) -> Plan:
     """Plan to remove everything on etcd's side that rejects the API servers on the members' hosts."""
     provider, state = request.provider, request.state
     if not (clients := lockout.api_clients(provider, state)):
-        hint = (
-            "create its user with `etcdtui user add CN --no-password` and `etcdtui user grant-role CN root`"
-        )
+        hint = f"create its user with {lockout.user_commands()}"
         raise UsageError(f"{sanitize(state.name)}: no API server was found on the members' hosts", hint)
     changes = {client.node: own for client in clients if (own := _settings_changes(request, client))}
     edits = {node: managed(provider).preview_settings(node, own) for node, own in changes.items()}
@@ -53,20 +54,17 @@ def plan_allow(request: Request) -> Plan:
     # The same settings may reject etcdtui, which then cannot see the quorum.
     restart = Restart.ROLLING if quorum_status(state).has_quorum else Restart.OFFLINE
     steps = change_steps(request, node_changes, restart) if changes else ()
-    notes = list(review_lines(provider, edits))
+    notes: list[Note | str] = list(review_lines(provider, edits))
     if changes and restart is Restart.OFFLINE:
-        notes.insert(0, "warning: the members are restarted without checking their health in between")
-        steps = (
-            replace(steps[0], guards=(Check("quorum-after-loss", {"nodes": list(changes)}),)),
-            *steps[1:],
-        )
+        notes.insert(0, warning("the members are restarted without checking their health in between"))
+        steps = (replace(steps[0], guards=checks(QuorumAfterLoss(nodes=tuple(changes)))), *steps[1:])
     if not changes and (grant := _grant_step(request, clients, notes)):
         servers = read_dependents(provider, [client.node for client in clients])
         steps = (grant, dependents.wait_step(servers)) if servers else (grant,)
     if not steps:
         raise AlreadyDone(f"etcd's settings and users admit {', '.join(client.label for client in clients)}")
-    title = f"give the API servers access to {sanitize(state.name)}"
-    return make_plan(request, ALLOW_API_SERVERS.id, title, steps, tuple(notes), ())
+    what = f"the API servers access to {sanitize(state.name)}"
+    return make_plan(request, ALLOW_API_SERVERS.id, f"give {what}", steps, notes, (), closing=f"Gave {what}")
 
 
 def _settings_changes(request: Request, client: ApiClient) -> Changes:
@@ -79,7 +77,7 @@ def _settings_changes(request: Request, client: ApiClient) -> Changes:
     return changes
 
 
-def _grant_step(request: Request, clients: Sequence[ApiClient], notes: list[str]) -> Step | None:
+def _grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note | str]) -> Step | None:
     """Return the step for the clients that lack a user, if there are any. Adds to `notes`."""
     if not request.state.answers and not any(row.endpoint for row in request.state.rows):
         raise UsageError(f"{sanitize(request.state.name)}: no member responds")
@@ -92,11 +90,11 @@ def _grant_step(request: Request, clients: Sequence[ApiClient], notes: list[str]
     return grant_step(request, clients, notes, is_root=users is not None)
 
 
-def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[str], *, is_root: bool) -> Step:
+def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Any], *, is_root: bool) -> Step:
     """Return the step that gives the API servers' users the role root. Raises GuardRefused.
 
     Args:
-        notes: receives the lines for the review.
+        notes: receives the notes for the review.
         is_root: whether etcdtui's own login may manage users.
     """
     provider, state = request.provider, request.state
@@ -107,26 +105,27 @@ def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[str],
             raise GuardRefused(
                 f"{client.label} cannot log in to etcd: that needs TLS, a readable client certificate and "
                 "client-cert-auth",
-                "Kubernetes works only with authentication disabled: `etcdtui auth-disable`",
+                "Kubernetes works only with authentication disabled",
+                command=Command("auth-disable"),
             )
-    users = list(
+    users = tuple(
         dict.fromkeys((*(client.user or "" for client in clients), *_kubeadm_users(provider, clients)))
     )
     names = sanitize(", ".join(users), 300)
     notes.append(f"clients with a certificate for {names} get full access, as without authentication")
-    args: dict[str, object] = {"users": users}
+    args = GrantRoot(users)
     call = f"Auth.UserAdd(no password) and Auth.UserGrantRole(root) for {names}, unless they exist"
     if password := request.options.get("password"):
-        args["kept"], call = executors.put_secret(str(password)), f"as root: {call}"
+        args, call = GrantRoot(users, kept=executors.put_secret(str(password))), f"as root: {call}"
     elif not is_root:
         # Imported here, because cryptography loads slowly.
         from etcdtui.ops.certs.root_login import find_ca_key
 
-        args["ca_key"] = key = find_ca_key(request, clients[0])
+        key = find_ca_key(request, clients[0])
         source = sanitize(":".join(filter(None, key)), 300)
-        notes.append(f"warning: etcdtui logs in as root with a temporary certificate, signed with {source}")
-        args["node"], call = clients[0].node, f"as root: {call}"
-    return Step(GRANT, args, f"give {names} the role root", call, again=True)
+        notes.append(warning(f"etcdtui logs in as root with a temporary certificate, signed with {source}"))
+        args, call = GrantRoot(users, ca_key=tuple(key), node=clients[0].node), f"as root: {call}"
+    return Step.of(args, f"give {names} the role root", call, again=True)
 
 
 def _kubeadm_users(provider: Provider, clients: Sequence[ApiClient]) -> Iterator[str]:
@@ -138,31 +137,27 @@ def _kubeadm_users(provider: Provider, clients: Sequence[ApiClient]) -> Iterator
         yield from filter(None, [common_name_of(chain[0])])
 
 
-@executor(GRANT, Lock.CLUSTER)
-def _grant(args: Args, context: Context) -> str:
-    """Create users without a password, with the role root.
-
-    Args: ``users``; ``kept`` (ID of root's password), or ``ca_key`` and ``node`` for a temporary certificate.
-    """
+@executor(GrantRoot)
+def _grant(args: GrantRoot, context: Context) -> str:
     with contextlib.ExitStack() as stack:
         api: EtcdWriter
-        if "ca_key" in args:
+        if args.ca_key and args.node:
             from etcdtui.ops.certs.root_login import dial_as_root
 
-            api = stack.enter_context(contextlib.closing(dial_as_root(context, args["node"], args["ca_key"])))
+            api = stack.enter_context(contextlib.closing(dial_as_root(context, args.node, args.ca_key)))
         else:
-            if "kept" in args and isinstance(context.provider, Authenticated):
-                context.provider.log_in(Credentials(ROOT, executors.get_secret(args["kept"])))
+            if args.kept and isinstance(context.provider, Authenticated):
+                context.provider.log_in(Credentials(ROOT, executors.get_secret(args.kept)))
                 context.fresh()
             api = voter(context)
         if ROOT not in api.role_names(CALL_TIMEOUT):
             api.role_add(ROOT, CALL_TIMEOUT)
         existing = api.user_names(CALL_TIMEOUT)
-        for name in args["users"]:
+        for name in args.users:
             if name not in existing:
                 api.user_add(Credentials(name, ""), CALL_TIMEOUT)
             api.user_grant(name, ROOT, CALL_TIMEOUT)
-    return f"{sanitize(', '.join(args['users']))}: granted the role root"
+    return f"{sanitize(', '.join(args.users))}: granted the role root"
 
 
 ALLOW_API_SERVERS = Action(

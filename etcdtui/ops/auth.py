@@ -21,75 +21,69 @@ from etcdtui.etcd.errors import is_transient
 from etcdtui.model.client_access import ROOT as ROOT
 from etcdtui.model.client_access import can_log_in
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import StepResult
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops import lockout
+from etcdtui.ops.arguments.access import CanChangeUsers, CreateRoot, CreateUser, DisableAuth, EnableAuth
+from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Changed, Context, Lock, executor
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.engine.plan import Check, Plan, Step, checks
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.providers.base import Authenticated, Provider
+from etcdtui.suggestions import Command
 
 ACCESS = ("readwrite", "read", "write")
 SETTLE_TIMEOUT = 60.0
 
 
 def root_step(secret_id: str) -> Step:
-    """Return the step that creates the root user with the root role.
-
-    Args:
-        secret_id: ID of the password, from `executors.put_secret`.
-    """
-    return Step(
-        verb="auth.root",
-        args={"kept": secret_id},
-        title="create the user root",
-        call="Auth.UserAdd(root, password: not shown), Auth.RoleAdd(root), Auth.UserGrantRole(root, root); "
+    """Return the step that creates the root user with the root role, given the ID of its password."""
+    return Step.of(
+        CreateRoot(secret_id),
+        "create the user root",
+        "Auth.UserAdd(root, password: not shown), Auth.RoleAdd(root), Auth.UserGrantRole(root, root); "
         "an existing root gets this password",
-        guards=(Check("voters-decide"),),
+        guards=(CanChangeUsers(),),
     )
 
 
 def user_step(name: str, secret_id: str, access: str, prefix: str) -> Step:
     keys = f"keys with prefix {sanitize(prefix)!r}" if prefix else "all keys"
-    return Step(
-        verb="auth.user",
-        args={"user": name, "kept": secret_id, "access": access, "prefix": prefix},
-        title=f"create the user {sanitize(name)}",
-        call=f"Auth.UserAdd({sanitize(name)}, password: not shown), Auth.RoleAdd, Auth.UserGrantRole, "
+    return Step.of(
+        CreateUser(name, secret_id, access, prefix),
+        f"create the user {sanitize(name)}",
+        f"Auth.UserAdd({sanitize(name)}, password: not shown), Auth.RoleAdd, Auth.UserGrantRole, "
         f"Auth.RoleGrantPermission({access}, {keys}); an existing user gets this password",
-        guards=(Check("voters-decide"),),
+        guards=(CanChangeUsers(),),
     )
 
 
 def enable_step(secret_id: str) -> Step:
     """Return the step that enables authentication and logs in as root."""
-    args, call = {"kept": secret_id, "own": False}, "Auth.AuthEnable(); then this console logs in as root"
-    return _switch_step(Step("auth.enable", args, "enable authentication", call), undo=_DISABLE)
+    args, call = EnableAuth(secret_id, own=False), "Auth.AuthEnable(); then this console logs in as root"
+    return _switch_step(Step.of(args, "enable authentication", call), undo=_DISABLE)
 
 
 def disable_step(secret_id: str) -> Step:
-    """Return the step that disables authentication.
-
-    Args:
-        secret_id: ID of the root password, which the undo step needs to enable authentication again.
-    """
-    enable = Step("auth.enable", {"kept": secret_id}, "enable authentication", "Auth.AuthEnable()")
+    """Return the step that disables authentication. Its undo needs the ID of root's password."""
+    enable = Step.of(EnableAuth(secret_id), "enable authentication", "Auth.AuthEnable()")
     return _switch_step(_DISABLE, undo=enable)
 
 
-_DISABLE = Step("auth.disable", {"own": False}, "disable authentication", "Auth.AuthDisable()")
+_DISABLE = Step.of(DisableAuth(own=False), "disable authentication", "Auth.AuthDisable()")
 
 
 def _switch_step(step: Step, undo: Step | None = None) -> Step:
-    guards, healthy = (Check("voters-decide"),), Check("cluster-healthy")
+    guards, healthy = checks(CanChangeUsers()), Check.of(ClusterHealthy())
     return replace(step, guards=guards, verify=healthy, verify_timeout=SETTLE_TIMEOUT, undo=undo, again=True)
 
 
-@guard("voters-decide")
-def _voters_decide(_args: Args, state: ClusterState) -> Answer:
+@guard(CanChangeUsers)
+def _voters_decide(_args: CanChangeUsers, state: ClusterState) -> Answer:
     """Check that the cluster has a quorum. User changes go through Raft like any other write."""
     status = quorum_status(state)
     if status.has_quorum:
@@ -104,10 +98,9 @@ def authenticated(context: Context) -> Authenticated:
     return context.provider
 
 
-@executor("auth.root", Lock.CLUSTER)
-def _root(args: Args, context: Context) -> str:
-    """Create the root user. Args: ``kept`` (ID of the password)."""
-    api, root = voter(context), Credentials(ROOT, executors.get_secret(args["kept"]))
+@executor(CreateRoot)
+def _root(args: CreateRoot, context: Context) -> str:
+    api, root = voter(context), Credentials(ROOT, executors.get_secret(args.kept))
     if api.auth_is_on(CALL_TIMEOUT):
         # etcd requires root when auth is enabled
         if ROOT not in api.user_names(CALL_TIMEOUT):  # pragma: no cover
@@ -126,11 +119,10 @@ def _root(args: Args, context: Context) -> str:
     return f"{result}, with the role root"
 
 
-@executor("auth.user", Lock.CLUSTER)
-def _user(args: Args, context: Context) -> str:
-    """Create an additional user. Args: ``user``, ``kept`` (ID of the password), ``access``, ``prefix``."""
-    api, name = voter(context), args["user"]
-    user = Credentials(name, executors.get_secret(args["kept"]))
+@executor(CreateUser)
+def _user(args: CreateUser, context: Context) -> str:
+    api, name = voter(context), args.user
+    user = Credentials(name, executors.get_secret(args.kept))
     exists = name in api.user_names(CALL_TIMEOUT)
     roles = api.user_roles(name, CALL_TIMEOUT) if exists else ()
     # While authentication is disabled, an existing user with no role or only its own role is assumed to be
@@ -139,7 +131,7 @@ def _user(args: Args, context: Context) -> str:
         raise Refused(f"a user {sanitize(name)} already exists", "choose another name")
     if name not in api.role_names(CALL_TIMEOUT):
         api.role_add(name, CALL_TIMEOUT)
-    api.role_allow(name, args["access"], args["prefix"].encode(), CALL_TIMEOUT)
+    api.role_allow(name, args.access, args.prefix.encode(), CALL_TIMEOUT)
     if exists:
         api.user_password(user, CALL_TIMEOUT)
     else:
@@ -150,11 +142,11 @@ def _user(args: Args, context: Context) -> str:
     return f"{sanitize(name)} {result}, with a role of the same name"
 
 
-@executor("auth.enable", Lock.CLUSTER)
-def _enable(args: Args, context: Context) -> str:
-    """Enable authentication and verify it by logging in as root. Args: ``kept`` (ID of the password)."""
+@executor(EnableAuth)
+def _enable(args: EnableAuth, context: Context) -> StepResult | str:
+    """Enable authentication and verify it by logging in as root."""
     api, provider = voter(context), authenticated(context)
-    before, root = provider.etcd_user(), Credentials(ROOT, executors.get_secret(args["kept"]))
+    before, root = provider.etcd_user(), Credentials(ROOT, executors.get_secret(args.kept))
     was_on = api.auth_is_on(CALL_TIMEOUT)
     if not was_on:
         _switch(context, api.auth_enable, on=True)
@@ -167,7 +159,9 @@ def _enable(args: Args, context: Context) -> str:
             provider.log_in(before)
         raise Refused(f"root cannot log in: {error.message}") from None
     result = "logged in as root"
-    return f"authentication was already enabled; {result}" if was_on else Changed(result)
+    return (
+        f"authentication was already enabled; {result}" if was_on else StepResult(result).with_args(own=True)
+    )
 
 
 def _switch(context: Context, call: Callable[[float], None], *, on: bool) -> None:
@@ -186,13 +180,13 @@ def _switch(context: Context, call: Callable[[float], None], *, on: bool) -> Non
             raise OutcomeUnknown(error.message, error.hint) from error
 
 
-@executor("auth.disable", Lock.CLUSTER)
-def _disable_now(_args: Args, context: Context) -> str:
+@executor(DisableAuth)
+def _disable_now(_args: DisableAuth, context: Context) -> StepResult | str:
     api = voter(context)
     if not api.auth_is_on(CALL_TIMEOUT):
         return "authentication was already disabled"
     _switch(context, api.auth_disable, on=False)
-    return Changed("authentication disabled; users are kept")
+    return StepResult("authentication disabled; users are kept").with_args(own=True)
 
 
 def has_users(provider: Provider) -> bool:
@@ -217,8 +211,10 @@ def plan_auth_enable(request: Request) -> Plan:
         *(["without TLS, passwords cross the network as plain text"] if plain else []),
         "this console logs in as root; set the user in the profile for the next launch",
     )
-    title = f"enable authentication on {sanitize(request.state.name)}"
-    return _guarded(request, make_plan(request, AUTH_ENABLE.id, title, tuple(steps), consequences, ()), name)
+    what = f"authentication on {sanitize(request.state.name)}"
+    title, closing = f"enable {what}", f"Enabled {what}"
+    plan = make_plan(request, AUTH_ENABLE.id, title, tuple(steps), consequences, (), closing=closing)
+    return _guarded(request, plan, name)
 
 
 def _guarded(request: Request, plan: Plan, new_user: str) -> Plan:
@@ -233,10 +229,8 @@ def _guarded(request: Request, plan: Plan, new_user: str) -> Plan:
     if not clients[0].node:
         # The new user has a password, so it is meant for another client.
         users.pop(new_user, None)
-    create = (
-        "`etcdtui user add CN --no-password` and `etcdtui user grant-role CN root`, with that common name"
-    )
-    hint = f"first run {'`etcdtui allow-api-servers`' if clients[0].node else create}"
+    create = f"{lockout.user_commands()}, with that common name"
+    hint = f"first run {Command('allow-api-servers') if clients[0].node else create}"
     settings = lockout.settings_for(request.provider, request.state, clients[0])
     hint = hint if can_log_in(clients[0], settings) else "leave authentication disabled"
     return lockout.guarded(plan, lockout.auth_lockouts(request, clients, users), hint)
@@ -291,7 +285,8 @@ def plan_auth_disable(request: Request) -> Plan:
         who = f"is logged in as {sanitize(user.user)}" if user else "is not logged in"
         text = f"only root can disable authentication, and this console {who}"
         raise UsageError(text, "set the user root in the profile, or use --user root")
-    title = f"disable authentication on {sanitize(request.state.name)}"
+    what = f"authentication on {sanitize(request.state.name)}"
+    title, closing = f"disable {what}", f"Disabled {what}"
     consequences = (
         "every client that can reach etcd will have full access",
         "users, roles and passwords are kept",
@@ -300,7 +295,9 @@ def plan_auth_disable(request: Request) -> Plan:
     steps = (
         disable_step(executors.put_secret(user.password)) if user and is_root else _switch_step(_DISABLE),
     )
-    return make_plan(request, AUTH_DISABLE.id, title, steps, consequences, (), dangerous=True)
+    return make_plan(
+        request, AUTH_DISABLE.id, title, steps, consequences, (), dangerous=True, closing=closing
+    )
 
 
 def _has_root_role(request: Request) -> bool:

@@ -15,10 +15,11 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.ops.arguments.keys import ChangeKey, DeleteKey, PutKey, WritesAccepted
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Lock, executor, get_secret, put_secret
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, get_secret, put_secret
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.maintenance.executors import voter
 
 
@@ -45,17 +46,11 @@ def plan_put(request: Request, key: bytes, value: bytes, was: KeyValue | None, k
         raise UsageError(f"{sanitize(to_text(key))}: the value is unchanged")
     name, revision = sanitize(to_text(key)), was.mod_revision if was is not None else 0
     kept = f" with lease {was.lease:x}" if was is not None and was.lease else ""
-    step = Step(
-        verb="key.put",
-        args={
-            "key": to_text(key),
-            "kept": put_secret(to_text(value)),
-            "mod_revision": revision,
-            "lease": was.lease if was is not None else 0,
-        },
-        title=f"{'write' if was else 'create'} {name}",
-        call=f"Txn(if mod_revision({name}) = {revision}: Put({name}, {si_bytes(len(value))}{kept}))",
-        guards=(Check("writes-accepted", {"grows": True}),),
+    step = Step.of(
+        PutKey(to_text(key), revision, put_secret(to_text(value)), lease=was.lease if was is not None else 0),
+        f"{'write' if was else 'create'} {name}",
+        f"Txn(if mod_revision({name}) = {revision}: Put({name}, {si_bytes(len(value))}{kept}))",
+        guards=(WritesAccepted(grows=True),),
     )
     consequences = [kubernetes] if kubernetes else []
     if was is not None:
@@ -64,21 +59,30 @@ def plan_put(request: Request, key: bytes, value: bytes, was: KeyValue | None, k
         consequences.append(_history(revision))
     else:
         consequences.append(f"{name} is created with {si_bytes(len(value))}")
-    return make_plan(request, "key-put", step.title, (step,), tuple(consequences), ())
+    closing = f"{'Wrote' if was else 'Created'} {name}"
+    return make_plan(request, "key-put", step.title, (step,), consequences, (), closing=closing)
 
 
 def plan_delete(request: Request, key: bytes, mod_revision: int, kubernetes: str = "") -> Plan:
     """Return a plan that deletes a key, unless it has changed since that revision."""
     name = sanitize(to_text(key))
-    step = Step(
-        verb="key.delete",
-        args={"key": to_text(key), "mod_revision": mod_revision},
-        title=f"delete {name}",
-        call=f"Txn(if mod_revision({name}) = {mod_revision}: DeleteRange({name}))",
-        guards=(Check("writes-accepted", {"grows": False}),),
+    step = Step.of(
+        DeleteKey(to_text(key), mod_revision),
+        f"delete {name}",
+        f"Txn(if mod_revision({name}) = {mod_revision}: DeleteRange({name}))",
+        guards=(WritesAccepted(grows=False),),
     )
     consequences = (*filter(None, (kubernetes,)), f"{name} is deleted", _history(mod_revision))
-    return make_plan(request, "key-delete", step.title, (step,), consequences, (), dangerous=True)
+    return make_plan(
+        request,
+        "key-delete",
+        step.title,
+        (step,),
+        consequences,
+        (),
+        dangerous=True,
+        closing=f"Deleted {name}",
+    )
 
 
 def _history(revision: int) -> str:
@@ -95,46 +99,41 @@ def kubernetes_warning(key: bytes) -> str:
     return "Kubernetes stores its objects in this cluster: other data uses up its space"
 
 
-@guard("writes-accepted")
-def _writes_accepted(args: Args, state: ClusterState) -> Answer:
-    """Check that the cluster accepts writes. Args: ``grows``, whether the write needs more space."""
+@guard(WritesAccepted)
+def _writes_accepted(args: WritesAccepted, state: ClusterState) -> Answer:
+    """Check that the cluster accepts writes."""
     figures = quorum_status(state)
     if not figures.has_quorum:
         return Answer(False, f"keys cannot be changed without a quorum: {figures.sentence()}")
-    if args["grows"] and any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
+    if args.grows and any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
         return Answer(False, "the alarm NOSPACE is raised: etcd rejects new values")
     return Answer(True, figures.sentence())
 
 
-@executor("key.put", Lock.CLUSTER)
-def _put(args: Args, context: Context) -> str:
-    """Write a key.
-
-    Args: ``key``, ``kept`` (handle of the in-memory value), ``mod_revision`` (0 for a new key), ``lease``.
-    """
-    api, key, value = voter(context), to_bytes(args["key"]), to_bytes(get_secret(args["kept"]))
+@executor(PutKey)
+def _put(args: PutKey, context: Context) -> str:
+    api, key, value = voter(context), to_bytes(args.key), to_bytes(get_secret(args.kept))
     with _in_doubt("the key may have been written"):
-        written = api.put_if(key, value, args["mod_revision"], CALL_TIMEOUT, lease=args["lease"])
+        written = api.put_if(key, value, args.mod_revision, CALL_TIMEOUT, lease=args.lease)
     if not written:
         current = api.get(key, CALL_TIMEOUT)
         if current is None or current.value != value:
             raise _changed(current, args)
-        return f"{sanitize(args['key'])} already has this value"
-    return f"{sanitize(args['key'])} written"
+        return f"{sanitize(args.key)} already has this value"
+    return f"{sanitize(args.key)} written"
 
 
-@executor("key.delete", Lock.CLUSTER)
-def _delete(args: Args, context: Context) -> str:
-    """Delete a key. Args: ``key``, ``mod_revision``."""
-    api, key = voter(context), to_bytes(args["key"])
+@executor(DeleteKey)
+def _delete(args: DeleteKey, context: Context) -> str:
+    api, key = voter(context), to_bytes(args.key)
     with _in_doubt("the key may be gone"):
-        deleted = api.delete_if(key, args["mod_revision"], CALL_TIMEOUT)
+        deleted = api.delete_if(key, args.mod_revision, CALL_TIMEOUT)
     if not deleted:
         current = api.get(key, CALL_TIMEOUT)
         if current is not None:
             raise _changed(current, args)
-        return f"{sanitize(args['key'])} was already deleted"
-    return f"{sanitize(args['key'])} deleted"
+        return f"{sanitize(args.key)} was already deleted"
+    return f"{sanitize(args.key)} deleted"
 
 
 @contextlib.contextmanager
@@ -148,11 +147,11 @@ def _in_doubt(what: str) -> Iterator[None]:
         raise OutcomeUnknown(f"{what}: {error.message}", error.hint) from None
 
 
-def _changed(current: KeyValue | None, args: Args) -> PlanStale:
-    name = sanitize(args["key"])
+def _changed(current: KeyValue | None, args: ChangeKey) -> PlanStale:
+    name = sanitize(args.key)
     if current is None:
         return PlanStale(f"{name} was deleted since it was read", "create it again")
-    if not args["mod_revision"]:
+    if not args.mod_revision:
         return PlanStale(f"{name} already exists", "open and edit it")
     text = f"{name} was changed since it was read, at revision {current.mod_revision}"
     return PlanStale(text, "open it again")

@@ -14,22 +14,23 @@ from etcdtui.model import client_access
 from etcdtui.model.client_access import ApiClient, Obstacle
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.facts import MemberSettings
+from etcdtui.model.notes import warning
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import with_changes
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.access import ClientsKeepAccess
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, with_guard
-from etcdtui.ops.engine.plan_migration import notes_of
+from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasApiClients
 from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.suggestions import Command
 
 Users = Mapping[str, Collection[str]]
 """The roles of each user."""
 Lockout = tuple[ApiClient, Obstacle]
-_UNSURE = Check("clients-keep-access")
 
 
 def api_clients(provider: Provider, state: ClusterState) -> list[ApiClient]:
@@ -67,6 +68,11 @@ def settings_for(provider: Provider, state: ClusterState, client: ApiClient) -> 
 def read_users(api: EtcdReader) -> dict[str, tuple[str, ...]]:
     """Return the roles of each user. Raises EtcdError."""
     return {name: api.user_roles(name, CALL_TIMEOUT) for name in api.user_names(CALL_TIMEOUT)}
+
+
+def user_commands() -> str:
+    """Return the commands that create the user for a client certificate, for a hint."""
+    return f"{Command('user add', ('CN', '--no-password'))} and {Command('user grant-role', ('CN', 'root'))}"
 
 
 def auth_lockouts(request: Request, clients: Iterable[ApiClient], users: Users) -> list[Lockout]:
@@ -112,12 +118,12 @@ def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
         return plan
     client, obstacle = lockouts[0]
     reason = f"this may lock out {client.label}: {obstacle.reason}"
-    steps = with_guard(plan.steps, replace(_UNSURE, args={"reason": reason}))
+    steps = with_guard(plan.steps, ClientsKeepAccess(reason))
     # The override may have been typed for another guard, so the warning is shown with --yes too.
-    return replace(plan, steps=steps, notes=notes_of((f"warning: {reason}", *plan.consequences)))
+    return replace(plan, steps=steps, notes=(warning(reason), *plan.notes))
 
 
-@guard(_UNSURE.name)
-def _clients_keep_access(args: Args, _state: ClusterState) -> Answer:
-    """Refuse unless the operator knows better. Args: ``reason``."""
-    return Answer(False, sanitize(args["reason"]), overridable=True)
+@guard(ClientsKeepAccess)
+def _clients_keep_access(args: ClientsKeepAccess, _state: ClusterState) -> Answer:
+    """Refuse unless the operator knows better."""
+    return Answer(False, sanitize(args.reason), overridable=True)

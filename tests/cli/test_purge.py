@@ -12,6 +12,7 @@ import pytest
 
 from etcdtui.errors import EtcdError
 from etcdtui.etcd.rpc import dial
+from etcdtui.ops.arguments.keys import DeletePurged, SavePurged
 from etcdtui.ops.engine import executors as engine
 from etcdtui.ops.purge import executors
 from etcdtui.providers.endpoints import target
@@ -242,7 +243,7 @@ def test_bare_age_is_spelled_out(api, run):
 def test_dependent_created_after_the_review_stops_the_purge(api, run, monkeypatch):
     put_all(api, {"/registry/secrets/ci/a": secret("a")})
     dependent = {"/registry/statefulsets/ci/b": secret("b", ownerReferences=[{"uid": "uid-a"}])}
-    before_step(monkeypatch, executors.SAVE, lambda: put_all(api, dependent))
+    before_step(monkeypatch, SavePurged.verb, lambda: put_all(api, dependent))
     assert "new since the review" in run("purge /registry/secrets/ prod --yes").stderr
     assert "/registry/secrets/ci/a" in stored(api)
 
@@ -255,8 +256,8 @@ def test_keys_written_after_the_review_are_kept(api, run, monkeypatch):
         put_all(api, early)
         api.compact(api.status(20).revision, 20)
 
-    before_step(monkeypatch, executors.SAVE, write_and_compact)
-    before_step(monkeypatch, executors.DELETE, lambda: put_all(api, late))
+    before_step(monkeypatch, SavePurged.verb, write_and_compact)
+    before_step(monkeypatch, DeletePurged.verb, lambda: put_all(api, late))
     assert "248 keys deleted, 1 kept" in run("purge /jobs/ prod --yes").stdout
     assert {key: value for key, value in stored(api).items() if key.startswith("/jobs/")} == early | late
 
@@ -315,7 +316,8 @@ def test_purge_works_under_nospace(tmp_path, cli, version):
                 put_all(api, {f"/jobs/{number:05}-{part}": os.urandom(500) for part in range(10)})
         kept = {key: value for key, value in stored(api).items() if key.endswith("-7")}
         result = cli("purge", "/jobs/", "--except", "*-7", "--endpoints", cluster.urls[0], "--yes")
-        assert "run free-space. " in result.stdout, result.stderr
+        assert "shrink the database: `etcdtui free-space" in result.stdout, result.stderr
+        assert "--before-alarm" not in result.stdout
         assert stored(api) == kept
 
 

@@ -18,7 +18,7 @@ from etcdtui.config.etcdctl_environment import COMMAND_TIMEOUT, etcdctl_environm
 from etcdtui.config.profiles import EndpointsProfile, Profile
 from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter, Verbatim
-from etcdtui.etcd.errors import may_have_happened
+from etcdtui.etcd.errors import may_have_happened, verbatim_message
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import Connectable, Provider
@@ -186,7 +186,7 @@ class Cluster:
                 doubt = _IN_DOUBT.get(call, "the change may have been made")
                 raise InDoubtError(f"{doubt}: {reason(error)}; check before you try again", ERROR) from None
             note(Phase.END, "failed", reason(error))
-            raise LineError(failed.format(reason(error)), _exit_code(error, ERROR)) from None
+            raise LineError(failed.format(reason(error)), _exit_code(error, ERROR), error) from None
         except BaseException:
             note(Phase.END, "unknown", "interrupted")
             raise
@@ -226,9 +226,7 @@ def _exit_code(error: EtcdtuiError, code: int) -> int:
 
 def reason(error: EtcdtuiError) -> str:
     """Return etcd's error message if the error came from etcd, otherwise our own message."""
-    details = getattr(error, "details", "")
-    from_etcd = details.startswith(("etcdserver:", "auth:", "mvcc:", "raft:", "rpc error"))
-    return details if from_etcd else str(error)
+    return (verbatim_message(error) if isinstance(error, EtcdError) else "") or str(error)
 
 
 @contextlib.contextmanager

@@ -18,11 +18,13 @@ from etcdtui.cli.etcdctl.lines import LineError
 from etcdtui.cli.follow_up import program
 from etcdtui.cli.printing import confirm
 from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Unreachable
+from etcdtui.etcd.errors import is_compacted, is_response_too_large
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import deleted_keys
 from etcdtui.runtime.keys.cursor import Cursor
+from etcdtui.suggestions import Command
 
 KUBERNETES = b"/registry/"
 MAX_UNCONFIRMED_KEYS = 5
@@ -190,7 +192,7 @@ class _RangeReader:
                     limit = max(1, min(4 * limit, _PAGE_BYTES // mean_size, _MAX_PAGE_KEYS))
                 return
             except EtcdError as error:
-                if self._is_pinned or "has been compacted" not in error.details:
+                if self._is_pinned or not is_compacted(error):
                     raise
                 self.revision = 0
 
@@ -201,7 +203,7 @@ class _RangeReader:
         try:
             response = cluster.first(lambda api: api.ask("Range", cluster.timeout, limit=limit, **fields))
         except EtcdError as error:
-            if limit == 1 or "message larger than max" not in error.details:
+            if limit == 1 or not is_response_too_large(error):
                 raise
             return self.read(start, end, max(1, limit // 8))
         self.revision, self.cluster_id = self.revision or response.header.revision, response.header.cluster_id
@@ -271,7 +273,7 @@ class _SavedCopy:
             self.discard()
             if self.problem:
                 lines.append(f"Warning: the keys were not saved: {self.problem}")
-                lines.append("`etcdtui undelete` can restore them only until the next compaction.")
+                lines.append(f"{Command('undelete')} can restore them only until the next compaction.")
         # The keys are already deleted, so a closed stderr must not turn the command into a failure.
         with contextlib.suppress(OSError, ValueError):
             for line in lines if sys.stderr is not None else ():

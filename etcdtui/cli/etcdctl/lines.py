@@ -13,11 +13,11 @@ ERROR, BAD_CONNECTION, INVALID_INPUT, BAD_FEATURE, INTERRUPTED, BAD_ARGUMENTS = 
 
 
 class LineError(EtcdtuiError):
-    """An error that uses etcdctl's message and exit code."""
+    """An error that uses etcdctl's message and exit code. `cause` is the error that it reports."""
 
-    def __init__(self, message: str, exit_code: int = BAD_ARGUMENTS) -> None:
+    def __init__(self, message: str, exit_code: int = BAD_ARGUMENTS, cause: Exception | None = None) -> None:
         super().__init__(message)
-        self.exit_code = exit_code
+        self.exit_code, self.cause = exit_code, cause
 
 
 T = TypeVar("T")

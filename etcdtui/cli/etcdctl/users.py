@@ -14,8 +14,9 @@ from etcdtui.cli.etcdctl.cluster import Cluster, explained, opened
 from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import LineError, expect, pick
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, show, show_done, write
-from etcdtui.errors import NotPermitted, Refused
+from etcdtui.errors import EtcdError, NotPermitted, Refused
 from etcdtui.etcd.api import EtcdReader, Verbatim
+from etcdtui.etcd.errors import lacks_root_role
 from etcdtui.etcd.kubernetes import holds_kubernetes
 from etcdtui.etcd.values import prefix_end
 from etcdtui.exit_codes import REFUSED
@@ -44,13 +45,13 @@ def auth(args: argparse.Namespace) -> int:
 
 def _enable(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "auth enable command does not accept any arguments")
-    name, missing = cluster.provider.name, "root user does not have root role"
+    name = cluster.provider.name
     if args.override != name and deletion.holds_kubernetes(cluster):
         raise LineError(f"this locks Kubernetes out; override with --override={name}", REFUSED)
     try:
         cluster.change("AuthEnable", "AuthEnable")
     except LineError as error:
-        if missing not in error.message:
+        if not (isinstance(error.cause, EtcdError) and lacks_root_role(error.cause)):
             raise
         # Like etcdctl, create the root role and grant it to the root user.
         if "root" not in cluster.ask("AuthRoleList").roles:

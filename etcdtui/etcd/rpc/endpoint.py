@@ -11,7 +11,7 @@ from etcd3 import etcdrpc
 from etcdtui.errors import EtcdError, Refused, Unreachable
 from etcdtui.etcd.access import Credentials, Target
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.errors import is_auth_not_enabled
+from etcdtui.etcd.errors import is_auth_not_enabled, is_from_etcd
 from etcdtui.etcd.rpc import messages
 from etcdtui.etcd.rpc.client import GrpcConnection
 from etcdtui.etcd.rpc.tls import connect
@@ -307,7 +307,7 @@ class Endpoint:
         except EtcdError as error:
             if is_auth_not_enabled(error):
                 return False
-            if not error.details.startswith(("etcdserver:", "auth:")):
+            if not is_from_etcd(error):
                 raise
         return True
 

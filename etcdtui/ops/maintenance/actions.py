@@ -9,6 +9,7 @@ from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
 from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
 from etcdtui.model.findings.settings import compaction_flaw
+from etcdtui.model.notes import Note, suggestion, task
 from etcdtui.model.space import (
     MIN_FREE,
     MIN_FREE_PERCENT,
@@ -19,6 +20,7 @@ from etcdtui.model.space import (
     summary,
 )
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
+from etcdtui.ops.arguments.maintenance import CanDefragment
 from etcdtui.ops.backups.actions import plan_save
 from etcdtui.ops.backups.save_snapshot import status_of
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
@@ -29,6 +31,7 @@ from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.maintenance.history import DiscardedHistory, measure
 from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.suggestions import Command
 
 KEEP = 1000
 """Number of revisions that a compaction keeps by default."""
@@ -58,10 +61,13 @@ def plan_compact(request: Request) -> Plan:
         *_effect_on_undelete(request, history),
         _COMPACTED_READS,
         f"the database files do not shrink: defragment the members to reclaim the space{size}",
+        suggestion("shrink the database files", Command("defrag")),
     )
     compact = maintenance_steps.compact_step(request.state, revision, physical=bool(options.get("physical")))
-    title = f"compact {sanitize(state.name)} to revision {revision}"
-    return make_plan(request, COMPACT.id, title, _after_snapshot(request, compact), consequences, ())
+    steps, what = _after_snapshot(request, compact), f"{sanitize(state.name)} to revision {revision}"
+    return make_plan(
+        request, COMPACT.id, f"compact {what}", steps, consequences, (), closing=f"Compacted {what}"
+    )
 
 
 _COMPACTED_READS = (
@@ -85,11 +91,10 @@ def _discarded_history(request: Request, revision: int) -> DiscardedHistory:
     return measure(request.reader(row.endpoint), status_of(row), revision)
 
 
-def _effect_on_undelete(request: Request, history: DiscardedHistory) -> tuple[str, ...]:
+def _effect_on_undelete(request: Request, history: DiscardedHistory) -> tuple[Note | str, ...]:
     if request.options.get("snapshot"):
-        advice = (
-            "a snapshot is saved first; restore from it with `etcdtui undelete PREFIX --from FILE --at last`"
-        )
+        undelete = Command("undelete", ("PREFIX",), ("--from", "FILE", "--at", "last"))
+        advice = f"a snapshot is saved first; restore from it with {undelete}"
     elif history.may_lose_keys:
         advice = f'to keep them restorable, add --snapshot (in the console: "{_SNAPSHOT_FIELD.label}")'
     else:
@@ -191,7 +196,7 @@ def plan_defrag(request: Request) -> Plan:
 
 
 def _defrag_plan(
-    request: Request, action: str, rows: list[EndpointRow], consequences: tuple[str, ...]
+    request: Request, action: str, rows: list[EndpointRow], consequences: tuple[Note | str, ...]
 ) -> Plan:
     names, alone = ", ".join(sanitize(row.name) for row in rows), len(request.state.voters) == 1
     steps = maintenance_steps.defrag_steps(request.state, rows, request.options.get("pause"))
@@ -199,8 +204,10 @@ def _defrag_plan(
     in_use = ((row.node, space.in_use or 0) for row, space in spaces(request.state) if row in rows)
     for check in copy_checks(in_use):
         steps = with_guard(steps, check)
-    title = f"defragment {names}"
-    return make_plan(request, action, title, steps, consequences, tuple(rows), dangerous=alone)
+    title, closing = f"defragment {names}", f"Defragmented {names}"
+    return make_plan(
+        request, action, title, steps, consequences, tuple(rows), dangerous=alone, closing=closing
+    )
 
 
 def _percent(given: object) -> int:
@@ -306,8 +313,9 @@ def plan_disarm_alarm(request: Request) -> Plan:
         if kind == "NOSPACE":
             consequences += _NOSPACE
         steps.append(maintenance_steps.disarm_step(kind, quota))
-    title = f"disarm {', '.join(sanitize(kind) for kind in kinds)}"
-    return make_plan(request, DISARM_ALARM.id, title, tuple(steps), tuple(consequences), ())
+    names = ", ".join(sanitize(kind) for kind in kinds)
+    title, closing = f"disarm {names}", f"Disarmed {names}"
+    return make_plan(request, DISARM_ALARM.id, title, tuple(steps), consequences, (), closing=closing)
 
 
 _CORRUPT = (
@@ -366,7 +374,7 @@ def plan_free_space(request: Request) -> Plan:
     history = _discarded_history(request, now - keep)
     if len(state.voters) == 1:
         # A later step has this guard too. Check it first, so that the plan is refused before any change.
-        alone = Check("defrag-target", {"member": rows[0].member_id})
+        alone = Check.of(CanDefragment(rows[0].member_id or 0))
         compact = replace(compact, guards=(*compact.guards, alone))
     disarm = maintenance_steps.disarm_step("NOSPACE", quota)
     if not has_alarm:
@@ -387,11 +395,13 @@ def plan_free_space(request: Request) -> Plan:
         f"{sanitize(summary(state, quota))}; if the keys themselves fill the quota, the last step reports it",
         *_recurrence_warning(request, rows[0]),
     )
-    title, dangerous = f"free space on {name}", len(rows) == 1
-    return make_plan(request, FREE_SPACE.id, title, steps, consequences, rows, dangerous=dangerous)
+    title, closing, is_single = f"free space on {name}", f"Freed space on {name}", len(rows) == 1
+    return make_plan(
+        request, FREE_SPACE.id, title, steps, consequences, rows, dangerous=is_single, closing=closing
+    )
 
 
-def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[str, ...]:
+def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
     """Warn that the alarm will return, unless etcd or Kubernetes is known to compact the store."""
     provider, cause = request.provider, "if nothing compacts the store"
     # Only the leader compacts, and any voter can become the leader.
@@ -406,8 +416,8 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[str, ...]:
                 return ()
             if broken := [node for node in nodes if flaws[node]]:
                 cause = f"because auto-compaction is off on {sanitize(', '.join(broken))}"
-    command = "etcdtui settings set auto-compaction-mode=periodic auto-compaction-retention=1h"
-    return (f"the alarm will return {cause}: run `{command}`",)
+    command = Command("settings set", ("auto-compaction-mode=periodic", "auto-compaction-retention=1h"))
+    return (task(f"the alarm will return {cause}", command),)
 
 
 FREE_SPACE = Action(

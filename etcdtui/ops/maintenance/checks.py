@@ -6,9 +6,17 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import transferee
 from etcdtui.model.space import Space, space_of, spaces
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.ops.arguments.maintenance import (
+    AlarmCauseResolved,
+    AlarmGone,
+    CanDefragment,
+    Defragmented,
+    RevisionExists,
+    SpaceReclaimed,
+)
+from etcdtui.ops.arguments.rolling import HealthyAgain
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args
-from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult, verification
+from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
 
 NEGLIGIBLE_FREE_BYTES = 1_000_000
 """Free space below this many bytes is negligible."""
@@ -22,14 +30,14 @@ FUTURE_REVISION_ERROR = "mvcc: required revision is a future revision"
 # -- compacting ------------------------------------------------------------------------------
 
 
-@guard("revision-exists")
-def _revision_exists(args: Args, state: ClusterState) -> Answer:
-    """Check that the cluster has reached a revision. Args: ``revision``."""
+@guard(RevisionExists)
+def _revision_exists(args: RevisionExists, state: ClusterState) -> Answer:
+    """Check that the cluster has reached a revision."""
     now = max((status.revision for status in state.answers), default=None)
     if now is None:
         return Answer(False, "no member answers, so the revision is unknown")
-    if args["revision"] > now:
-        text = f"revision {args['revision']} does not exist yet, the current one is {now}"
+    if args.revision > now:
+        text = f"revision {args.revision} does not exist yet, the current one is {now}"
         return Answer(False, f"{text}: etcd refuses it ({FUTURE_REVISION_ERROR})")
     return Answer(True, f"revision {now} is the current one")
 
@@ -43,11 +51,11 @@ def describe_reclaimed(name: str, before: int, after: int) -> str:
     return f"{name}: {si_bytes(before)} -> {si_bytes(after)}, {given} reclaimed"
 
 
-@guard("defrag-target")
-def _defrag_target(args: Args, state: ClusterState) -> Answer:
-    """Check that a member can be defragmented while the others keep serving. Args: ``member`` (ID)."""
-    row = state.row_of_member(args["member"])
-    name = sanitize(state.label(args["member"]))
+@guard(CanDefragment)
+def _defrag_target(args: CanDefragment, state: ClusterState) -> Answer:
+    """Check that a member can be defragmented while the others keep serving."""
+    row = state.row_of_member(args.member)
+    name = sanitize(state.label(args.member))
     if row is None or not row.reading.answered or row.reading.status is None:
         return Answer(False, f"{name} does not answer: it cannot be defragmented")
     if not row.is_voter:
@@ -55,7 +63,7 @@ def _defrag_target(args: Args, state: ClusterState) -> Answer:
     if len(state.voters) == 1:
         text = f"{name} is the only voter: no reads or writes while its database is rewritten"
         return Answer(False, f"{text}, {about(space_of(row.reading.status))}", True)
-    if state.leader_id == args["member"]:
+    if state.leader_id == args.member:
         target = transferee(state)
         if target is None:
             return Answer(False, f"{name} is the leader and no other voter can take over", True)
@@ -71,13 +79,10 @@ def about(space: Space) -> str:
     return f"about {max(1, round(copied / 100e6))} s at 100 MB/s"
 
 
-@verification("defragmented")
-def _defragmented(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the member's database has shrunk or has little free space, and that the cluster is healthy.
-
-    Args: the arguments of ``settled``, plus ``size``, the database size in bytes at planning time.
-    """
-    row = state.row_of_member(args["member"])
+@verification(Defragmented)
+def _defragmented(args: Defragmented, state: ClusterState) -> CheckResult:
+    """Check that the database has shrunk or has little free space, and that the cluster is healthy."""
+    row = state.row_of_member(args.member)
     status = row.reading.status if row is not None and row.reading.answered else None
     if row is not None and status is not None:
         space = space_of(status)
@@ -87,35 +92,30 @@ def _defragmented(args: Args, state: ClusterState) -> CheckResult:
             or space.free < NEGLIGIBLE_FREE_BYTES
             or space.free_percent <= NEGLIGIBLE_FREE_PERCENT
         )
-        if not little and space.size >= args["size"]:
+        if not little and space.size >= args.size:
             return CheckResult(False, f"{sanitize(row.name)} still has {si_bytes(space.free)} free")
-    return VERIFICATIONS["settled"](args, state)
+    return run_check(HealthyAgain(node=args.node, member=args.member, apart=(), hold=args.hold), state)
 
 
-@verification("space-given-back")
-def _space_reclaimed(args: Args, state: ClusterState) -> CheckResult:
-    """Report the reclaimed space. Args: ``before``, the previous database sizes by hex member ID."""
+@verification(SpaceReclaimed)
+def _space_reclaimed(args: SpaceReclaimed, state: ClusterState) -> CheckResult:
+    """Report the reclaimed space."""
     now = {f"{row.member_id or 0:x}": (sanitize(row.name), space.size) for row, space in spaces(state)}
-    sizes = [(*now[member], size) for member, size in args["before"].items() if member in now]
+    sizes = [(*now[member], size) for member, size in args.before.items() if member in now]
     total = sum(max(0, before - after) for _, after, before in sizes)
     per_member = "; ".join(describe_reclaimed(name, before, after) for name, after, before in sizes)
-    return CheckResult(
-        len(sizes) == len(args["before"]), f"{si_bytes(total)} reclaimed in total: {per_member}"
-    )
+    return CheckResult(len(sizes) == len(args.before), f"{si_bytes(total)} reclaimed in total: {per_member}")
 
 
 # -- alarms ----------------------------------------------------------------------------------
 
 
-@guard("alarm-cause")
-def _alarm_cause(args: Args, state: ClusterState) -> Answer:
-    """Check that an alarm's cause is resolved.
-
-    Only NOSPACE can be checked. Args: ``kind``, optional ``quota``.
-    """
-    if args["kind"] != "NOSPACE":
+@guard(AlarmCauseResolved)
+def _alarm_cause(args: AlarmCauseResolved, state: ClusterState) -> Answer:
+    """Check that an alarm's cause is resolved. Only NOSPACE can be checked."""
+    if args.kind != "NOSPACE":
         return Answer(True, "")
-    usage = spaces(state, args.get("quota"))
+    usage = spaces(state, args.quota)
     full = [
         (row, space)
         for row, space in usage
@@ -130,15 +130,12 @@ def _alarm_cause(args: Args, state: ClusterState) -> Answer:
     return Answer(True, "every database is below its quota")
 
 
-@verification("alarm-gone")
-def _alarm_gone(args: Args, state: ClusterState) -> CheckResult:
-    """Check that no member reports an alarm of this type.
-
-    Args: ``kind``, ``hold`` (seconds to keep checking).
-    """
+@verification(AlarmGone)
+def _alarm_gone(args: AlarmGone, state: ClusterState) -> CheckResult:
+    """Check that no member reports an alarm of this type."""
     if state.alarms is None:
         return CheckResult(False, "alarms unknown: no member answers")
-    left = [sanitize(state.label(a.member_id)) for a in state.alarms if a.kind == args["kind"]]
+    left = [sanitize(state.label(a.member_id)) for a in state.alarms if a.kind == args.kind]
     if left:
-        return CheckResult(False, f"alarm {args['kind']} is still raised on {', '.join(left)}")
-    return CheckResult(True, f"no alarm {args['kind']} is raised", stable_for=float(args["hold"]))
+        return CheckResult(False, f"alarm {args.kind} is still raised on {', '.join(left)}")
+    return CheckResult(True, f"no alarm {args.kind} is raised", stable_for=args.hold)

@@ -3,74 +3,68 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import closing
 from pathlib import Path
 
 from etcdtui.errors import EtcdError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.errors import is_compacted
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import HashKv, prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.space import largest_database, time_for
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.engine.executors import Context, Lock, executor
-from etcdtui.ops.engine.plan import Args, Step
-from etcdtui.ops.maintenance.executors import COMPACTED
+from etcdtui.ops.arguments.maintenance import CompareHashes, CountKeys
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.plan import Step
 
 HASH_TIMEOUT = 300.0
 """Timeout in seconds for hashing or counting all keys of a small database."""
 _ROUNDS = 5
 
 
-def compare_step(*, joined: bool = False) -> Step:
-    """Return the step that compares the data of all voters.
+class DataDiffers(Refused):
+    """The members' data differs, so comparing it again cannot help."""
 
-    Args:
-        joined: whether a member has just joined. If so, voters that are down are skipped.
-    """
-    return Step(
-        verb="hash.compare",
-        args={"joined": True} if joined else {},
-        title="compare the members' data",
-        call="Maintenance.HashKV of every voter, up to one revision",
-    )
+    final = True
+
+
+def compare_step(*, joined: bool = False) -> Step:
+    """Return the step that compares the data of all voters; see `CompareHashes`."""
+    call = "Maintenance.HashKV of every voter, up to one revision"
+    return Step.of(CompareHashes(joined), "compare the members' data", call)
 
 
 def compare_others_step(row: EndpointRow) -> Step:
     """Return the step that proves that the other voters agree, before a diverged member is replaced."""
-    return Step(
-        verb="hash.compare",
-        args={"joined": True, "without": row.member_id},
-        title=f"check that the members other than {sanitize(row.name)} have the same data",
-        call="Maintenance.HashKV of every other voter, up to one revision",
+    return Step.of(
+        CompareHashes(joined=True, without=row.member_id),
+        f"check that the members other than {sanitize(row.name)} have the same data",
+        "Maintenance.HashKV of every other voter, up to one revision",
     )
 
 
-@executor("hash.compare", Lock.NONE)
-def _compare(args: Args, context: Context) -> str:
-    """Compare HashKV of all voters up to their lowest revision. Raises Refused if they differ.
-
-    Args: ``joined``, whether to skip voters that do not respond; ``without``, the ID of a member to skip.
-    """
-    joined = args.get("joined", False)
+@executor(CompareHashes)
+def _compare(args: CompareHashes, context: Context) -> str:
+    """Compare HashKV of all voters up to their lowest revision. Raises DataDiffers."""
     try:
-        revision, hashes = hash_data(context, partial=joined, without=args.get("without"))
+        revision, hashes = hash_data(context, partial=args.joined, without=args.without)
     except NotPermitted as error:
-        if not joined:
+        if not args.joined:
             raise
         return f"the members' data was not compared: {error.message}"
     if len(set(hashes.values())) > 1:
         listed = ", ".join(f"{sanitize(name)} {value:x}" for name, value in hashes.items())
-        raise Refused(
+        raise DataDiffers(
             f"the members' data differs at revision {revision}: {listed}", "replace the member that differs"
         )
     state = context.state()
     for gap in state.revision_gaps:
-        if args.get("without") not in (gap.behind, gap.ahead):
+        if args.without not in (gap.behind, gap.ahead):
             behind, ahead = sanitize(state.label(gap.behind)), sanitize(state.label(gap.ahead))
             text = f"the data differs: {behind} is at revision {gap.revision}, {ahead} at {gap.expected}"
-            raise Refused(text, "replace the member that differs")
+            raise DataDiffers(text, "replace the member that differs")
     if len(hashes) == 1:
         return f"there is no other member to compare with at revision {revision}"
     return f"{plural(len(hashes), 'member')} hold the same data up to revision {revision}"
@@ -105,7 +99,7 @@ def _hash(api: EtcdReader, revision: int, timeout: float) -> HashKv | None:
     try:
         return api.hash_kv(timeout, revision=revision)
     except EtcdError as error:
-        if COMPACTED not in error.details:
+        if not is_compacted(error):
             raise
     # Older versions of etcd hash the revision of the last compaction only if it is requested as the latest.
     latest = api.hash_kv(timeout)
@@ -127,48 +121,44 @@ def _readers(
 
 
 def count_step(cluster_id: int, keys: int | None, revisions: list[int], file: Path | None = None) -> Step:
-    """Return the step that compares the number of keys of all voters; see `_count` for the arguments."""
-    return Step(
-        verb="keys.count",
-        args={"cluster_id": cluster_id, "keys": keys, "revisions": revisions, "file": str(file or "")},
-        title="count the keys",
-        call="KV.Range(count_only) of every key, on every voter, at the snapshot's revision",
+    """Return the step that compares the number of keys of all voters; see `CountKeys`."""
+    return Step.of(
+        CountKeys(cluster_id, keys, tuple(revisions), str(file or "")),
+        "count the keys",
+        "KV.Range(count_only) of every key, on every voter, at the snapshot's revision",
     )
 
 
-@executor("keys.count", Lock.NONE)
-def _count(args: Args, context: Context) -> str:
-    """Check that all voters belong to the cluster and have the same number of keys.
-
-    Args: ``cluster_id``; ``keys``, the expected number or None; ``revisions``, of which the first that exists
-    is used for counting; ``file``, the snapshot (missing in older plans).
-    """
+@executor(CountKeys)
+def _count(args: CountKeys, context: Context) -> str:
     state, counts = context.fresh(), {}
-    belong = f"all members belong to cluster {args['cluster_id']:x}"
+    belong = f"all members belong to cluster {args.cluster_id:x}"
     for row, api in _readers(state, context):
-        if row.reading.status is None or row.reading.status.cluster_id != args["cluster_id"]:
-            raise Refused(f"{sanitize(row.name)} does not belong to cluster {args['cluster_id']:x}")
+        if row.reading.status is None or row.reading.status.cluster_id != args.cluster_id:
+            raise Refused(f"{sanitize(row.name)} does not belong to cluster {args.cluster_id:x}")
         try:
-            keys = _keys(api, args["revisions"])
+            keys = _keys(api, args.revisions)
         except NotPermitted as error:
             return f"{belong}; keys not counted: {error.message}"
         if keys is None:
             # This happens if the plan is resumed later, because Kubernetes compacts every five minutes.
             return f"{belong}; keys not counted: clients have compacted the snapshot's revision"
         counts[sanitize(row.name)] = keys
-    wanted = args["keys"]
-    if wanted is not None and set(counts.values()) != {wanted} and args.get("file"):
+    wanted = args.keys
+    if wanted is not None and set(counts.values()) != {wanted} and args.file:
         # The number comes from the snapshot's record. Earlier versions recorded it at a wrong revision if
         # clients wrote during the save, so the file decides. Counting in the file is slow.
-        wanted = _count_keys_in_file(Path(args["file"]))
+        wanted = _count_keys_in_file(Path(args.file))
     listed = ", ".join(f"{name} {keys}" for name, keys in counts.items())
     if len(set(counts.values())) > 1 or (wanted is not None and set(counts.values()) != {wanted}):
-        raise Refused(f"the numbers of keys differ: {listed}" + (f", expected {wanted}" if wanted else ""))
+        raise DataDiffers(
+            f"the numbers of keys differ: {listed}" + (f", expected {wanted}" if wanted else "")
+        )
     as_saved = ", the same as the snapshot" if wanted is not None else ""
     count = plural(next(iter(counts.values())), "key")
     if len(counts) == 1:
-        return f"the only member belongs to cluster {args['cluster_id']:x} and holds {count}{as_saved}"
-    return f"all {len(counts)} members belong to cluster {args['cluster_id']:x} and hold {count}{as_saved}"
+        return f"the only member belongs to cluster {args.cluster_id:x} and holds {count}{as_saved}"
+    return f"all {len(counts)} members belong to cluster {args.cluster_id:x} and hold {count}{as_saved}"
 
 
 def _count_keys_in_file(path: Path) -> int:
@@ -176,7 +166,7 @@ def _count_keys_in_file(path: Path) -> int:
         return file.page(*prefix_range(b""), 0).count
 
 
-def _keys(api: EtcdReader, revisions: list[int]) -> int | None:
+def _keys(api: EtcdReader, revisions: Sequence[int]) -> int | None:
     """Return the number of keys at the first of these revisions that exists; None if it was compacted.
 
     Raises EtcdError.
@@ -189,7 +179,7 @@ def _keys(api: EtcdReader, revisions: list[int]) -> int | None:
         except NotPermitted:
             raise
         except Refused as refusal:
-            error, compacted = refusal, compacted or COMPACTED in refusal.details
+            error, compacted = refusal, compacted or is_compacted(refusal)
     if compacted:
         return None
     raise error

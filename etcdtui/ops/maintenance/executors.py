@@ -8,18 +8,20 @@ from collections.abc import Callable
 
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
-from etcdtui.etcd.errors import blocking_alarm
+from etcdtui.etcd.errors import blocking_alarm, is_compacted
 from etcdtui.model import metrics
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.quorum import transferee
 from etcdtui.model.space import largest_database, space_of, spaces, time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import parse_version, safe_defrag
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, Lock, executor, report_progress
+from etcdtui.ops.arguments.maintenance import Compact, Defragment, DisarmAlarm, VerifyWrites
+from etcdtui.ops.arguments.rolling import MoveLeader
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, executor, report_progress
 from etcdtui.ops.engine.lock import candidates
-from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.service import PROBE
 from etcdtui.ops.maintenance.checks import NEGLIGIBLE_FREE_BYTES, NEGLIGIBLE_FREE_PERCENT, describe_reclaimed
+from etcdtui.suggestions import Command
 
 COMPACT_TIMEOUT = 600.0
 """Timeout in seconds for a physical compaction of a small database."""
@@ -31,7 +33,6 @@ CATCH_UP_TIMEOUT = 60.0
 """Timeout in seconds for a lagging member to catch up with the leader."""
 POLL_INTERVAL = 0.5
 """Interval in seconds between checks while waiting."""
-COMPACTED = "mvcc: required revision has been compacted"
 
 
 def compact_timeout(state: ClusterState) -> float:
@@ -65,25 +66,25 @@ def running_quota(row: EndpointRow, reader: Callable[[str], EtcdReader] | None) 
 # -- compacting ------------------------------------------------------------------------------
 
 
-@executor("store.compact", Lock.CLUSTER)
-def _compact(args: Args, context: Context) -> str:
-    """Compact the history. Args: see `compact_step`."""
-    revision, api = args["revision"], voter(context)
+@executor(Compact)
+def _compact(args: Compact, context: Context) -> str:
+    """Compact the history."""
+    revision, api = args.revision, voter(context)
     try:
         # This read fails only if the store is compacted past this revision, not exactly to it.
         api.read_range(PROBE.encode(), b"", CALL_TIMEOUT, revision=revision, count_only=True)
     except NotPermitted:
         pass
     except EtcdError as error:
-        if COMPACTED in error.details:
+        if is_compacted(error):
             return f"the history before revision {revision} was already deleted"
         # Drop the details, or the runner would conclude that a write may have been sent.
         raise Refused(error.message, error.hint) from None
-    late = _compact_others(revision, context) if args["physical"] else ""
+    late = _compact_others(revision, context) if args.physical else ""
     try:
-        api.compact(revision, compact_timeout(context.state()), physical=args["physical"])
+        api.compact(revision, compact_timeout(context.state()), physical=args.physical)
     except Refused as error:
-        if COMPACTED not in error.details:
+        if not is_compacted(error):
             raise
         return f"was already compacted to revision {revision}{late}"
     return f"compacted: the history before revision {revision} is deleted, so undelete cannot use it{late}"
@@ -108,7 +109,7 @@ def _compact_others(revision: int, context: Context) -> str:
         try:
             context.writer(member).compact(revision - len(others) + number, timeout, physical=True)
         except EtcdtuiError as error:
-            if not (isinstance(error, Refused) and COMPACTED in error.details):
+            if not (isinstance(error, Refused) and is_compacted(error)):
                 late += f"; {name} may finish compacting later: {sanitize(error.message)}"
     return late
 
@@ -116,18 +117,18 @@ def _compact_others(revision: int, context: Context) -> str:
 # -- defragmenting ---------------------------------------------------------------------------
 
 
-@executor("member.defrag", Lock.CLUSTER)
-def _defrag(args: Args, context: Context) -> str:
-    """Defragment a member, transferring leadership first if it is the leader. Args: ``member`` (ID)."""
+@executor(Defragment)
+def _defrag(args: Defragment, context: Context) -> str:
+    """Defragment a member, transferring leadership first if it is the leader."""
     state = context.fresh()
-    name = sanitize(state.label(args["member"]))
-    target = transferee(state) if state.leader_id == args["member"] else None
+    name = sanitize(state.label(args.member))
+    target = transferee(state) if state.leader_id == args.member else None
     if target is not None:
         report_progress(f"{name} is now the leader: moving leadership to {sanitize(target.name)}")
-        EXECUTORS["leader.move"]({"from": args["member"], "target": target.member_id}, context)
-    _wait_for_compaction(args["member"], context)
-    _wait_until_caught_up(args["member"], context)
-    api = context.writer(args["member"])
+        EXECUTORS[MoveLeader.verb](MoveLeader(args.member, target.member_id or 0).stored(), context)
+    _wait_for_compaction(args.member, context)
+    _wait_until_caught_up(args.member, context)
+    api = context.writer(args.member)
     before = space_of(api.status(CALL_TIMEOUT))
     report_progress(f"{name} is rewriting its database of {si_bytes(before.size)}")
     began = time.monotonic()
@@ -201,10 +202,10 @@ def _applied(api: EtcdWriter) -> int:
 # -- alarms and test writes ------------------------------------------------------------------
 
 
-@executor("alarm.disarm", Lock.CLUSTER)
-def _disarm(args: Args, context: Context) -> str:
-    """Disarm all active alarms of one type. Args: ``kind``."""
-    api, kind = voter(context), args["kind"]
+@executor(DisarmAlarm)
+def _disarm(args: DisarmAlarm, context: Context) -> str:
+    """Disarm all active alarms of one type."""
+    api, kind = voter(context), args.kind
     raised = [alarm for alarm in api.alarms(CALL_TIMEOUT) if alarm.kind == kind]
     for alarm in raised:
         api.alarm_disarm(alarm, CALL_TIMEOUT)
@@ -212,20 +213,19 @@ def _disarm(args: Args, context: Context) -> str:
     return f"alarm {kind} disarmed on {names}" if raised else "nothing to disarm"
 
 
-@executor("write.prove", Lock.CLUSTER)
-def _verify_writes(args: Args, context: Context) -> str:
-    """Write the probe key, read it back and delete it. Args: ``value``."""
-    api, key, value = voter(context), PROBE.encode(), str(args["value"]).encode()
+@executor(VerifyWrites)
+def _verify_writes(args: VerifyWrites, context: Context) -> str:
+    """Write the probe key, read it back and delete it."""
+    api, key, value = voter(context), PROBE.encode(), args.value.encode()
     try:
         revision = api.put(key, value, CALL_TIMEOUT)
     except Refused as error:
         if blocking_alarm(error) != "NOSPACE":
             raise
         text = "writes are still refused: the keys and the remaining history fill the quota"
-        raise Refused(
-            f"{text} (etcd: {error.message})",
-            "run free-space, delete keys, or raise the quota: etcdtui settings set quota-backend-bytes=8GiB",
-        ) from None
+        hint = "run free-space, delete keys, or raise the quota"
+        command = Command("settings set", ("quota-backend-bytes=8GiB",))
+        raise Refused(f"{text} (etcd: {error.message})", f"{hint}: {command}") from None
     stored = api.get(key, CALL_TIMEOUT)
     with contextlib.suppress(EtcdError):
         api.delete(key, CALL_TIMEOUT)

@@ -10,8 +10,10 @@ from dataclasses import dataclass, field
 
 from etcdtui.errors import EtcdError, ProviderError
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.errors import is_compacted
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import EndpointStatus
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.deleted_keys import count_by_kind
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
@@ -45,17 +47,17 @@ class DiscardedHistory:
     def may_lose_keys(self) -> bool:
         return self.size is None or self.deleted_keys > 0
 
-    def describe_loss(self) -> str:
+    def describe_loss(self) -> Note:
         """Return the effect on `undelete`, for the review."""
         loss = "can no longer be restored from history with undelete"
         if self.size is None and not self.deleted_keys:
             reason = self.problem or "the history is too large"
-            return f"warning: deleted keys {loss} (not counted: {reason})"
+            return warning(f"deleted keys {loss} (not counted: {reason})")
         if not self.deleted_keys:
-            return "this history has no deleted keys that undelete could restore"
+            return effect("this history has no deleted keys that undelete could restore")
         count = f"{'at least ' if self.size is None else ''}{plural(self.deleted_keys, 'deleted key')}"
         kinds = ", ".join(f"{name} {number}" for name, number in self.kinds.items())
-        return f"warning: {count} {loss}" + (f": {kinds}" if kinds else "")
+        return warning(f"{count} {loss}" + (f": {kinds}" if kinds else ""))
 
 
 def measure(api: EtcdReader, status: EndpointStatus, revision: int) -> DiscardedHistory:
@@ -82,7 +84,7 @@ def _oldest_revision(api: EtcdReader, latest: int) -> int:
             api.read_range(b"\0", b"", CALL_TIMEOUT, revision=middle, serializable=True, count_only=True)
             high = middle
         except EtcdError as error:
-            if "has been compacted" not in error.details:
+            if not is_compacted(error):
                 raise
             low = middle + 1
     return low

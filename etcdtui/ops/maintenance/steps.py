@@ -6,13 +6,27 @@ from collections.abc import Sequence
 
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.notes import Note, warning
 from etcdtui.model.quorum import transferee
 from etcdtui.model.space import Space, space_of
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.versions import Version, defrag_defects, parse_version
+from etcdtui.ops.arguments.maintenance import (
+    AlarmCauseResolved,
+    AlarmGone,
+    CanDefragment,
+    Compact,
+    Defragment,
+    Defragmented,
+    DisarmAlarm,
+    RevisionExists,
+    SpaceReclaimed,
+    VerifyWrites,
+)
+from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.action import Field, Kind
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.plan import Check, Step, wait_step
+from etcdtui.ops.engine.plan import Step, wait_step
 from etcdtui.ops.engine.service import PROBE
 from etcdtui.ops.maintenance.checks import about
 from etcdtui.ops.maintenance.executors import compact_timeout, defrag_timeout
@@ -44,18 +58,13 @@ def current_revision(state: ClusterState) -> int:
 
 
 def compact_step(state: ClusterState, revision: int, *, physical: bool) -> Step:
-    """Return the step that compacts the history up to a revision.
-
-    Args:
-        physical: wait until the compacted history is removed from the backend databases.
-    """
+    """Return the step that compacts the history up to a revision; see `Compact`."""
     how = f"physical={str(physical).lower()})" + (" on every voter" if physical else "")
-    return Step(
-        verb="store.compact",
-        args={"revision": revision, "physical": physical},
-        title=f"compact to revision {revision}",
-        call=f"KV.Compact(revision={revision}, {how}, {compact_timeout(state):g} s",
-        guards=(Check("revision-exists", {"revision": revision}),),
+    return Step.of(
+        Compact(revision, physical),
+        f"compact to revision {revision}",
+        f"KV.Compact(revision={revision}, {how}, {compact_timeout(state):g} s",
+        guards=(RevisionExists(revision),),
     )
 
 
@@ -77,27 +86,18 @@ def defrag_steps(state: ClusterState, rows: Sequence[EndpointRow], pause: float 
         plan_steps.append(_defrag_step(row, member, stable_for))
         defragmented.append(member)
     before = {f"{row.member_id or 0:x}": _space(row).size for row in rows}
-    total = Check("space-given-back", {"before": before})
+    total = SpaceReclaimed(before)
     return (*plan_steps, wait_step("report the total reclaimed space", total, CALL_TIMEOUT))
 
 
 def _defrag_step(row: EndpointRow, member: int, stable_for: float) -> Step:
-    size = _space(row).size
-    args = {
-        "member": member,
-        "node": row.node.name if row.node is not None else "",
-        "apart": [],
-        "hold": stable_for,
-        "version": None,
-        "size": size,
-    }
-    return Step(
-        verb="member.defrag",
-        args={"member": member},
-        title=f"defragment {sanitize(row.name)}",
-        call=f"Maintenance.Defragment of {sanitize(row.endpoint)}, {defrag_timeout(size):g} s at most",
-        guards=(Check("defrag-target", {"member": member}), Check("others-well", {"apart": [member]})),
-        verify=Check("defragmented", args),
+    size, node = _space(row).size, row.node.name if row.node is not None else ""
+    return Step.of(
+        Defragment(member),
+        f"defragment {sanitize(row.name)}",
+        f"Maintenance.Defragment of {sanitize(row.endpoint)}, {defrag_timeout(size):g} s at most",
+        guards=(CanDefragment(member), OthersHealthy(apart=(member,))),
+        verify=Defragmented(member, node, hold=stable_for, size=size),
         verify_timeout=SETTLE_TIMEOUT + stable_for,
         # Always repeat this step on resume. After a compaction, members report no free space until the next
         # write, so the verification could pass without a defragmentation.
@@ -106,31 +106,25 @@ def _defrag_step(row: EndpointRow, member: int, stable_for: float) -> Step:
 
 
 def disarm_step(kind: str, quota: int | None) -> Step:
-    return Step(
-        verb="alarm.disarm",
-        args={"kind": kind},
-        title=f"disarm the alarm {sanitize(kind)}",
-        call=f"Maintenance.Alarm(GET), then Alarm(DEACTIVATE, {sanitize(kind)}) of each member that has it",
-        guards=(Check("alarm-cause", {"kind": kind, "quota": quota}),),
-        verify=Check("alarm-gone", {"kind": kind, "hold": 0.0}),
+    return Step.of(
+        DisarmAlarm(kind),
+        f"disarm the alarm {sanitize(kind)}",
+        f"Maintenance.Alarm(GET), then Alarm(DEACTIVATE, {sanitize(kind)}) of each member that has it",
+        guards=(AlarmCauseResolved(kind, quota),),
+        verify=AlarmGone(kind, hold=0.0),
         verify_timeout=CALL_TIMEOUT,
     )
 
 
 def verify_writes_step(value: str) -> Step:
     """Return the step that writes, reads and deletes a test key."""
-    return Step(
-        verb="write.prove",
-        args={"value": value},
-        title="verify that writes succeed",
-        call=f"KV.Put({PROBE}), KV.Range of it, KV.DeleteRange",
-    )
+    call = f"KV.Put({PROBE}), KV.Range of it, KV.DeleteRange"
+    return Step.of(VerifyWrites(value), "verify that writes succeed", call)
 
 
 def alarm_stays_off_step(kind: str, stable_for: float) -> Step:
     """Return the step that waits until no member has raised the alarm for `stable_for` seconds."""
-    check = Check("alarm-gone", {"kind": kind, "hold": stable_for})
-    return wait_step(f"check that no member raises {kind} again", check, CALL_TIMEOUT)
+    return wait_step(f"check that no member raises {kind} again", AlarmGone(kind, stable_for), CALL_TIMEOUT)
 
 
 def _space(row: EndpointRow) -> Space:
@@ -141,7 +135,7 @@ def _space(row: EndpointRow) -> Space:
 
 def defrag_consequences(
     state: ClusterState, rows: Sequence[EndpointRow], history_size: int | None = 0
-) -> tuple[str, ...]:
+) -> tuple[Note | str, ...]:
     """Return the consequences of defragmenting these members, for the review.
 
     Args:
@@ -151,21 +145,21 @@ def defrag_consequences(
         f"{sanitize(row.name)} {_reclaimable(_space(row), history_size)} ({about(_space(row))})"
         for row in rows
     )
-    consequences = [
+    consequences: list[Note | str] = [
         "a member does not respond while it is defragmented; the others keep serving",
         f"space to reclaim: {estimates}",
     ]
     leader = next((row for row in rows if row.member_id == state.leader_id), None)
     if leader is not None and len(state.voters) == 1:
-        consequences[0] = (
-            "warning: no reads or writes during the defragmentation, as the cluster has a single voter"
+        consequences[0] = warning(
+            "no reads or writes during the defragmentation, as the cluster has a single voter"
         )
     elif leader is not None:
         consequences.append(
             f"{sanitize(leader.name)} is the leader: leadership is transferred to another voter first"
         )
     versions = {version for row in rows if (version := _version(row)) is not None}
-    consequences += [f"warning: etcd {v} {fault}" for v in sorted(versions) for fault in defrag_defects(v)]
+    consequences += [warning(f"etcd {v} {fault}") for v in sorted(versions) for fault in defrag_defects(v)]
     if learners := [sanitize(row.name) for row in state.rows if row.member and row.member.is_learner]:
         consequences.append(f"learners are skipped: {', '.join(learners)}")
     silent = [row for row in state.voters if not row.reading.answered]

@@ -7,16 +7,17 @@ from dataclasses import replace
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.membership import joining_flags, member_by_urls, predict_add
+from etcdtui.model.notes import task
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import Check, Plan, wait_step
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.checks import refusal
 from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
-from etcdtui.ops.members.scripted_pods import DisruptionBudget, require_reachable_peers
+from etcdtui.ops.statefulset.members import DisruptionBudget, require_reachable_peers
 from etcdtui.providers.capabilities import HasHosts, NewNode, has_hosts, is_managed, managed
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 
 
 def plan_add_member(request: Request) -> Plan:
@@ -36,25 +37,27 @@ def plan_add_member(request: Request) -> Plan:
             f"{sanitize(request.provider.name)}: {request.provider.kind} providers cannot prepare nodes",
             "start etcd manually and pass its peer URL with --peer-urls",
         )
-    if isinstance(request.provider, Orchestrated):
+    if traits(request.provider).starts_in_order:
         require_reachable_peers(state)
     new_node, budget = _new_node(request), DisruptionBudget(request.provider)
     joins = members_steps.join_steps(
         request.provider, new_node, learner=learner, most=members_steps.max_learners(request)
     )
+    what = f"{sanitize(new_node.name)} as a {'member' if learner else 'voter'}"
+    what += f" named {sanitize(new_node.member)}" if new_node.member else ""
     plan = make_plan(
         request,
         ADD_MEMBER.id,
-        f"add {sanitize(new_node.name)} as a {'member' if learner else 'voter'}"
-        + (f" named {sanitize(new_node.member)}" if new_node.member else ""),
+        f"add {what}",
         (*budget.around_addition(len(state.voters), joins), compare_step(joined=True)),
         (
-            *join_sentences(state, [new_node], learner=learner),
+            *members_steps.join_notes(state, [new_node], learner=learner),
             _undo_sentence(learner),
             *budget.remarks(len(state.voters) + 1),
         ),
         (),
         dangerous=not learner,
+        closing=f"Added {what}",
     )
     return with_host_setup(request, plan)
 
@@ -99,7 +102,7 @@ def _available_names(request: Request) -> tuple[str, ...]:
         return ()
 
 
-def _add_without_node(request: Request, urls: list[str], learner: bool) -> Plan:
+def _add_without_node(request: Request, urls: tuple[str, ...], learner: bool) -> Plan:
     """Plan adding a member that the operator starts manually, using the flags shown in the review."""
     state = request.state
     max_learners = members_steps.max_learners(request)
@@ -109,57 +112,27 @@ def _add_without_node(request: Request, urls: list[str], learner: bool) -> Plan:
     _check_name(state, name)
     flags = joining_flags(state.members, name, urls)
     instructions = (
-        f"then start etcd on the new host with: {flags}",
-        "its data directory must be empty; once it is in sync, promote it"
-        if learner
-        else "its data directory must be empty",
+        task(f"start etcd on the new host with: {flags}"),
+        task("its data directory must be empty" + ("; once it is in sync, promote it" if learner else "")),
         "once it is a healthy member, list only this member in its --initial-cluster: "
         "if it loses its data, it then exits instead of voting without the entries it had acknowledged",
     )
+    what = f"{sanitize(name)} as a {'learner' if learner else 'voter'}"
     return make_plan(
         request,
         ADD_MEMBER.id,
-        f"add {sanitize(name)} as a {'learner' if learner else 'voter'}",
+        f"add {what}",
         tuple(members_steps.add_steps(name, urls, learner=learner, by_hand=True, most=max_learners)),
-        (*join_sentences(state, [], learner=learner, voters=0 if learner else 1), *instructions),
+        (*members_steps.join_notes(state, [], learner=learner, voters=0 if learner else 1), *instructions),
         (),
         dangerous=not learner,
+        closing=f"Added {what}",
     )
 
 
 def _free_name(state: ClusterState) -> str:
     taken = {m.name for m in state.members}
     return next(name for n in range(1, len(taken) + 2) if (name := f"n{n}") not in taken)
-
-
-def join_sentences(
-    state: ClusterState, new_nodes: list[NewNode], *, learner: bool, voters: int | None = None
-) -> tuple[str, ...]:
-    """Return the consequences of adding members, for the review.
-
-    Args:
-        voters: number of additional voters; defaults to one for each new node.
-    """
-    voters_before = sum(not m.is_learner for m in state.members)
-    voters_after = voters_before + (len(new_nodes) if voters is None else voters)
-    consequences = [
-        members_steps.size_sentence(voters_after),
-        *(f"{sanitize(n.name)}: peer URL {n.peer_url}, client URL {n.client_url}" for n in new_nodes),
-    ]
-    if learner:
-        consequences.append(
-            "the new member joins as a learner, which does not count for quorum, and is promoted once in sync"
-        )
-        return tuple(consequences)
-    if reason := members_steps.why_learners_unsupported(state):
-        consequences.append(f"{reason}: it joins as a voter")
-    if voters_before == 1:
-        consequences.append(
-            "warning: the cluster rejects writes until the second voter has started and caught up"
-        )
-    else:
-        consequences.append("warning: the new voter counts for quorum before it has started and caught up")
-    return tuple(consequences)
 
 
 def _undo_sentence(learner: bool) -> str:
@@ -218,21 +191,23 @@ def plan_promote(request: Request) -> Plan:
     name = sanitize(row.name)
     if not member.is_learner:
         raise AlreadyDone(f"{name} is already a voter")
-    ref = members_steps.member_ref(row, member)
-    wait, promote = members_steps.promote_steps(name, ref)
+    who = members_steps.member_ref(row, member)
+    wait, promote = members_steps.promote_steps(name, who)
     steps = (
-        wait_step(wait.title, wait.verify or Check("quorum"), wait.verify_timeout, promote.guards),
+        replace(wait, guards=promote.guards),
         promote,
-        members_steps.joined_step(name, ref),
-        *(members_steps.require_data_steps(request.provider, row.node.name, ref) if row.node else ()),
+        members_steps.joined_step(name, who),
+        *(members_steps.require_data_steps(request.provider, row.node.name, who) if row.node else ()),
     )
     voters = 1 + sum(not m.is_learner for m in request.state.members)
     consequences = (
-        members_steps.size_sentence(voters),
+        members_steps.size_note(voters),
         f"{name} will vote and serve linearizable reads and writes",
         "to make it a learner again, it must be removed and added again",
     )
-    return make_plan(request, PROMOTE.id, f"promote {name}", steps, consequences, (row,))
+    return make_plan(
+        request, PROMOTE.id, f"promote {name}", steps, consequences, (row,), closing=f"Promoted {name}"
+    )
 
 
 PROMOTE = Action(

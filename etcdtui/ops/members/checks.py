@@ -1,8 +1,4 @@
-"""Guards and verifications for membership changes.
-
-The arguments identify a member by ``member`` (its ID). Before the member is added and has an ID, they use
-``peer_urls``, which etcd requires to be unique.
-"""
+"""Guards and verifications for membership changes."""
 
 from __future__ import annotations
 
@@ -15,8 +11,22 @@ from etcdtui.model.findings import MEMBER_LAG_WARNING
 from etcdtui.model.membership import Prediction
 from etcdtui.model.quorum import QuorumStatus, is_healthy_voter, quorum_status
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.arguments.members import (
+    EtcdAllows,
+    HasPeerUrls,
+    HoldsNoVote,
+    Joined,
+    LearnerInSync,
+    MemberGone,
+    MemberListed,
+    MembershipChange,
+    NodeDecommissioned,
+    OfMember,
+    QuorumAfterChange,
+    QuorumIfCutOff,
+    VotersAsPlanned,
+)
 from etcdtui.ops.engine.guards import Answer, describe_node, guard, quorum_unknown
-from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 
@@ -28,40 +38,34 @@ MAX_NODE_RESTARTS = 4
 """A check gives up after the service manager has restarted a node this many times."""
 
 
-def find(args: Args, members: Iterable[Member]) -> Member | None:
+def find(args: OfMember, members: Iterable[Member]) -> Member | None:
     """Return the member that the arguments identify, or None if it is not in the list."""
-    if (member_id := args.get("member")) is not None:
-        return next((m for m in members if m.id == member_id), None)
-    return membership.member_by_urls(members, args["peer_urls"])
+    if args.member is not None:
+        return next((m for m in members if m.id == args.member), None)
+    return membership.member_by_urls(members, args.peer_urls)
 
 
-def member_name_in(args: Args, state: ClusterState) -> str:
+def member_name_in(args: OfMember, state: ClusterState) -> str:
     """Return the member's name, falling back to its node name, ID or peer URLs."""
     member = find(args, state.members)
     if member is not None and member.name:
         return sanitize(member.name)
-    if args.get("node"):
-        return sanitize(args["node"])
-    return f"{args['member']:x}" if args.get("member") is not None else sanitize(", ".join(args["peer_urls"]))
+    if args.node:
+        return sanitize(args.node)
+    return f"{args.member:x}" if args.member is not None else sanitize(", ".join(args.peer_urls))
 
 
 # -- etcd's own checks ---------------------------------------------------------------------
 
 
-def predict(args: Args, state: ClusterState) -> Prediction:
-    """Predict whether etcd would allow a change. A change that is already applied counts as allowed.
-
-    Args: ``change`` (``add``, ``remove``, ``promote`` or ``update``) and the member; for ``add`` also
-    ``learner`` and ``max_learners``.
-    """
-    member, change = find(args, state.members), args["change"]
+def predict(args: MembershipChange, state: ClusterState) -> Prediction:
+    """Predict whether etcd would allow a change. A change that is already applied counts as allowed."""
+    member, change = find(args, state.members), args.change
     if change == "add":
-        if member is not None and (args.get("member") is not None or not member.started):
+        if member is not None and (args.member is not None or not member.started):
             return membership.ALLOWED
-        # Plans stored by older versions of etcdtui have no `max_learners`.
-        max_learners = args.get("max_learners", 1)
         return membership.predict_add(
-            state, learner=args["learner"], peer_urls=args["peer_urls"], max_learners=max_learners
+            state, learner=args.learner, peer_urls=args.peer_urls, max_learners=args.max_learners
         )
     if change == "remove":
         return membership.ALLOWED if member is None else membership.predict_remove(state, member.id)
@@ -69,7 +73,7 @@ def predict(args: Args, state: ClusterState) -> Prediction:
         if member is not None and not member.is_learner:
             return membership.ALLOWED
         return membership.predict_promote(state, member.id if member is not None else 0)
-    return membership.predict_update(state, args["member"], args["peer_urls"])
+    return membership.predict_update(state, args.member or 0, args.peer_urls)
 
 
 def refusal(prediction: Prediction) -> str:
@@ -78,29 +82,29 @@ def refusal(prediction: Prediction) -> str:
     return f'etcd says "{prediction.message}": {prediction.explanation}{remedy}'
 
 
-@guard("etcd-allows")
-def _etcd_allows(args: Args, state: ClusterState) -> Answer:
-    """Check that etcd would allow a change, now or after a wait. Args: see `predict`."""
+@guard(EtcdAllows)
+def _etcd_allows(args: EtcdAllows, state: ClusterState) -> Answer:
+    """Check that etcd would allow a change, now or after a wait."""
     if not state.members_known:
         return Answer(False, f"the member list is not known: {sanitize(state.members_error) or 'no answer'}")
     prediction = predict(args, state)
     if not prediction.refused:
-        return Answer(True, f"etcd will {args['change']} {member_name_in(args, state)}")
-    if prediction.wait > 0 or (args["change"] == "promote" and _is_catching_up(args, state)):
+        return Answer(True, f"etcd will {args.change} {member_name_in(args, state)}")
+    if prediction.wait > 0 or (args.change == "promote" and _is_catching_up(args, state)):
         return Answer(True, f"{prediction.explanation}: the plan will wait")
     # A member that etcdtui cannot reach may still be connected to its peers.
-    return Answer(False, refusal(prediction), prediction.message == membership.UNHEALTHY)
+    return Answer(False, refusal(prediction), prediction.too_few_connected)
 
 
-def _is_catching_up(args: Args, state: ClusterState) -> bool:
+def _is_catching_up(args: OfMember, state: ClusterState) -> bool:
     """Return whether the learner is healthy and can therefore be expected to catch up."""
     member = find(args, state.members)
     row = state.row_of_member(member.id) if member is not None else None
     return row is not None and is_healthy(state, row)
 
 
-@verification("etcd-allows")
-def _allows(args: Args, state: ClusterState) -> CheckResult:
+@verification(EtcdAllows)
+def _allows(args: EtcdAllows, state: ClusterState) -> CheckResult:
     """Check that etcd allows the change now: it requires all members to have been connected for 5 s."""
     prediction = predict(args, state)
     if not prediction.refused:
@@ -113,7 +117,7 @@ def _allows(args: Args, state: ClusterState) -> CheckResult:
 # -- quorum --------------------------------------------------------------------------------
 
 
-def after_change(args: Args, state: ClusterState) -> QuorumStatus:
+def after_change(args: MembershipChange, state: ClusterState) -> QuorumStatus:
     """Return the quorum status after a change.
 
     An added voter counts as unhealthy because it is not running yet. A promoted learner keeps its current
@@ -122,18 +126,18 @@ def after_change(args: Args, state: ClusterState) -> QuorumStatus:
     now, member = quorum_status(state), find(args, state.members)
     row = state.row_of_member(member.id) if member is not None else None
     voters, healthy = now.voters, now.healthy
-    if args["change"] == "add" and member is None and not args["learner"]:
+    if args.change == "add" and member is None and not args.learner:
         voters += 1
-    if args["change"] == "promote" and member is not None and row is not None and member.is_learner:
+    if args.change == "promote" and member is not None and row is not None and member.is_learner:
         voters, healthy = voters + 1, healthy + is_healthy(state, row)
-    if args["change"] == "remove" and member is not None and row is not None and not member.is_learner:
+    if args.change == "remove" and member is not None and row is not None and not member.is_learner:
         voters, healthy = voters - 1, healthy - is_healthy_voter(state, row)
     return QuorumStatus(voters, healthy, now.known)
 
 
-@guard("quorum-after-change")
-def _quorum_after_change(args: Args, state: ClusterState) -> Answer:
-    """Check that the healthy voters still form a quorum after the change. Args: see `predict`."""
+@guard(QuorumAfterChange)
+def _quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer:
+    """Check that the healthy voters still form a quorum after the change."""
     if problem := quorum_unknown(state):
         return problem
     after, name = after_change(args, state), member_name_in(args, state)
@@ -141,36 +145,36 @@ def _quorum_after_change(args: Args, state: ClusterState) -> Answer:
         return Answer(False, f"{name} is the last voter and cannot be removed")
     if after.has_quorum:
         return Answer(True, f"afterwards: {after.sentence()}")
-    until = f": the cluster rejects writes until {name} has started" if args["change"] == "add" else ""
+    until = f": the cluster rejects writes until {name} has started" if args.change == "add" else ""
     descriptions = {
         "add": f"adding {name} as a voter",
         "promote": f"promoting {name}",
         "remove": f"removing {name}",
     }
     text = f"{after.healthy} of {after.voters} voters healthy, quorum is {after.quorum}{until}"
-    return Answer(False, f"{descriptions[args['change']]} would leave {text}", True)
+    return Answer(False, f"{descriptions[args.change]} would leave {text}", True)
 
 
-@guard("voters-as-planned")
-def _voters_as_planned(args: Args, state: ClusterState) -> Answer:
-    """Check that the number of voters matches the plan. Args: ``voters``, plus the arguments of `predict`."""
+@guard(VotersAsPlanned)
+def _voters_as_planned(args: VotersAsPlanned, state: ClusterState) -> Answer:
+    """Check that the number of voters matches the plan."""
     if problem := quorum_unknown(state):
         return problem
-    now, planned = len(state.voters), args["voters"]
-    if args["change"] == "remove" and find(args, state.members) is None:
+    now, planned = len(state.voters), args.voters
+    if args.change == "remove" and find(args, state.members) is None:
         return Answer(True, f"{member_name_in(args, state)} has already been removed")
     if now == planned:
         return Answer(True, f"{plural(now, 'voter')}, as planned")
     text = f"{plural(now, 'voter')} instead of {planned}: the membership changed after this plan was created"
-    return Answer(False, f"{text}; dismiss it and scale again")
+    return Answer(False, f"{text}; dismiss it and scale again", final=True)
 
 
-@guard("quorum-if-cut-off")
-def _quorum_if_cut_off(args: Args, state: ClusterState) -> Answer:
-    """Check that the other voters keep quorum if they cannot reach this member. Args: ``member``."""
+@guard(QuorumIfCutOff)
+def _quorum_if_cut_off(args: QuorumIfCutOff, state: ClusterState) -> Answer:
+    """Check that the other voters keep quorum if they cannot reach this member."""
     if problem := quorum_unknown(state):
         return problem
-    row, now = state.row_of_member(args["member"]), quorum_status(state)
+    row, now = state.row_of_member(args.member), quorum_status(state)
     if now.voters <= 1 or row is None or not row.is_voter:
         return Answer(True, f"quorum does not depend on this member: {now.sentence()}")
     after = QuorumStatus(now.voters, now.healthy - is_healthy_voter(state, row), now.known)
@@ -178,12 +182,9 @@ def _quorum_if_cut_off(args: Args, state: ClusterState) -> Answer:
     return Answer(after.has_quorum, text, True)
 
 
-@guard("holds-no-vote")
-def _not_a_voter(args: Args, state: ClusterState) -> Answer:
-    """Check that a node's member is removed, a learner or unstarted, so it does not vote.
-
-    Args: the member.
-    """
+@guard(HoldsNoVote)
+def _not_a_voter(args: HoldsNoVote, state: ClusterState) -> Answer:
+    """Check that a node's member is removed, a learner or unstarted, so it does not vote."""
     member, name = find(args, state.members), member_name_in(args, state)
     if member is None and state.members_error and state.answers:
         return Answer(False, f"the member list is outdated: {sanitize(state.members_error)}", True)
@@ -197,37 +198,37 @@ def _not_a_voter(args: Args, state: ClusterState) -> Answer:
 # -- verifications -------------------------------------------------------------------------
 
 
-@verification("member-listed")
-def _listed(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the member is in the list. Args: the member; ``voter``, whether it must be a voter."""
+@verification(MemberListed)
+def _listed(args: MemberListed, state: ClusterState) -> CheckResult:
+    """Check that the member is in the list."""
     member, name = find(args, state.members), member_name_in(args, state)
     if member is None:
         return CheckResult(False, f"{name} is not in the member list yet")
-    if member.is_learner and args["voter"]:
+    if member.is_learner and args.voter:
         return CheckResult(False, f"{name} is still a learner")
     role = "learner" if member.is_learner else "voter"
     return CheckResult(True, f"{name} is {role} {member.hex_id}: {quorum_status(state).sentence()}")
 
 
-@verification("member-gone")
-def _gone(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the member is no longer in the list. Args: the member."""
+@verification(MemberGone)
+def _gone(args: MemberGone, state: ClusterState) -> CheckResult:
+    """Check that the member is no longer in the list."""
     name = member_name_in(args, state)
     if state.members_error or find(args, state.members) is not None:
         return CheckResult(False, f"{name} is still in the member list")
     return CheckResult(True, f"{name} is no longer a member: {quorum_status(state).sentence()}")
 
 
-@verification("node-retired")
-def _retired(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the provider no longer lists the node. Args: ``node``."""
-    if state.provider_error or state.node(args["node"]) is not None:
-        return CheckResult(False, f"{sanitize(args['node'])} is still in the node list")
-    return CheckResult(True, f"{sanitize(args['node'])} is no longer in the node list")
+@verification(NodeDecommissioned)
+def _retired(args: NodeDecommissioned, state: ClusterState) -> CheckResult:
+    """Check that the provider no longer lists the node."""
+    if state.provider_error or state.node(args.node) is not None:
+        return CheckResult(False, f"{sanitize(args.node)} is still in the node list")
+    return CheckResult(True, f"{sanitize(args.node)} is no longer in the node list")
 
 
 def _find_member(
-    args: Args, state: ClusterState
+    args: OfMember, state: ClusterState
 ) -> tuple[Member | None, EndpointRow | None, CheckResult | None]:
     """Return a new member, its row, and a failed result if the member was removed or its node is down."""
     member = find(args, state.members)
@@ -235,7 +236,7 @@ def _find_member(
     if member is None:
         text = f"{member_name_in(args, state)} is not a member"
         return None, None, CheckResult(False, text, lost=not state.members_error, stable_for=RESTART_GRACE)
-    node = state.node(args.get("node") or "") or (row.node if row else None)
+    node = state.node(args.node or "") or (row.node if row else None)
     return member, row, _node_failure(node)
 
 
@@ -249,13 +250,11 @@ def _node_failure(node: Node | None) -> CheckResult | None:
     return CheckResult(False, describe_node(node), lost=give_up, stable_for=RESTART_GRACE)
 
 
-@verification("learner-in-sync")
-def _in_sync(args: Args, state: ClusterState) -> CheckResult:
+@verification(LearnerInSync)
+def _in_sync(args: LearnerInSync, state: ClusterState) -> CheckResult:
     """Check that the learner is in sync with the leader.
 
     This is stricter than etcd's own check, because the learner is about to vote.
-
-    Args: the member, ``node``.
     """
     member, row, problem = _find_member(args, state)
     name = member_name_in(args, state)
@@ -283,21 +282,17 @@ def _in_sync(args: Args, state: ClusterState) -> CheckResult:
     )
 
 
-@verification("joined")
-def _joined(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the member is a healthy voter and the other members are healthy, for ``hold`` seconds.
-
-    Args: the member; ``node`` (or None), ``apart`` (IDs of members that may be unhealthy), ``hold``;
-    ``is_new``, whether the time in which the member responded as a learner counts, too.
-    """
+@verification(Joined)
+def _joined(args: Joined, state: ClusterState) -> CheckResult:
+    """Check that the member is a healthy voter and the other members are healthy, for ``hold`` seconds."""
     member, row, problem = _find_member(args, state)
     name = member_name_in(args, state)
     if problem or member is None or row is None:
         return problem or CheckResult(False, f"{name} has not joined yet")
     if member.is_learner:
         return CheckResult(False, f"{name} is still a learner")
-    result = check_voter(state, row, name, {*args["apart"], member.id}, args["hold"])
-    if args.get("is_new") and _have_responded_for(state, args["hold"], args["apart"]):
+    result = check_voter(state, row, name, {*args.apart, member.id}, args.hold)
+    if args.is_new and _have_responded_for(state, args.hold, args.apart):
         return replace(result, stable_for=min(result.stable_for, MIN_VOTER_PERIOD))
     return result
 
@@ -321,11 +316,11 @@ def check_voter(
     return CheckResult(True, text, stable_for=float(stable_for))
 
 
-@verification("peer-urls-set")
-def _urls_set(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the member has exactly these peer URLs. Args: ``member``, ``peer_urls``."""
-    member = next((m for m in state.members if m.id == args["member"]), None)
+@verification(HasPeerUrls)
+def _urls_set(args: HasPeerUrls, state: ClusterState) -> CheckResult:
+    """Check that the member has exactly these peer URLs."""
+    member = next((m for m in state.members if m.id == args.member), None)
     if member is None:
-        return CheckResult(False, f"{args['member']:x} is not a member", lost=True, stable_for=RESTART_GRACE)
+        return CheckResult(False, f"{args.member:x} is not a member", lost=True, stable_for=RESTART_GRACE)
     text = f"{sanitize(member.label)} has {sanitize(', '.join(member.peer_urls))}"
-    return CheckResult(sorted(member.peer_urls) == sorted(args["peer_urls"]), text)
+    return CheckResult(sorted(member.peer_urls) == sorted(args.peer_urls), text)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import replace
 
 from etcdtui.errors import (
@@ -11,20 +11,33 @@ from etcdtui.errors import (
     EtcdtuiError,
     GuardRefused,
     OutcomeUnknown,
-    ProviderError,
     Refused,
     Unreachable,
 )
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.errors import is_transient
+from etcdtui.etcd.errors import is_member_missing, is_transient, is_unhealthy_cluster
 from etcdtui.model.cluster import ClusterState, Member
-from etcdtui.model.membership import MIN_CONNECTED, NOT_FOUND, UNHEALTHY, initial_cluster
+from etcdtui.model.membership import MIN_CONNECTED, initial_cluster, member_by_urls
+from etcdtui.model.notes import StepResult
 from etcdtui.model.quorum import is_healthy_voter, transferee
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.members import (
+    AddMember,
+    ArchiveOldData,
+    DecommissionNode,
+    HaltNode,
+    MembershipChange,
+    OfMember,
+    PrepareNode,
+    PromoteMember,
+    QuorumAfterChange,
+    RemoveMember,
+    RequireData,
+    UpdatePeerUrls,
+)
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     Context,
-    Lock,
     executor,
     report_member,
     report_progress,
@@ -32,13 +45,12 @@ from etcdtui.ops.engine.executors import (
     stop,
 )
 from etcdtui.ops.engine.guards import evaluate
-from etcdtui.ops.engine.plan import Args, Check
 from etcdtui.ops.members.checks import find, member_name_in, predict
+from etcdtui.ops.statefulset.members import halt
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import NewNode, managed
-from etcdtui.providers.orchestrated import Orchestrated, orchestrated
+from etcdtui.providers.traits import traits
 
-DECOMMISSION = "node.retire"
 LIST_TIMEOUT = 2.0
 """Timeout in seconds for a MemberList request."""
 CONFIRM_TIMEOUT = 10.0
@@ -56,25 +68,20 @@ Kubernetes DNS can return a pod's old address for 30 s. etcd counts a new connec
 # -- the membership ------------------------------------------------------------------------
 
 
-@executor("member.add", Lock.CLUSTER)
-def _add(args: Args, context: Context) -> str:
-    """Call Cluster.MemberAdd on the leader.
-
-    Args: ``peer_urls``, ``learner``; ``node`` (the node that the plan prepares for the member, or None).
-    """
-    change = {**args, "change": "add"}
-    state = _stable_state(change, context)
+@executor(AddMember)
+def _add(args: AddMember, context: Context) -> str:
+    """Call Cluster.MemberAdd on the leader."""
+    state = _stable_state(MembershipChange(**args.ref, change="add", learner=args.learner), context)
     before = {member.id for member in state.members}
-    if args.get("member") is not None and args["member"] not in before:
+    if args.member is not None and args.member not in before:
         raise Refused(
             f"{member_name_in(args, state)} has been removed since it was added", "create a new plan"
         )
-    if (existing := find(args, state.members)) is not None and (args.get("member") or not existing.started):
-        report_member(args["peer_urls"], existing.id)
+    if (existing := find(args, state.members)) is not None and (args.member or not existing.started):
+        report_member(args.peer_urls, existing.id)
         return f"{sanitize(existing.label)} is already a member"
-    row = state.row_of_node(args["node"]) if args["node"] else None
-    if row is not None and row.member is not None:
-        text = f"another console has added {sanitize(args['node'])} as member {row.member.hex_id}"
+    if args.node and (row := state.row_of_node(args.node)) is not None and row.member is not None:
+        text = f"another console has added {sanitize(args.node)} as member {row.member.hex_id}"
         raise Refused(text, "create a new plan")
 
     def added(shot: ClusterState) -> Member | None:
@@ -85,23 +92,23 @@ def _add(args: Args, context: Context) -> str:
         context,
         _request_target(state),
         lambda api: report_member(
-            args["peer_urls"], api.member_add(args["peer_urls"], CALL_TIMEOUT, learner=args["learner"]).id
+            args.peer_urls, api.member_add(args.peer_urls, CALL_TIMEOUT, learner=args.learner).id
         ),
         lambda shot: added(shot) is not None,
         # etcd derives the ID from the URLs and the time in seconds, so it can equal the ID of a member that
-        # was removed in the same second. etcd then reports NOT_FOUND.
-        retry_on=(UNHEALTHY, NOT_FOUND),
+        # was removed in the same second. etcd then reports "member not found".
+        is_retryable=lambda error: is_unhealthy_cluster(error) or is_member_missing(error),
     )
     if (member := added(context.state())) is not None:
         # If the response was lost, take the ID from the member list.
-        report_member(args["peer_urls"], member.id)
+        report_member(args.peer_urls, member.id)
     name = member_name_in(args, context.fresh())
-    return f"added {name} as a {'learner' if args['learner'] else 'voter'}"
+    return f"added {name} as a {'learner' if args.learner else 'voter'}"
 
 
-@executor("member.promote", Lock.CLUSTER)
-def _promote(args: Args, context: Context) -> str:
-    """Call Cluster.MemberPromote on the leader. Args: the member."""
+@executor(PromoteMember)
+def _promote(args: PromoteMember, context: Context) -> str:
+    """Call Cluster.MemberPromote on the leader."""
     state = context.fresh()
     member = find(args, state.members)
     name = member_name_in(args, state)
@@ -118,31 +125,29 @@ def _promote(args: Args, context: Context) -> str:
     return f"promoted {name}"
 
 
-@executor("member.remove", Lock.CLUSTER)
-def _remove(args: Args, context: Context) -> str:
+@executor(RemoveMember)
+def _remove(args: RemoveMember, context: Context) -> str:
     """Call Cluster.MemberRemove on another member and confirm the removal with all responding members.
 
     If the member is the leader, leadership is transferred first. The leader may have changed since planning.
-
-    Args: the member; ``halt``, whether to halt its node, whose scripts would add the member again.
     """
-    if not args.get("halt"):
+    if not (args.halt and args.node):
         return _remove_member(args, context)
-    row = context.state().row_of_member(args["member"])
+    row = context.state().row_of_member(args.member) if args.member is not None else None
     # A voter that responds may be needed for the quorum of its own removal, so it is halted afterwards.
     if row is not None and not row.reading.answered:
-        _halt(args, context)
+        halt(HaltNode(args.node), context)
     result = _remove_member(args, context)
     # A start script keeps running during the pod's grace period.
-    if row is not None and (again := find({"peer_urls": args["peer_urls"]}, context.fresh().members)):
-        successor = {**args, "member": again.id}
-        _require_quorum({**successor, "change": "remove"}, context)
+    if row is not None and (again := member_by_urls(context.fresh().members, args.peer_urls)):
+        successor = RemoveMember(again.id, args.peer_urls, args.node, halt=True)
+        _require_quorum(QuorumAfterChange(**successor.ref, change="remove"), context)
         result += f"; its script added it again; {_remove_member(successor, context)}"
     return result
 
 
-def _remove_member(args: Args, context: Context) -> str:
-    change = {**args, "change": "remove"}
+def _remove_member(args: RemoveMember, context: Context) -> str:
+    change = QuorumAfterChange(**args.ref, change="remove")
     state = _stable_state(change, context)
     member, name = find(args, state.members), member_name_in(args, state)
     if member is None:
@@ -160,34 +165,34 @@ def _remove_member(args: Args, context: Context) -> str:
         before_retry=lambda: _require_quorum(change, context),
         exclude=member.id,
     )
-    if args.get("halt"):
-        _halt(args, context)
-    confirmed_by = _confirm_removal({"member": member.id}, context)
+    if args.halt and args.node:
+        halt(HaltNode(args.node), context)
+    confirmed_by = _confirm_removal(OfMember(member.id), context)
     return f"{moved}removed {name}, confirmed by {confirmed_by}"
 
 
-@executor("member.update", Lock.CLUSTER)
-def _update(args: Args, context: Context) -> str:
-    """Call Cluster.MemberUpdate on the leader. Args: ``member``, ``peer_urls``."""
+@executor(UpdatePeerUrls)
+def _update(args: UpdatePeerUrls, context: Context) -> str:
+    """Call Cluster.MemberUpdate on the leader."""
     state = context.fresh()
-    new_urls = sorted(args["peer_urls"])
+    new_urls = sorted(args.peer_urls)
 
     def updated(shot: ClusterState) -> bool:
-        return any(m.id == args["member"] and sorted(m.peer_urls) == new_urls for m in shot.members)
+        return any(m.id == args.member and sorted(m.peer_urls) == new_urls for m in shot.members)
 
-    name, urls = sanitize(state.label(args["member"])), sanitize(", ".join(args["peer_urls"]))
+    name, urls = sanitize(state.label(args.member)), sanitize(", ".join(args.peer_urls))
     if updated(state):
         return f"{name} already has {urls}"
     _send(
         context,
         _request_target(state),
-        lambda api: api.member_update(args["member"], args["peer_urls"], CALL_TIMEOUT),
+        lambda api: api.member_update(args.member, args.peer_urls, CALL_TIMEOUT),
         updated,
     )
     return f"{name} has the peer URLs {urls}"
 
 
-def _stable_state(args: Args, context: Context) -> ClusterState:
+def _stable_state(args: MembershipChange, context: Context) -> ClusterState:
     """Wait until all members have been connected for 5 s, as etcd requires, and return the cluster state.
 
     On timeout, the latest state is returned anyway.
@@ -218,7 +223,7 @@ def _send(
     member: int,
     call: Callable[[EtcdWriter], object],
     happened: Callable[[ClusterState], bool],
-    retry_on: Sequence[str] = (UNHEALTHY,),
+    is_retryable: Callable[[Refused], bool] = is_unhealthy_cluster,
     before_retry: Callable[[], None] = lambda: None,
     exclude: int | None = None,
 ) -> None:
@@ -232,7 +237,7 @@ def _send(
 
     Args:
         happened: returns whether the cluster state shows the change.
-        retry_on: etcd errors after which the request is retried.
+        is_retryable: returns whether the request is retried after an error.
         before_retry: raises GuardRefused if a retry is no longer safe.
         exclude: the ID of a member that must not receive the request.
 
@@ -245,8 +250,7 @@ def _send(
                 call(context.writer(member))
                 return
             except Refused as error:
-                retryable = any(text in error.details for text in retry_on)
-                if not retryable or time.monotonic() >= deadline:
+                if not is_retryable(error) or time.monotonic() >= deadline:
                     raise
                 report_progress(f"etcd refused the change, retrying: {error.message}")
             time.sleep(RETRY_INTERVAL)
@@ -267,9 +271,9 @@ def _next_voter(state: ClusterState, previous: int, exclude: int | None) -> int:
     return next((member for member in ids if member > previous), ids[0] if ids else previous)
 
 
-def _require_quorum(change: Args, context: Context) -> None:
+def _require_quorum(change: QuorumAfterChange, context: Context) -> None:
     """Raise GuardRefused if the change would now lose quorum, because other members have failed."""
-    verdict = evaluate(Check("quorum-after-change", change), context.fresh())
+    verdict = evaluate(change, context.fresh())
     if not verdict.ok:
         raise GuardRefused(verdict.reason)
 
@@ -301,7 +305,7 @@ def _transfer_leadership(state: ClusterState, member: int, context: Context) -> 
     return sanitize(now.label(now.leader_id))
 
 
-def _confirm_removal(args: Args, context: Context) -> str:
+def _confirm_removal(args: OfMember, context: Context) -> str:
     """Wait until no responding member lists the removed member, and describe how many confirmed it.
 
     Raises Refused if a member still lists it or no member responds.
@@ -317,14 +321,14 @@ def _confirm_removal(args: Args, context: Context) -> str:
         time.sleep(POLL_INTERVAL)
 
 
-def _poll_member_lists(args: Args, context: Context) -> tuple[int, list[str]]:
+def _poll_member_lists(args: OfMember, context: Context) -> tuple[int, list[str]]:
     """Return the number of responding members and the names of the members that still list the member."""
     state = context.fresh()
     listed = {m.id for m in state.members}
     answered, listing = 0, []
     for row in state.rows:
         # The removed member can still respond briefly, with an outdated member list.
-        if not row.reading.answered or row.member_id not in listed or row.member_id == args.get("member"):
+        if not row.reading.answered or row.member_id not in listed or row.member_id == args.member:
             continue
         try:
             members = context.writer(row.member_id).member_list(state.scaled(LIST_TIMEOUT))
@@ -339,28 +343,11 @@ def _poll_member_lists(args: Args, context: Context) -> tuple[int, list[str]]:
 # -- the nodes -----------------------------------------------------------------------------
 
 
-@executor("node.halt")
-def _halt(args: Args, context: Context) -> str:
-    """Keep a node's scripts from changing the member list. Args: ``node``.
-
-    A failure does not stop the plan: the node's machine may be down, and a later step deletes the pod.
-    """
-    try:
-        orchestrated(context.provider).halt_node(args["node"])
-    except ProviderError as error:
-        return f"{sanitize(args['node'])} was not halted: {error}"
-    return f"halted {sanitize(args['node'])}"
-
-
-@executor("node.prepare")
-def _prepare(args: Args, context: Context) -> str:
-    """Write the settings with which the node joins the current members.
-
-    Args: ``node``, ``peer_url``, ``client_url``, ``member_name``.
-    """
+@executor(PrepareNode)
+def _prepare(args: PrepareNode, context: Context) -> StepResult | str:
     provider, state = managed(context.provider), context.fresh()
-    new_node = NewNode(args["node"], args["peer_url"], args["client_url"], args.get("member_name", ""))
-    if (member := find({"peer_urls": [new_node.peer_url]}, state.members)) is None:
+    new_node = NewNode(args.node, args.peer_url, args.client_url, args.member_name)
+    if (member := member_by_urls(state.members, [new_node.peer_url])) is None:
         raise Refused(
             f"{sanitize(new_node.name)}: no member has the peer URL {sanitize(new_node.peer_url)}",
             "add it first",
@@ -371,25 +358,22 @@ def _prepare(args: Args, context: Context) -> str:
     )
 
 
-@executor("node.require-data")
-def _require_data(args: Args, context: Context) -> str:
-    """Configure a node to refuse to start without its data. Args: ``node``."""
-    return managed(context.provider).require_data(args["node"])
+@executor(RequireData)
+def _require_data(args: RequireData, context: Context) -> StepResult | str:
+    return managed(context.provider).require_data(args.node)
 
 
-@executor(DECOMMISSION)
-def _decommission(args: Args, context: Context) -> str:
-    """Stop the node if it runs, then decommission it and archive its data. Args: ``node``."""
+@executor(DecommissionNode)
+def _decommission(args: DecommissionNode, context: Context) -> StepResult | str:
     provider = managed(context.provider)
     # A pod that was prepared but never created is not listed, and its join settings must still be removed.
-    if not isinstance(provider, Orchestrated):
-        if context.fresh().node(args["node"]) is None:
-            return f"{sanitize(args['node'])} is no longer in the node list"
-        stop(startable(context.provider), args["node"], STOP_TIMEOUT)
-    return provider.decommission_node(args["node"])
+    if not traits(provider).starts_in_order:
+        if context.fresh().node(args.node) is None:
+            return f"{sanitize(args.node)} is no longer in the node list"
+        stop(startable(context.provider), args.node, STOP_TIMEOUT)
+    return provider.decommission_node(args.node)
 
 
-@executor("node.set-aside")
-def _archive_old_data(args: Args, context: Context) -> str:
-    """Archive the data of a stopped node. Args: ``node``."""
-    return managed(context.provider).archive_old_data(args["node"])
+@executor(ArchiveOldData)
+def _archive_old_data(args: ArchiveOldData, context: Context) -> StepResult | str:
+    return managed(context.provider).archive_old_data(args.node)

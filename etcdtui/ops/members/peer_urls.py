@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import EndpointRow, Member
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import versions_of
 from etcdtui.model.versions import promotes_by_update
+from etcdtui.ops.arguments.members import EtcdAllows, HasPeerUrls, OfMember, QuorumIfCutOff, UpdatePeerUrls
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.members import steps as members_steps
 
 
@@ -28,38 +27,31 @@ def plan_update_peer_urls(request: Request) -> Plan:
             f"{name} is a learner, and etcd {version} would immediately make it a voter, even if it is down",
             "promote it first, or remove it and add it again with the new URLs",
         )
-    update = _update_step(row, member, urls, _update_step(row, member, list(member.peer_urls), None))
-    ref = {**members_steps.member_ref(row, member), "peer_urls": urls}
-    steps = [update] if member.is_learner else [update, members_steps.joined_step(name, ref)]
-    return make_plan(
-        request,
-        UPDATE_PEER_URLS.id,
-        f"change the peer URLs of {name} to {sanitize(', '.join(urls))}",
-        tuple(steps),
-        _consequences(row, urls),
-        (row,),
-    )
+    update = _update_step(row, member, urls, _update_step(row, member, member.peer_urls, None))
+    who = OfMember(member.id, urls, row.node.name if row.node is not None else None)
+    steps = [update] if member.is_learner else [update, members_steps.joined_step(name, who)]
+    what = f"the peer URLs of {name} to {sanitize(', '.join(urls))}"
+    title, closing, notes = f"change {what}", f"Changed {what}", _consequences(row, urls)
+    return make_plan(request, UPDATE_PEER_URLS.id, title, tuple(steps), notes, (row,), closing=closing)
 
 
-def _update_step(row: EndpointRow, member: Member, urls: list[str], undo: Step | None) -> Step:
-    args: dict[str, Any] = {"member": member.id, "peer_urls": urls}
-    return Step(
-        verb="member.update",
-        args=args,
-        title=f"set the peer URLs of {sanitize(row.name)} to {sanitize(', '.join(urls))}",
-        call=f"Cluster.MemberUpdate({member.hex_id}, peerURLs=[{sanitize(', '.join(urls))}])",
+def _update_step(row: EndpointRow, member: Member, urls: tuple[str, ...], undo: Step | None) -> Step:
+    return Step.of(
+        UpdatePeerUrls(member.id, urls),
+        f"set the peer URLs of {sanitize(row.name)} to {sanitize(', '.join(urls))}",
+        f"Cluster.MemberUpdate({member.hex_id}, peerURLs=[{sanitize(', '.join(urls))}])",
         guards=(
-            Check("etcd-allows", {**args, "change": "update", "node": None}),
+            EtcdAllows(member.id, urls, change="update"),
             # The undo step needs no guard: it restores the URLs that worked.
-            *([Check("quorum-if-cut-off", {"member": member.id})] if undo is not None else []),
+            *([QuorumIfCutOff(member.id)] if undo is not None else []),
         ),
-        verify=Check("peer-urls-set", args),
+        verify=HasPeerUrls(member.id, urls),
         verify_timeout=members_steps.CHANGE_TIMEOUT,
         undo=undo,
     )
 
 
-def _consequences(row: EndpointRow, urls: list[str]) -> tuple[str, ...]:
+def _consequences(row: EndpointRow, urls: tuple[str, ...]) -> tuple[str, ...]:
     name = sanitize(row.name)
     consequences = [
         f"{name} must already listen on these URLs (--listen-peer-urls). If not, it is cut off when "

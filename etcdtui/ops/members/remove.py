@@ -2,30 +2,32 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import Any
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
+from etcdtui.model.notes import Note, task, warning
 from etcdtui.model.quorum import transferee
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops import nodes
-from etcdtui.ops.bootstrap import resized_steps
+from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember
+from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.guards import node_detail
-from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.maintenance.steps import disarm_step
-from etcdtui.ops.members import scripted_pods
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
-from etcdtui.ops.members.scripted_pods import DisruptionBudget
 from etcdtui.ops.rolling.checks import is_healthy
+from etcdtui.ops.statefulset import members as pods
+from etcdtui.ops.statefulset.membership_plans import replacement_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasControlPlane, NewNode, is_managed, managed
 from etcdtui.providers.host_setup import SetsUpHosts
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
+from etcdtui.suggestions import Command
 
 
 def plan_remove_member(request: Request) -> Plan:
@@ -35,36 +37,32 @@ def plan_remove_member(request: Request) -> Plan:
         return _remove_node(request, row, row.node)
     row, member = members_steps.member_row(row, "removing")
     members_steps.require_known_members(request.state)
-    node = row.node
-    if isinstance(provider, Orchestrated) and node:
-        _require_removable(provider, node.name)
+    if row.node is not None:
+        pods.require_removable(provider, row.node.name)
     remaining = _remaining_voters(request.state, row, member)
     steps = members_steps.removal_steps(provider, request.state, row, member)
-    budget = DisruptionBudget(provider)
+    budget = pods.DisruptionBudget(provider)
     if not member.is_learner:
         steps = budget.around_removal(remaining + 1, steps)
-    consequences = (
-        *([] if member.is_learner else [members_steps.size_sentence(remaining)]),
+    consequences: tuple[Note | str, ...] = (
+        *([] if member.is_learner else [members_steps.size_note(remaining)]),
         *_removal_sentences(provider, request.state, row, member),
         *budget.remarks(remaining),
         *_control_plane_tasks(provider, request.state, row, member),
     )
-    title = f"remove {sanitize(row.name)}"
-    return make_plan(request, REMOVE_MEMBER.id, title, tuple(steps), consequences, (row,), dangerous=True)
+    return _removal_plan(request, row, steps, consequences)
 
 
-def _require_removable(provider: Orchestrated, node: str) -> None:
-    """Raise GuardRefused if a node cannot be removed together with its member."""
-    # A preStop script that removes the member prevents a stop, but not a removal.
-    is_last = provider.manages_members() and node == provider.removal_order()[0]
-    if not is_last and (reason := provider.stop_blocked_reason(node)):
-        hint = f"to give it a new member and volume, run `etcdtui replace-member {sanitize(node)}`"
-        raise GuardRefused(f"its node must be removed too: {reason}", hint)
+def _removal_plan(request: Request, row: EndpointRow, steps: list[Step], notes: Iterable[Note | str]) -> Plan:
+    title, closing = f"remove {sanitize(row.name)}", f"Removed {sanitize(row.name)}"
+    return make_plan(
+        request, REMOVE_MEMBER.id, title, tuple(steps), notes, (row,), dangerous=True, closing=closing
+    )
 
 
 def _control_plane_tasks(
     provider: Provider, state: ClusterState, row: EndpointRow, member: Member
-) -> list[str]:
+) -> list[Note]:
     """Return the tasks that remove the member's node from Kubernetes and replace it."""
     if not isinstance(provider, HasControlPlane) or not member.name:
         return []
@@ -73,18 +71,15 @@ def _control_plane_tasks(
     others = sorted((d for d in dependents if d not in own), key=lambda dependent: not dependent.is_ready)
     if not others or (row.node and not row.node.unreachable and not own):
         return []
-    tasks = provider.tasks_after_removal(others[0].node, [member.name])
-    return [AFTERWARDS + sanitize(task) for task in tasks]
+    return [task(text) for text in provider.tasks_after_removal(others[0].node, [member.name])]
 
 
 def plan_membership_only(request: Request) -> Plan:
     """Plan removing a member while leaving its node untouched."""
     row, member = members_steps.member_row(request.row, "removing")
     members_steps.require_known_members(request.state)
-    consequences = (members_steps.size_sentence(_remaining_voters(request.state, row, member)),)
-    steps = tuple(members_steps.remove_steps(request.state, row, member))
-    title = f"remove {sanitize(row.name)}"
-    return make_plan(request, REMOVE_MEMBER.id, title, steps, consequences, (row,), dangerous=True)
+    consequences = (members_steps.size_note(_remaining_voters(request.state, row, member)),)
+    return _removal_plan(request, row, members_steps.remove_steps(request.state, row, member), consequences)
 
 
 def _remaining_voters(state: ClusterState, row: EndpointRow, member: Member) -> int:
@@ -101,14 +96,15 @@ def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
     name = sanitize(node.name)
     if not is_managed(request.provider):
         raise UsageError(f"{name}: no member of this cluster runs there, so nothing can be removed")
-    ref = {"member": row.member_id, "peer_urls": list(node.peer_urls), "node": node.name}
+    who = OfMember(row.member_id, node.peer_urls, node.name)
     return make_plan(
         request,
         REMOVE_MEMBER.id,
         f"decommission {name}",
-        (members_steps.decommission_step(request.provider, node.name, ref),),
+        (members_steps.decommission_step(request.provider, node.name, who),),
         (f"no member of this cluster runs on {name}: the membership does not change",),
         (),
+        closing=f"Decommissioned {name}",
     )
 
 
@@ -129,8 +125,8 @@ def _removal_sentences(
         consequences.append("its node is not managed by this profile: stop its etcd manually")
     elif row.node.run_state is RunState.UNKNOWN:
         consequences.append(f"the state of {sanitize(row.node.name)} is unknown: its etcd is not stopped")
-    elif isinstance(provider, Orchestrated):
-        consequences.append(f"the pods of removed members are deleted; {provider.removal_remark()}")
+    elif traits(provider).has_volumes:
+        consequences.append(f"the pods of removed members are deleted; {pods.removal_remark(provider)}")
     elif is_managed(provider):
         consequences.append(f"{sanitize(row.node.name)} is stopped and decommissioned; its data is archived")
     return tuple(consequences)
@@ -169,7 +165,7 @@ def _plan_replacement(request: Request) -> Plan:
     name = sanitize(row.name)
     node = row.node
     # Most pods cannot be stopped first, and a replacement is the only way to give one a new volume.
-    needed = request.options.get("diverged") or isinstance(provider, Orchestrated)
+    needed = request.options.get("diverged") or traits(provider).has_volumes
     if is_healthy(state, row) and not needed:
         raise GuardRefused(
             f"{name} is healthy and does not need to be replaced",
@@ -191,44 +187,43 @@ def _plan_replacement(request: Request) -> Plan:
             "make it reachable again; if it is lost, use remove-member",
         )
     new_node = NewNode(node.name, (node.peer_urls or member.peer_urls)[0], node.client_urls[0])
-    if isinstance(provider, Orchestrated):
+    if traits(provider).has_volumes:
         url = (*member.peer_urls, new_node.peer_url)[0]
-        return _replace_with_volume(request, provider, row, replace(new_node, peer_url=url))
+        return _replace_with_volume(request, row, replace(new_node, peer_url=url))
     learner = members_steps.learners(state)
     steps = (
         *members_steps.remove_steps(state, row, member),
         *members_steps.stop_steps(provider, row),
         _archive_step(provider, node, members_steps.member_ref(row, member)),
         *members_steps.join_steps(provider, new_node, learner=learner),
-        compare_step(joined=True),
     )
-    consequences = (
+    consequences: list[Note | str] = [
         _replacement_sentence(state, row, member),
         f"its data is archived; the new member on {sanitize(node.name)} copies everything from the leader",
-        *(
-            []
-            if learner
-            else [
-                f"warning: {members_steps.why_learners_unsupported(state)}: "
-                "the new member is a voter before it has caught up"
-            ]
-        ),
-    )
-    return make_plan(
-        request, REPLACE_MEMBER.id, f"replace {name}", steps, consequences, (row,), dangerous=True
-    )
+    ]
+    if reason := members_steps.why_learners_unsupported(state):
+        consequences.append(warning(f"{reason}: the new member is a voter before it has caught up"))
+    return _replacement_plan(request, row, steps, consequences)
+
+
+def _replacement_plan(
+    request: Request, row: EndpointRow, steps: Sequence[Step], notes: Iterable[Note | str]
+) -> Plan:
+    title, closing = f"replace {sanitize(row.name)}", f"Replaced {sanitize(row.name)}"
+    steps = (*steps, compare_step(joined=True))
+    return make_plan(request, REPLACE_MEMBER.id, title, steps, notes, (row,), dangerous=True, closing=closing)
 
 
 def _replace_on_blank_host(request: Request, row: EndpointRow, member: Member, new_node: NewNode) -> Plan:
     """Plan replacing a member whose host was reinstalled."""
-    state, title = request.state, f"replace {sanitize(row.name)}"
+    state = request.state
     joins = members_steps.join_steps(request.provider, new_node, learner=members_steps.learners(state))
-    steps = (*members_steps.remove_steps(state, row, member), *joins, compare_step(joined=True))
+    steps = (*members_steps.remove_steps(state, row, member), *joins)
     consequences = (
         _replacement_sentence(state, row, member),
         f"{sanitize(new_node.name)} has no etcd, and is set up like the other hosts",
     )
-    return make_plan(request, REPLACE_MEMBER.id, title, steps, consequences, (row,), dangerous=True)
+    return _replacement_plan(request, row, steps, consequences)
 
 
 def _require_other_voter(state: ClusterState, row: EndpointRow | None) -> None:
@@ -238,7 +233,7 @@ def _require_other_voter(state: ClusterState, row: EndpointRow | None) -> None:
         only = "voter" if state.members_known else "known member"
         raise GuardRefused(
             f"{sanitize(row.name)} is the only {only}, so a replacement has no member to copy the data from",
-            "if its data is damaged, use `etcdtui salvage`, or `etcdtui restore` with a snapshot",
+            f"if its data is damaged, use {Command('salvage')}, or {Command('restore', ('SNAPSHOT',))}",
         )
 
 
@@ -249,14 +244,13 @@ def _replacement_sentence(state: ClusterState, row: EndpointRow, member: Member)
     )
 
 
-def _archive_step(provider: Provider, node: Node, ref: dict[str, Any]) -> Step:
-    return Step(
-        verb="node.set-aside",
-        args={"node": node.name},
-        title=f"archive the data of {sanitize(node.name)}",
-        call=managed(provider).describe_archive_old_data(node.name),
-        guards=(Check("holds-no-vote", ref),),
-        verify=Check("node-run-state", {"node": node.name, "states": ["stopped", "failed"]}),
+def _archive_step(provider: Provider, node: Node, who: OfMember) -> Step:
+    return Step.of(
+        ArchiveOldData(node.name),
+        f"archive the data of {sanitize(node.name)}",
+        managed(provider).describe_archive_old_data(node.name),
+        guards=(HoldsNoVote(**who.ref),),
+        verify=NodeRunState(node.name, states=("stopped", "failed")),
         verify_timeout=members_steps.CHANGE_TIMEOUT,
     )
 
@@ -270,107 +264,39 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
     if not node.peer_urls or not node.client_urls:
         # This happens on a host that has just come back.
         raise UsageError(
-            f"{name}: the URLs of its etcd are not known yet", "try again, or use `etcdtui scale`"
+            f"{name}: the URLs of its etcd are not known yet",
+            f"try again, or use {Command('scale', (str(len(state.voters) + 1),))}",
         )
-    if isinstance(provider, Orchestrated):
+    if traits(provider).has_volumes:
         # A pod whose settings do not show the scheme has a URL for each.
         schemes = tuple(url.partition("/")[0] for member in state.members for url in member.peer_urls)
         url = next((url for url in node.peer_urls if url.startswith(schemes)), node.peer_urls[0])
-        return _replace_with_volume(request, provider, row, NewNode(node.name, url, node.client_urls[0]))
-    ref = {"member": None, "peer_urls": list(node.peer_urls), "node": node.name}
+        return _replace_with_volume(request, row, NewNode(node.name, url, node.client_urls[0]))
     learner = members_steps.learners(state)
     steps = (
         *members_steps.stop_steps(provider, row),
-        _archive_step(provider, node, ref),
+        _archive_step(provider, node, OfMember(None, node.peer_urls, node.name)),
         *members_steps.join_steps(
             provider, NewNode(node.name, node.peer_urls[0], node.client_urls[0]), learner=learner
         ),
-        compare_step(joined=True),
     )
     consequences = (
         f"{name} belongs to no member of this cluster: its data is archived, and a new member is added there",
-        members_steps.size_sentence(len(state.voters) + 1),
+        members_steps.size_note(len(state.voters) + 1),
     )
-    return make_plan(request, REPLACE_MEMBER.id, f"replace {name}", steps, consequences, (), dangerous=True)
+    return _replacement_plan(request, row, steps, consequences)
 
 
-def _replace_with_volume(
-    request: Request, provider: Orchestrated, row: EndpointRow, new_node: NewNode
-) -> Plan:
+def _replace_with_volume(request: Request, row: EndpointRow, new_node: NewNode) -> Plan:
     """Plan replacing a pod's volume and its member, which may have been removed already."""
-    state, member, node = request.state, row.member, new_node.name
-    if member is not None:
-        steps = members_steps.with_halt(request.provider, members_steps.remove_steps(state, row, member))
-        remaining, effect = _remaining_voters(state, row, member), _replacement_sentence(state, row, member)
-    else:
-        guards = (
-            Check("no-member", {"peer_urls": [new_node.peer_url], "node": node}),
-            Check("others-well", {"apart": []}),
-        )
-        steps = [
-            Step(
-                "node.halt",
-                {"node": node},
-                f"halt {sanitize(node)}",
-                members_steps.describe_halt(node),
-                guards=guards,
-            )
-        ]
-        remaining, effect = len(state.voters), members_steps.size_sentence(len(state.voters) + 1)
-    steps += _rejoin_steps(request, provider, new_node)
-    steps += resized_steps(request.provider, len(state.members) + (member is None))
-    steps[0] = replace(steps[0], guards=(*steps[0].guards, *_volume_guards(state, provider, row, node)))
-    around = DisruptionBudget(request.provider).around_addition(remaining, steps)
+    state, member = request.state, row.member
+    remaining = _remaining_voters(state, row, member) if member else len(state.voters)
     consequences = (
-        effect,
-        f"the PVC of {sanitize(node)} and its data will be deleted; the new member copies everything "
-        "from the leader",
+        _replacement_sentence(state, row, member) if member else members_steps.size_note(remaining + 1),
+        f"the PVC of {sanitize(new_node.name)} and its data will be deleted; the new member copies "
+        "everything from the leader",
     )
-    title, rows = f"replace {sanitize(row.name)}", (row,) if member else ()
-    with_compare = (*around, compare_step(joined=True))
-    return make_plan(request, REPLACE_MEMBER.id, title, with_compare, consequences, rows, dangerous=True)
-
-
-def _volume_guards(
-    state: ClusterState, provider: Orchestrated, row: EndpointRow, node: str
-) -> tuple[Check, ...]:
-    """Return the guards against deleting data that the other members do not have."""
-    guards = nodes.kept_data(provider, row, row.node) if row.node and row.member else ()
-    reason = provider.foreign_data_reason(node)
-    if not reason and (status := row.reading.answer) is not None and not state.is_ours(status):
-        reason = f"{node} runs another cluster ({status.cluster_id:x}), which may have accepted writes"
-    if not reason:
-        return guards
-    return (*guards, Check("data-is-older", {"node": node, "reason": sanitize(reason), "loses_data": True}))
-
-
-def _rejoin_steps(request: Request, provider: Orchestrated, new_node: NewNode) -> list[Step]:
-    """Return the steps that give a pod a new volume and a new member.
-
-    The member is added first, because the pod starts automatically as soon as it has a new volume.
-    """
-    node, urls = new_node.name, [new_node.peer_url]
-    ref = {"member": None, "peer_urls": urls, "node": node}
-    empty = Step(
-        verb="node.empty",
-        args={"node": node, "marks": provider.volume_uids(node), "peer_urls": urls},
-        title=f"replace the volume of {sanitize(node)} and delete its data",
-        call=provider.describe_replace_volume(node),
-        guards=(Check("holds-no-vote", ref), *scripted_pods.join_guards(request.provider, node)),
-        verify=Check("node-run-state", {"node": node, "states": ["running", "starting"]}),
-        verify_timeout=members_steps.START_TIMEOUT,
-    )
-    if provider.registers_itself(node):
-        return [replace(empty, args={**empty.args, "registers_itself": True}), scripted_pods.joined_step(ref)]
-    learner, undo = members_steps.learners(request.state), members_steps.undo_add_step(urls, node)
-    return [
-        *members_steps.add_steps(node, urls, learner=learner),
-        members_steps.prepare_step(request.provider, new_node, None),
-        empty,
-        *(members_steps.promote_steps(node, ref, undo=undo) if learner else ()),
-        members_steps.joined_step(node, ref),
-        *members_steps.require_data_steps(request.provider, node, ref),
-    ]
+    return _replacement_plan(request, row, replacement_steps(request, row, new_node, remaining), consequences)
 
 
 REPLACE_MEMBER = Action(

@@ -3,28 +3,50 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from etcdtui.errors import GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
 from etcdtui.model.membership import MIN_CONNECTED
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.quorum import quorum_of, quorum_status, transferee
 from etcdtui.model.settings.versions import learners_allowed
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.versions import learner_fault, parse_version
 from etcdtui.ops import nodes
+from etcdtui.ops.arguments.members import (
+    AddMember,
+    Change,
+    DecommissionNode,
+    EtcdAllows,
+    HoldsNoVote,
+    Joined,
+    LearnerInSync,
+    MemberGone,
+    MemberListed,
+    NodeDecommissioned,
+    OfMember,
+    PrepareNode,
+    PromoteMember,
+    QuorumAfterChange,
+    RemoveMember,
+    RequireData,
+)
+from etcdtui.ops.arguments.nodes import NodeRunState, StartNode, StopNode
+from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.action import Request, require_member_list
 from etcdtui.ops.engine.data_checks import check_removal
 from etcdtui.ops.engine.executors import startable
-from etcdtui.ops.engine.plan import Check, Step, wait_step
-from etcdtui.ops.members.executors import DECOMMISSION
+from etcdtui.ops.engine.plan import Check, Step, checks, wait_step
+from etcdtui.ops.members import executors  # noqa: F401 - registers the executors of these steps
 from etcdtui.ops.rolling import steps as rolling_steps
-from etcdtui.ops.rolling.checks import is_healthy
-from etcdtui.providers.base import Provider, StartStop
+from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
+from etcdtui.ops.statefulset import members as pods
+from etcdtui.providers.base import STOP_TIMEOUT, Provider, StartStop
 from etcdtui.providers.capabilities import ManagesNodes, NewNode, is_managed, managed
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 
 MEMBER_STABLE_PERIOD = 6.0
 """Time in seconds that a new member must stay healthy. etcd only treats a member as connected after 5 s."""
@@ -45,6 +67,16 @@ def require_known_members(state: ClusterState) -> None:
         raise GuardRefused(
             f"{text}: the membership cannot change without a quorum", "start the stopped members first"
         )
+
+
+def require_healthy(state: ClusterState, leaving: Iterable[int] = ()) -> list[int]:
+    """Raise GuardRefused if a member that stays is unhealthy. Return the IDs of unhealthy leaving members."""
+    exclude = set(leaving)
+    if unhealthy := unhealthy_members(state, exclude):
+        text = f"not all members are healthy: {', '.join(unhealthy)}"
+        raise GuardRefused(text, "start, replace or remove them first")
+    rows = (row for row in state.rows if row.member is not None and row.member.id in exclude)
+    return sorted(row.member_id or 0 for row in rows if not is_healthy(state, row))
 
 
 def member_row(row: EndpointRow | None, doing: str) -> tuple[EndpointRow, Member]:
@@ -75,7 +107,7 @@ def max_learners(request: Request) -> int | None:
     return learners_allowed(provider.node_settings(node.name) for node in state.nodes)
 
 
-def split_urls(text: str, flag: str) -> list[str]:
+def split_urls(text: str, flag: str) -> tuple[str, ...]:
     """Return the peer URLs in ``http://a:2380,http://b:2380``. Raises UsageError for an invalid one."""
     urls = [part.strip().rstrip("/") for part in text.split(",") if part.strip()]
     for url in urls:
@@ -85,38 +117,87 @@ def split_urls(text: str, flag: str) -> list[str]:
             )
     if not urls:
         raise UsageError(f"{flag}: no peer URL was given", "http://HOST:PORT or https://HOST:PORT")
-    return list(dict.fromkeys(urls))
+    return tuple(dict.fromkeys(urls))
 
 
-def member_ref(row: EndpointRow, member: Member) -> dict[str, Any]:
+def member_ref(row: EndpointRow, member: Member) -> OfMember:
     """Return the step arguments that identify an existing member."""
-    node = row.node.name if row.node is not None else None
-    return {"member": member.id, "peer_urls": list(member.peer_urls), "node": node}
+    return OfMember(member.id, member.peer_urls, row.node.name if row.node is not None else None)
 
 
-def size_sentence(voters: int) -> str:
-    """Describe the quorum and failure tolerance for a voter count, with a warning if it is even."""
+def join_names(names: Iterable[str]) -> str:
+    return ", ".join(sanitize(name) for name in names)
+
+
+def size_note(voters: int) -> Note:
+    """Describe the quorum and failure tolerance for a voter count. An even count gets a warning."""
     quorum = quorum_of(voters)
     text = f"{plural(voters, 'voter')}: quorum {quorum}, failure tolerance {voters - quorum}"
     if voters % 2 == 0:
-        text = f"warning: {text}: {voters} voters tolerate no more failures than {voters - 1}"
-    return text
+        return warning(f"{text}: {voters} voters tolerate no more failures than {voters - 1}")
+    return effect(text)
+
+
+class Scaling(NamedTuple):
+    """The parts of a plan that changes the number of voters."""
+
+    steps: Sequence[Step]
+    notes: Sequence[Note | str]
+    added: Sequence[str] = ()
+    removed: Sequence[str] = ()
+    rows: tuple[EndpointRow, ...] = ()
+    dangerous: bool = False
 
 
 # -- joining -------------------------------------------------------------------------------
 
+ONE_AT_A_TIME = "members are added one at a time, each once the previous one is a healthy voter"
+
+
+def join_notes(
+    state: ClusterState, new_nodes: Sequence[NewNode], *, learner: bool, voters: int | None = None
+) -> tuple[Note | str, ...]:
+    """Return the consequences of adding members, for the review.
+
+    Args:
+        voters: number of additional voters; defaults to one for each new node.
+    """
+    voters_before = sum(not m.is_learner for m in state.members)
+    notes: list[Note | str] = [
+        size_note(voters_before + (len(new_nodes) if voters is None else voters)),
+        *(f"{sanitize(n.name)}: peer URL {n.peer_url}, client URL {n.client_url}" for n in new_nodes),
+    ]
+    if learner:
+        notes.append(
+            "the new member joins as a learner, which does not count for quorum, and is promoted once in sync"
+        )
+        return tuple(notes)
+    if reason := why_learners_unsupported(state):
+        notes.append(f"{reason}: it joins as a voter")
+    if voters_before == 1:
+        return *notes, warning("the cluster rejects writes until the second voter has started and caught up")
+    return *notes, warning("the new voter counts for quorum before it has started and caught up")
+
+
+def change_guards(
+    who: OfMember, change: Change, *, learner: bool = False, most: int | None = 1
+) -> tuple[EtcdAllows, QuorumAfterChange]:
+    """Return the guards of every membership change."""
+    return (
+        EtcdAllows(**who.ref, change=change, learner=learner, max_learners=most),
+        QuorumAfterChange(**who.ref, change=change, learner=learner, max_learners=most),
+    )
+
 
 def undo_add_step(peer_urls: Sequence[str], name: str) -> Step:
     """Return the step that undoes a member add. It uses the peer URLs because the ID is not known yet."""
-    args = {"member": None, "peer_urls": list(peer_urls), "node": name}
-    change = {**args, "change": "remove"}
-    return Step(
-        verb="member.remove",
-        args=args,
-        title=f"remove {sanitize(name)}",
-        call=f"Cluster.MemberRemove(ID of the member with {sanitize(', '.join(peer_urls))})",
-        guards=(Check("etcd-allows", change), Check("quorum-after-change", change)),
-        verify=Check("member-gone", args),
+    who = OfMember(None, tuple(peer_urls), name)
+    return Step.of(
+        RemoveMember(**who.ref),
+        f"remove {sanitize(name)}",
+        f"Cluster.MemberRemove(ID of the member with {sanitize(', '.join(peer_urls))})",
+        guards=change_guards(who, "remove"),
+        verify=MemberGone(**who.ref),
         verify_timeout=CHANGE_TIMEOUT,
     )
 
@@ -136,44 +217,18 @@ def add_steps(
         by_hand: True if the operator starts etcd manually, so the plan has no node for the member.
         most: maximum number of learners that etcd allows; see `max_learners`.
     """
-    args = {"member": None, "peer_urls": list(peer_urls), "learner": learner, "node": name}
-    change = {**args, "change": "add", "max_learners": most}
-    guards = (
-        Check("etcd-allows", change),
-        Check("quorum-after-change", change),
-        Check("others-well", {"apart": []}),
-    )
-    add = Step(
-        verb="member.add",
-        args={**args, "node": None if by_hand else name},
-        title=f"add {sanitize(name)} as a {'learner' if learner else 'voter'}",
-        call=(
-            f"Cluster.MemberAdd(peerURLs=[{sanitize(', '.join(peer_urls))}], "
-            f"isLearner={str(learner).lower()})"
-        ),
-        guards=guards,
-        verify=Check("member-listed", {**args, "voter": False}),
+    who = OfMember(None, tuple(peer_urls), name)
+    allowed, quorum = change_guards(who, "add", learner=learner, most=most)
+    add = Step.of(
+        AddMember(None, who.peer_urls, None if by_hand else name, learner=learner),
+        f"add {sanitize(name)} as a {'learner' if learner else 'voter'}",
+        f"Cluster.MemberAdd(peerURLs=[{sanitize(', '.join(peer_urls))}], isLearner={str(learner).lower()})",
+        guards=(allowed, quorum, OthersHealthy()),
+        verify=MemberListed(**who.ref, voter=False),
         verify_timeout=CHANGE_TIMEOUT,
         undo=undo_add_step(peer_urls, name),
     )
-    wait = f"check that {sanitize(name)} can be added"
-    return [wait_step(wait, Check("etcd-allows", change), WAIT_TIMEOUT, guards), add]
-
-
-def discard_steps(provider: Provider, node: str, peer_urls: Sequence[str]) -> list[Step]:
-    """Return the step that deletes data left by a previous node of the same name, if there is any."""
-    call = provider.describe_discard(node) if isinstance(provider, Orchestrated) else ""
-    if not call:
-        return []
-    return [
-        Step(
-            verb="node.discard",
-            args={"node": node},
-            title=f"delete the data of the previous {sanitize(node)}",
-            call=call,
-            guards=(Check("no-member", {"peer_urls": list(peer_urls), "node": node}),),
-        )
-    ]
+    return [wait_step(f"check that {sanitize(name)} can be added", allowed, WAIT_TIMEOUT, add.guards), add]
 
 
 def join_steps(
@@ -192,29 +247,25 @@ def join_steps(
     Args:
         hold: seconds for which the new member and all other voters must have responded without a break.
     """
-    ref = {"member": None, "peer_urls": [new_node.peer_url], "node": new_node.name}
-    out = undo_add_step([new_node.peer_url], new_node.name)
-    running = Check("node-run-state", {"node": new_node.name, "states": ["running", "starting"]})
+    node, urls = new_node.name, (new_node.peer_url,)
+    who, out = OfMember(None, urls, node), undo_add_step(urls, node)
+    running = Check.of(NodeRunState(node, states=("running", "starting")))
     call = _describe_or(
-        lambda: startable(provider).describe_start(new_node.name),
-        f"start etcd on {new_node.name} with the prepared settings",
+        lambda: startable(provider).describe_start(node), f"start etcd on {node} with the prepared settings"
     )
-    steps = [
-        *discard_steps(provider, new_node.name, [new_node.peer_url]),
-        *add_steps(new_node.name, [new_node.peer_url], learner=learner, most=most),
-        prepare_step(provider, new_node, decommission_step(provider, new_node.name, ref)),
-        replace(nodes.bare_start(new_node.name, call, running, START_TIMEOUT), args=ref, undo=out),
-    ]
-    if learner:
-        steps += promote_steps(new_node.name, ref, undo=out)
+    start = nodes.bare_start(node, call, running, START_TIMEOUT).with_args(StartNode(node, None, urls))
     return [
-        *steps,
-        joined_step(new_node.name, {**ref, "hold": hold, "is_new": True}),
-        *require_data_steps(provider, new_node.name, ref),
+        *pods.discard_old_steps(provider, new_node),
+        *add_steps(node, urls, learner=learner, most=most),
+        prepare_step(provider, new_node, decommission_step(provider, node, who)),
+        replace(start, undo=out),
+        *(promote_steps(node, who, undo=out) if learner else ()),
+        joined_step(node, who, hold, is_new=True),
+        *require_data_steps(provider, node, who),
     ]
 
 
-def require_data_steps(provider: Provider, node: str, ref: dict[str, Any]) -> list[Step]:
+def require_data_steps(provider: Provider, node: str, who: OfMember) -> list[Step]:
     """Return the step that prevents a joined member from starting with an empty data directory."""
     if not isinstance(provider, ManagesNodes):
         return []
@@ -224,64 +275,53 @@ def require_data_steps(provider: Provider, node: str, ref: dict[str, Any]) -> li
     if not call:
         return []
     title = f"prevent {sanitize(node)} from starting without its data"
-    if isinstance(provider, Orchestrated) and provider.manages_members():
+    if pods.has_member_scripts(provider):
         title = f"remove the join settings of {sanitize(node)}"
-    return [Step(verb="node.require-data", args=ref, title=title, call=call)]
+    return [Step.of(RequireData(node, who.member, who.peer_urls), title, call)]
 
 
 def prepare_step(provider: Provider, new_node: NewNode, undo: Step | None) -> Step:
     """Return the step that writes the settings a node needs to join the cluster."""
-    return Step(
-        verb="node.prepare",
-        args={
-            "member": None,
-            "peer_urls": [new_node.peer_url],
-            "node": new_node.name,
-            "peer_url": new_node.peer_url,
-            "client_url": new_node.client_url,
-            "member_name": new_node.member,
-        },
-        title=f"prepare {sanitize(new_node.name)}",
-        call=managed(provider).describe_prepare(new_node),
-        undo=undo,
+    node, url = new_node.name, new_node.peer_url
+    args = PrepareNode(
+        node, None, (url,), peer_url=url, client_url=new_node.client_url, member_name=new_node.member
     )
+    return Step.of(args, f"prepare {sanitize(node)}", managed(provider).describe_prepare(new_node), undo=undo)
 
 
-def promote_steps(name: str, ref: dict[str, Any], undo: Step | None = None) -> list[Step]:
+def promote_steps(name: str, who: OfMember, undo: Step | None = None) -> list[Step]:
     """Return the steps that wait until a learner is in sync with the leader, and promote it."""
-    change = {**ref, "change": "promote"}
-    guards = (Check("etcd-allows", change), Check("quorum-after-change", change))
-    which = f"{ref['member']:x}" if ref["member"] is not None else f"ID of {', '.join(ref['peer_urls'])}"
-    promote = Step(
-        verb="member.promote",
-        args=ref,
-        title=f"promote {sanitize(name)}",
-        call=f"Cluster.MemberPromote({sanitize(which)})",
-        guards=guards,
-        verify=Check("member-listed", {**ref, "voter": True}),
+    which = f"{who.member:x}" if who.member is not None else f"ID of {', '.join(who.peer_urls)}"
+    promote = Step.of(
+        PromoteMember(**who.ref),
+        f"promote {sanitize(name)}",
+        f"Cluster.MemberPromote({sanitize(which)})",
+        guards=change_guards(who, "promote"),
+        verify=MemberListed(**who.ref, voter=True),
         verify_timeout=CHANGE_TIMEOUT,
         undo=undo,
     )
     wait = f"wait until {sanitize(name)} is in sync"
-    return [wait_step(wait, Check("learner-in-sync", ref), SYNC_TIMEOUT), promote]
+    return [wait_step(wait, LearnerInSync(**who.ref), SYNC_TIMEOUT), promote]
 
 
-def joined_step(name: str, ref: dict[str, Any]) -> Step:
+def joined_step(
+    name: str, who: OfMember, hold: float = MEMBER_STABLE_PERIOD, *, is_new: bool = False
+) -> Step:
     """Return the step that waits until a member is a healthy voter and etcd allows the next change."""
-    check = Check("joined", {"hold": MEMBER_STABLE_PERIOD, **ref, "apart": []})
+    check = Joined(**who.ref, hold=hold, is_new=is_new)
     return wait_step(f"wait until {sanitize(name)} is a healthy voter", check, JOIN_TIMEOUT)
 
 
-def decommission_step(provider: Provider, node: str, ref: dict[str, Any]) -> Step:
+def decommission_step(provider: Provider, node: str, who: OfMember) -> Step:
     """Return the step that decommissions a node that is not a voter. Its data is archived or its PVC kept."""
-    data = "keep" if isinstance(provider, Orchestrated) else "archive"
-    return Step(
-        verb=DECOMMISSION,
-        args=ref,
-        title=f"decommission {sanitize(node)} and {data} its data",
-        call=_describe_or(lambda: managed(provider).describe_decommission(node), f"decommission {node}"),
-        guards=(Check("holds-no-vote", ref),),
-        verify=Check("node-retired", ref),
+    data = "keep" if traits(provider).has_volumes else "archive"
+    return Step.of(
+        DecommissionNode(node, who.member, who.peer_urls),
+        f"decommission {sanitize(node)} and {data} its data",
+        _describe_or(lambda: managed(provider).describe_decommission(node), f"decommission {node}"),
+        guards=(HoldsNoVote(**who.ref),),
+        verify=NodeDecommissioned(node),
         verify_timeout=CHANGE_TIMEOUT,
     )
 
@@ -302,27 +342,24 @@ def remove_steps(
     Args:
         exclude: IDs of other members that do not have to be healthy because they are also being removed.
     """
-    ref, name = member_ref(row, member), sanitize(row.name)
-    change = {**ref, "change": "remove"}
-    guards: tuple[Check, ...] = (Check("etcd-allows", change), Check("quorum-after-change", change))
-    guards += check_removal(state, row)
+    who, name = member_ref(row, member), sanitize(row.name)
+    allowed, quorum = change_guards(who, "remove")
+    guards = checks(allowed, quorum, *check_removal(state, row))
     votes = not member.is_learner and is_healthy(state, row)
     if votes:
         # Only needed for a healthy voter. Removing a learner or an unhealthy member cannot cost the quorum.
-        guards += (Check("others-well", {"apart": sorted({*exclude, member.id})}),)
-    remove = Step(
-        verb="member.remove",
-        args=ref,
-        title=f"remove {name}",
-        call=f"Cluster.MemberRemove({member.hex_id})",
+        guards += checks(OthersHealthy(apart=tuple(sorted({*exclude, member.id}))))
+    remove = Step.of(
+        RemoveMember(**who.ref),
+        f"remove {name}",
+        f"Cluster.MemberRemove({member.hex_id})",
         guards=guards,
-        verify=Check("member-gone", ref),
+        verify=MemberGone(**who.ref),
         verify_timeout=CHANGE_TIMEOUT,
     )
     steps = [remove]
     if votes:
-        wait = f"check that {name} can be removed"
-        steps.insert(0, wait_step(wait, Check("etcd-allows", change), WAIT_TIMEOUT, guards))
+        steps.insert(0, wait_step(f"check that {name} can be removed", allowed, WAIT_TIMEOUT, guards))
     target = transferee(state)
     # A leader that has just failed is still reported by the other members, but cannot transfer leadership.
     if member.id == state.leader_id and row.reading.answered and target is not None:
@@ -331,31 +368,18 @@ def remove_steps(
     return steps
 
 
-def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
-    """Make the last step, which removes a member, also halt its pod if scripts could add the member again."""
-    *before, remove = steps
-    if not (remove.args["node"] and isinstance(provider, Orchestrated) and provider.manages_members()):
-        return steps
-    call = f"{remove.call}; {describe_halt(remove.args['node'])}"
-    return [*before, replace(remove, args={**remove.args, "halt": True}, call=call)]
-
-
-def describe_halt(node: str) -> str:
-    return f"PATCH pod {sanitize(node)}: an invalid image name, so that its scripts do not run again"
-
-
 def stop_steps(provider: Provider, row: EndpointRow) -> list[Step]:
     """Return the step that stops the node of a removed member, which must not start again.
 
     Returns no step if the node's state is unknown.
     """
-    if isinstance(provider, Orchestrated):
+    if traits(provider).starts_in_order:
         # Decommissioning also stops the node. A plain stop may be refused because it would lose data.
         return []
     if not isinstance(provider, StartStop) or row.node is None or row.node.run_state is RunState.UNKNOWN:
         return []
     stop = nodes.bare_stop(None, row.node, provider.describe_stop(row.node.name))
-    return [replace(stop, args={**stop.args, "member": row.member_id})]
+    return [stop.with_args(StopNode(row.node.name, STOP_TIMEOUT, row.member_id))]
 
 
 def removal_steps(
@@ -366,7 +390,7 @@ def removal_steps(
     exclude: Sequence[int] = (),
 ) -> list[Step]:
     """Return the steps that remove a member, stop its node and decommission it."""
-    steps = [*with_halt(provider, remove_steps(state, row, member, exclude)), *stop_steps(provider, row)]
+    steps = [*pods.with_halt(provider, remove_steps(state, row, member, exclude)), *stop_steps(provider, row)]
     if row.node is not None and row.node.run_state is not RunState.UNKNOWN and is_managed(provider):
         steps.append(decommission_step(provider, row.node.name, member_ref(row, member)))
     return steps

@@ -1,19 +1,21 @@
-"""The action `purge` and its review."""
+"""The action `purge` and its guard."""
 
 from __future__ import annotations
 
 import time
 
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.durations import spell_duration
 from etcdtui.model.health import Remedy
 from etcdtui.model.space import defrag_order
 from etcdtui.model.text import sanitize
 from etcdtui.ops import deleted_keys
+from etcdtui.ops.arguments.keys import DeletePurged, PurgeIsSafe, SavePurged, WritesAccepted
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import Check, Plan, Step
-from etcdtui.ops.purge.checks import IS_SAFE
-from etcdtui.ops.purge.executors import BATCH_KEYS, DELETE, SAVE, count_keys, describe_risks
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.purge.executors import BATCH_KEYS, count_keys, describe_risks
 from etcdtui.ops.purge.review import review
 from etcdtui.ops.purge.selection import Selection
 
@@ -38,29 +40,44 @@ def plan_purge(request: Request) -> Plan:
     risks = describe_risks(selection.risks)
     if options["prefix"] == "/" and not any(selection.filters.has_excluded.values()):
         risks.append("this deletes every key below /")
-    guards = (Check("writes-accepted", {"grows": False}), Check(IS_SAFE, {"risks": risks}))
+    guards = (WritesAccepted(grows=False), PurgeIsSafe(tuple(risks)))
     file = str(deleted_keys.new_path(state.name))
-    reviewed = {"file": file, "options": options, "revision": selection.revision, "keys": total.keys}
-    reviewed["risks"] = {name: tally.keys for name, tally in selection.risks.items()}
+    risky_keys = {name: tally.keys for name, tally in selection.risks.items()}
+    reviewed = (file, options, selection.revision, total.keys, risky_keys)
     selected = count_keys(total.keys)
     if "older_than" in request.options:
         selected += f" older than {spell_duration(request.options['older_than'])}"
-    save = Step(
-        SAVE,
-        reviewed,
+    save = Step.of(
+        SavePurged(*reviewed),
         f"save {selected} for undelete",
         f"Range({prefix}) in pages; {selected} written to {file}",
-        guards,
+        guards=guards,
     )
-    delete = Step(
-        DELETE,
-        reviewed,
+    delete = Step.of(
+        DeletePurged(*reviewed),
         "delete the saved keys",
         f"Txn(if each key has its saved mod revision: DeleteRange of each), up to {BATCH_KEYS} at a time",
-        guards,
+        guards=guards,
     )
-    title = f"purge {selected} below {prefix}"
-    return make_plan(request, PURGE.id, title, (save, delete), review(selection, prefix), (), dangerous=True)
+    what, notes = f"{selected} below {prefix}", review(selection, prefix)
+    return make_plan(
+        request,
+        PURGE.id,
+        f"purge {what}",
+        (save, delete),
+        notes,
+        (),
+        dangerous=True,
+        closing=f"Purged {what}",
+    )
+
+
+@guard(PurgeIsSafe)
+def _is_safe(args: PurgeIsSafe, _state: ClusterState) -> Answer:
+    """Refuse a purge that can damage more than its keys."""
+    if args.risks:
+        return Answer(False, "; ".join(args.risks), True)
+    return Answer(True, "no protected kinds, finalizers or dependents")
 
 
 def _filter(name: str, label: str, text: str, kind: Kind = Kind.TEXT) -> Field:

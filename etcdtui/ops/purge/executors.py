@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing
@@ -11,22 +10,22 @@ from pathlib import Path
 
 from etcdtui.errors import DeadlineExceeded, EtcdError, NotOffered, PlanStale, StoreError, Unreachable
 from etcdtui.etcd.api import Verbatim
-from etcdtui.etcd.errors import is_transient
+from etcdtui.etcd.errors import blocking_alarm, is_overloaded, is_request_too_large, is_transient
 from etcdtui.etcd.values import KeyValue
+from etcdtui.model.notes import StepResult, task
 from etcdtui.ops import deleted_keys
+from etcdtui.ops.arguments.keys import DeletePurged, SavePurged
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     Context,
-    Lock,
     executor,
     raise_if_cancelled,
     report_progress,
 )
-from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.ops.purge.selection import RISKS, Selection, Tally
+from etcdtui.suggestions import Command
 
-SAVE, DELETE = "purge.save", "purge.delete"
 BATCH_KEYS, _BATCH_BYTES = 100, 1_000_000
 """By default etcd accepts 128 operations. The size matters because watchers receive the deleted values."""
 _BUSY_BATCH_KEYS = 20
@@ -56,9 +55,9 @@ def describe_risks(risks: Mapping[str, Tally]) -> list[str]:
 
 
 def _report(verb: str, done: int, total: int) -> None:
-    raise_if_cancelled(f"{done:,} of {count_keys(total)} {verb}")
-    filled = 10 * done // max(done, total, 1)
-    report_progress(f"[{'#' * filled:-<10}] {done:,} of {count_keys(total)} {verb}")
+    text = f"{done:,} of {count_keys(total)} {verb}"
+    raise_if_cancelled(text)
+    report_progress(text, done, total)
 
 
 def _refuse_new_risks(selection: Selection, reviewed: Mapping[str, int]) -> None:
@@ -66,51 +65,46 @@ def _refuse_new_risks(selection: Selection, reviewed: Mapping[str, int]) -> None
         raise PlanStale(f"new since the review: {'; '.join(describe_risks(new))}", "run purge again")
 
 
-@executor(SAVE, Lock.CLUSTER)
-def _save(args: Args, context: Context) -> str:
-    """Select the reviewed keys again and save them.
-
-    Args: ``file``, ``options``, and the review's ``revision``, number of ``keys`` and ``risks``.
-    """
-    selection = Selection(voter(context), context.scan, args["options"], args["revision"])
+@executor(SavePurged)
+def _save(args: SavePurged, context: Context) -> str:
+    """Select the reviewed keys again and save them."""
+    selection = Selection(voter(context), context.scan, args.options, args.revision)
 
     def keys() -> Iterator[KeyValue]:
         for number, kv in enumerate(selection.read()):
             if not number % BATCH_KEYS:
-                _report("saved", number, args["keys"])
+                _report("saved", number, args.keys)
             yield kv
-        _refuse_new_risks(selection, args["risks"])
+        _refuse_new_risks(selection, args.risks)
         if not selection.total.keys:
             raise PlanStale("all keys were changed or deleted since the review", "stop their writer first")
 
-    path, cluster_id = Path(args["file"]), f"{context.state().cluster_id or 0:x}"
-    origin = deleted_keys.Origin(
-        cluster_id, args["revision"], time.time(), f"purge {args['options']['prefix']}"
-    )
+    path, cluster_id = Path(args.file), f"{context.state().cluster_id or 0:x}"
+    origin = deleted_keys.Origin(cluster_id, args.revision, time.time(), f"purge {args.options['prefix']}")
     try:
         count = deleted_keys.save(path, origin, keys())
     except OSError as error:
         hint = "nothing was deleted; free space there, or set XDG_STATE_HOME"
         raise PlanStale(f"cannot save the keys in {path.parent}: {error.strerror}", hint) from None
     deleted_keys.prune(path)
-    _just_saved.add(args["file"])
-    changed = f"; {args['keys'] - count:,} changed since the review" if count < args["keys"] else ""
+    _just_saved.add(args.file)
+    changed = f"; {args.keys - count:,} changed since the review" if count < args.keys else ""
     return f"{count_keys(count)} saved to {path}{changed}"
 
 
-@executor(DELETE, Lock.CLUSTER)
-def _delete(args: Args, context: Context) -> str:
-    """Delete the keys of a file, except those that have changed. Safe to repeat. Args: as `_save`."""
-    path = Path(args["file"])
+@executor(DeletePurged)
+def _delete(args: DeletePurged, context: Context) -> StepResult:
+    """Delete the keys of a file, except those that have changed. Safe to repeat."""
+    path = Path(args.file)
     if not path.is_file():
         raise StoreError(f"{path}: the saved keys are gone, so nothing more is deleted", "run purge again")
-    if args["file"] not in _just_saved:
-        selection = Selection(voter(context), context.scan, args["options"], args["revision"])
+    if args.file not in _just_saved:
+        selection = Selection(voter(context), context.scan, args.options, args.revision)
         for number, _ in enumerate(selection.read()):
             if not number % BATCH_KEYS:
-                _report("checked", number, args["keys"])
-        _refuse_new_risks(selection, args["risks"])
-    _just_saved.discard(args["file"])
+                _report("checked", number, args.keys)
+        _refuse_new_risks(selection, args.risks)
+    _just_saved.discard(args.file)
     deleter, done = _Deleter(context), 0
     with closing(deleted_keys.DeletedKeysFile(path)) as file:
         total = file.count()
@@ -120,16 +114,19 @@ def _delete(args: Args, context: Context) -> str:
             done += len(batch)
     has_alarm = any(alarm.kind == "NOSPACE" for alarm in context.state().alarms or ())
     changed = f", {deleter.changed:,} kept because they have changed" if deleter.changed else ""
-    undelete = shlex.join(("undelete", args["options"]["prefix"], "--from", str(path)))
-    return (
-        f"{count_keys(total - deleter.changed)} deleted{changed}. To shrink the database, run free-space"
-        f"{'' if has_alarm else ' --before-alarm'}. To restore the keys, run {undelete}"
+    text = f"{count_keys(total - deleter.changed)} deleted{changed}"
+    tasks = (
+        task("shrink the database", Command("free-space", (), () if has_alarm else ("--before-alarm",))),
+        task(
+            "restore the keys",
+            Command("undelete", (args.options["prefix"],), ("--from", args.file)),
+        ),
     )
+    return StepResult(text, tasks, closing=text)
 
 
 def _is_temporary(error: EtcdError) -> bool:
-    is_overloaded = "too many requests" in error.details
-    return is_overloaded or is_transient(error) or isinstance(error, Unreachable | DeadlineExceeded)
+    return is_overloaded(error) or is_transient(error) or isinstance(error, Unreachable | DeadlineExceeded)
 
 
 class _Deleter:
@@ -187,10 +184,8 @@ class _Deleter:
             while batch:
                 batch = self._transaction(batch)
         except EtcdError as error:
-            is_full = "database space exceeded" in error.details
-            can_split = len(batch) > 1 and (
-                "too many operations" in error.details or "too large" in error.details
-            )
+            is_full = blocking_alarm(error) == "NOSPACE"
+            can_split = len(batch) > 1 and is_request_too_large(error)
             if not is_full and not can_split:
                 raise
             if not is_full or not self._delete_ranges(batch):

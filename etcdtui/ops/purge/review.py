@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from etcdtui.model.notes import Note, warning
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.purge.executors import count_keys
 from etcdtui.ops.purge.selection import Selection
@@ -12,9 +13,9 @@ from etcdtui.ops.undelete.review import join_names
 _SHOWN_GROUPS = 8
 
 
-def review(selection: Selection, prefix: str) -> tuple[str, ...]:
+def review(selection: Selection, prefix: str) -> tuple[Note | str, ...]:
     """Return the consequences of the plan. The prefix must be sanitized."""
-    return *(f"warning: {text}" for text in _likely_mistakes(selection, prefix)), *_effects(selection)
+    return *map(warning, _likely_mistakes(selection, prefix)), *_effects(selection)
 
 
 def _likely_mistakes(selection: Selection, prefix: str) -> Iterator[str]:
@@ -34,7 +35,7 @@ def _likely_mistakes(selection: Selection, prefix: str) -> Iterator[str]:
         yield "this user may not read all keys, so dependents below other roots were not checked"
 
 
-def _effects(selection: Selection) -> Iterator[str]:
+def _effects(selection: Selection) -> Iterator[Note | str]:
     total = selection.total
     yield f"deletes {count_keys(total.keys)} ({si_bytes(total.size)}); {selection.kept:,} do not match"
     largest = sorted(selection.groups.items(), key=lambda item: -item[1].keys)[:_SHOWN_GROUPS]
@@ -47,7 +48,7 @@ def _effects(selection: Selection) -> Iterator[str]:
         names = ", ".join(f"{sanitize(name, 60)} ({count:,})" for name, count in writers)
         yield f"written by {names}; stop the writer first, or the objects come back"
     if selection.has_objects:
-        yield "warning: this bypasses the API server: no admission webhook runs, and it logs no audit event"
+        yield warning("this bypasses the API server: no admission webhook runs, and it logs no audit event")
     if selection.leased:
         yield f"{count_keys(selection.leased)} with a lease: after it expires, undelete needs --leased"
     yield "keys that are written after this review are kept"

@@ -36,6 +36,6 @@ def test_client_is_named_and_its_keys_are_purged(hosts, tmp_path):
     for machine in hosts.nodes:
         assert cluster.etcdctl(machine, "get", "--prefix", "/").split() == ["/other", "kept"]
     assert cli("free-space", "--before-alarm", "--yes", *ssh).returncode == 0
-    undelete = shlex.split(result.rpartition("to restore the keys, run `etcdtui ")[2].partition("`")[0])
+    undelete = shlex.split(result.rpartition("restore the keys: `etcdtui ")[2].partition("`")[0])
     assert cli(*undelete, "--yes").returncode == 0
     assert cluster.etcdctl(first, "get", "--prefix", "/") == before

@@ -13,9 +13,9 @@ import yaml
 from etcdtui.errors import GuardRefused
 from etcdtui.model.bootstrap import Tls
 from etcdtui.model.quorum import quorum_of
+from etcdtui.ops.arguments.members import SetMinAvailable
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.runner import Progress
-from etcdtui.ops.members.scripted_pods import KEEP
 from etcdtui.runtime.session import Session
 from tests.labs.kube.support import cli_on, prepared, specs
 from tests.labs.kube.test_bootstrap import plan_for, session_on
@@ -32,7 +32,7 @@ def kept(place: Place) -> int:
 
 
 def said_by(plan: Plan) -> list[int]:
-    return [step.args["keep"] for step in plan.steps if step.verb == KEEP]
+    return [step.args["keep"] for step in plan.steps if step.is_a(SetMinAvailable)]
 
 
 def carried_out(session: Session, plan: Plan, place: Place) -> None:
@@ -64,7 +64,7 @@ def test_budget_follows_scale_up_and_foreign_budget_is_not_changed(place: Place,
         # A manually changed budget is corrected without adding or removing a node.
         place.run("patch", "pdb", "etcd", "--type=merge", "-p", '{"spec": {"minAvailable": 1}}')
         plan = prepared(session, "scale", voters=4)
-        assert [step.verb for step in plan.steps] == [KEEP]
+        assert [step.verb for step in plan.steps] == [SetMinAvailable.verb]
         carried_out(session, plan, place)
         # The profile still has three members, but a bootstrap must not scale back to three.
         with pytest.raises(GuardRefused, match="with unknown members etcd-3"):

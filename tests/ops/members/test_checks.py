@@ -10,6 +10,7 @@ import pytest
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING
+from etcdtui.ops.arguments.members import OfMember
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
@@ -212,10 +213,10 @@ def test_verifications(check: Check, state: ClusterState, found: tuple[bool, boo
 
 def test_member_label_falls_back_from_name_to_node_id_and_urls() -> None:
     unnamed = replace(seen(3), members=(Member(5, "", (peer(5),)),))
-    assert member_name_in(ref(2), seen(3)) == "n2"
-    assert member_name_in(ref(5), unnamed) == "n5"
-    assert member_name_in({"member": 31, "peer_urls": [peer(5)]}, unnamed) == "1f"
-    assert member_name_in({"peer_urls": [peer(5), peer(6)]}, seen(1)) == f"{peer(5)}, {peer(6)}"
+    assert member_name_in(OfMember.read(ref(2)), seen(3)) == "n2"
+    assert member_name_in(OfMember.read(ref(5)), unnamed) == "n5"
+    assert member_name_in(OfMember(31, (peer(5),)), unnamed) == "1f"
+    assert member_name_in(OfMember(peer_urls=(peer(5), peer(6))), seen(1)) == f"{peer(5)}, {peer(6)}"
 
 
 def test_growing_requires_a_provider_that_can_stop_nodes() -> None:

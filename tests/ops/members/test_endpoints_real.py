@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.model.notes import NoteKind
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.providers.endpoints import EndpointsProvider
@@ -90,7 +91,7 @@ def test_flags_shown_in_the_plan_start_the_added_member(tmp_path: Path, version:
         with pytest.raises(GuardRefused, match="etcdserver: Peer URLs already exists"):
             prepare(session, "add-member", options={"peer_urls": cluster.procs[0].peer_url})
         plan = prepare(session, "add-member", options={"peer_urls": url, "name": "later"})
-        flags = next(text for text in plan.consequences if text.startswith("then start")).split(": ", 1)[1]
+        flags = next(note.text for note in plan.notes if note.kind is NoteKind.TASK).split(": ", 1)[1]
         done(session.execute(plan))
         assert members(session) == ["? learner", "n1"]
 

@@ -7,10 +7,11 @@ import itertools
 import pytest
 
 from etcdtui.model.quorum import quorum_of
+from etcdtui.ops.arguments.members import SetMinAvailable
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.members.scale import plan_scale
-from etcdtui.ops.members.scripted_pods import KEEP, DisruptionBudget
+from etcdtui.ops.statefulset.members import DisruptionBudget
 from tests.ops.worlds import OrchestratedProvider, simple
 
 
@@ -53,7 +54,7 @@ def test_drain_can_never_break_quorum_during_scaling(start: int, end: int) -> No
     kept, voters, running = quorum_of(start), start, start
     undone: list[int] = []
     for event in planned(Told(kept), start, end):
-        if event.verb == KEEP:
+        if event.is_a(SetMinAvailable):
             assert event.args["keep"] != kept, "a step that changes nothing"
             if event.undo is not None:
                 undone.append(event.undo.args["keep"])
@@ -68,9 +69,9 @@ def test_drain_can_never_break_quorum_during_scaling(start: int, end: int) -> No
 
 
 def test_unmanaged_or_already_correct_budget_needs_no_step() -> None:
-    assert [s for s in planned(Told(None), 3, 5) if s.verb == KEEP] == []
-    assert [s.args["keep"] for s in planned(Told(2), 3, 5) if s.verb == KEEP] == [3, 4, 3]
-    assert [s.args["keep"] for s in planned(Told(3), 5, 3) if s.verb == KEEP] == [4, 3, 2]
+    assert [s for s in planned(Told(None), 3, 5) if s.is_a(SetMinAvailable)] == []
+    assert [s.args["keep"] for s in planned(Told(2), 3, 5) if s.is_a(SetMinAvailable)] == [3, 4, 3]
+    assert [s.args["keep"] for s in planned(Told(3), 5, 3) if s.is_a(SetMinAvailable)] == [4, 3, 2]
     assert DisruptionBudget(Told(2)).sized_for(3) == []
     assert [s.args["keep"] for s in DisruptionBudget(Told(1)).sized_for(3)] == [2]
 

@@ -11,6 +11,7 @@ import pytest
 
 from etcdtui.errors import DeadlineExceeded, NodeError, OutcomeUnknown, Refused, Unreachable
 from etcdtui.model.membership import NOT_FOUND, UNHEALTHY
+from etcdtui.ops.arguments.members import OfMember
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context, reporting_to
 from etcdtui.ops.engine.plan import Outcome, Plan
@@ -329,7 +330,7 @@ def test_removal_is_confirmed_only_by_the_remaining_members(
     context = SimpleNamespace(
         fresh=lambda: shot, writer=lambda _id: SimpleNamespace(member_list=lambda _timeout: others)
     )
-    assert executors._poll_member_lists({"member": 3}, cast("Context", context)) == found
+    assert executors._poll_member_lists(OfMember(3), cast("Context", context)) == found
 
 
 def test_new_member_id_is_stored_immediately(cluster: Cluster, tmp_path: Path) -> None:

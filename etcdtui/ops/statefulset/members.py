@@ -1,0 +1,255 @@
+"""The parts of membership changes that concern pods, their volumes and the PodDisruptionBudget.
+
+A node drain counts available pods, whether or not they vote. While a cluster changes between n and n + 1
+voters, there may be one more pod than voters, so quorum(n) + 1 pods must stay available. The budget is raised
+to that value before the pod is added or its member is removed, so a drain cannot break the quorum. During
+that time a drain may evict one pod fewer than usual. Afterwards the budget is set to the quorum of the new
+size.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+
+from etcdtui.errors import GuardRefused, ProviderError, Refused
+from etcdtui.model.advertised import is_loopback
+from etcdtui.model.cluster import ClusterState, Node, RunState
+from etcdtui.model.membership import member_by_urls
+from etcdtui.model.notes import StepResult
+from etcdtui.model.quorum import quorum_of, quorum_status
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.arguments.members import (
+    DiscardData,
+    HaltNode,
+    JoinedByScript,
+    JoinIsCertain,
+    NoMember,
+    OfMember,
+    RemoveMember,
+    ReplaceVolume,
+    SetMinAvailable,
+    SetSize,
+    StaysHealthy,
+)
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.engine.verifications import CheckResult, verification
+from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, check_voter, find, member_name_in
+from etcdtui.ops.rolling.checks import unhealthy_members
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.orchestrated import Orchestrated, orchestrated
+from etcdtui.suggestions import Command
+
+
+def has_member_scripts(provider: Provider) -> bool:
+    """Return whether the pods' scripts may add and remove members."""
+    return isinstance(provider, Orchestrated) and provider.manages_members()
+
+
+def removal_remark(provider: Provider) -> str:
+    """Describe the effect of a removal on a pod's volumes."""
+    return orchestrated(provider).removal_remark()
+
+
+def require_removable(provider: Provider, node: str) -> None:
+    """Raise GuardRefused if a pod cannot be removed together with its member."""
+    if not isinstance(provider, Orchestrated):
+        return
+    # A preStop script that removes the member prevents a stop, but not a removal.
+    is_last = provider.manages_members() and node == provider.removal_order()[0]
+    if not is_last and (reason := provider.stop_blocked_reason(node)):
+        hint, command = "give it a new member and volume", Command("replace-member", (sanitize(node),))
+        raise GuardRefused(f"its node must be removed too: {reason}", hint, command=command)
+
+
+def require_reachable_peers(state: ClusterState) -> None:
+    """Raise GuardRefused if a new pod could not connect to a member, which is common with one replica."""
+    for row in state.rows:
+        if row.member and row.node and row.member.peer_urls and all(map(is_loopback, row.member.peer_urls)):
+            name, url = sanitize(row.name), sanitize((*row.node.peer_urls, "URL")[0])
+            raise GuardRefused(
+                f"a new pod cannot reach {name} at its peer URL {sanitize(row.member.peer_urls[0])}",
+                "make it listen on the pod's address, then change its peer URL",
+                command=Command("update-peer-urls", (name, url)),
+            )
+
+
+# -- steps ---------------------------------------------------------------------------------
+
+
+def discard_step(provider: Provider, node: Node) -> Step:
+    """Return the step that deletes a node's data after an earlier step of the plan has removed the node."""
+    name = sanitize(node.name)
+    call = orchestrated(provider).describe_discard(node.name) or f"DELETE the PVCs of {name}"
+    guards = (NoMember(node.name, node.peer_urls),)
+    return Step.of(DiscardData(node.name), f"delete the data of {name}", call, guards=guards)
+
+
+def discard_old_steps(provider: Provider, new_node: NewNode) -> list[Step]:
+    """Return the step that deletes data left by a previous pod of the same name, if there is any."""
+    node = new_node.name
+    if not isinstance(provider, Orchestrated) or not (call := provider.describe_discard(node)):
+        return []
+    title, guards = (
+        f"delete the data of the previous {sanitize(node)}",
+        (NoMember(node, (new_node.peer_url,)),),
+    )
+    return [Step.of(DiscardData(node), title, call, guards=guards)]
+
+
+def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
+    """Make the last step, which removes a member, also halt its pod if scripts could add the member again."""
+    *before, remove = steps
+    if not (remove.node and has_member_scripts(provider)):
+        return steps
+    remove = remove.with_args(RemoveMember(**OfMember.read(remove.args).ref, halt=True))
+    return [*before, replace(remove, call=f"{remove.call}; {describe_halt(remove.node)}")]
+
+
+def describe_halt(node: str) -> str:
+    return f"PATCH pod {sanitize(node)}: an invalid image name, so that its scripts do not run again"
+
+
+# -- executors and guards --------------------------------------------------------------------
+
+
+@executor(HaltNode)
+def halt(args: HaltNode, context: Context) -> str:
+    """A failure does not stop the plan: the pod's machine may be down, and a later step deletes the pod."""
+    try:
+        orchestrated(context.provider).halt_node(args.node)
+    except ProviderError as error:
+        return f"{sanitize(args.node)} was not halted: {error}"
+    return f"halted {sanitize(args.node)}"
+
+
+@executor(SetSize)
+def _set_size(args: SetSize, context: Context) -> StepResult | str:
+    return orchestrated(context.provider).set_size(args.size)
+
+
+@executor(DiscardData)
+def _discard(args: DiscardData, context: Context) -> StepResult | str:
+    return orchestrated(context.provider).discard_data(args.node)
+
+
+@executor(ReplaceVolume)
+def _empty(args: ReplaceVolume, context: Context) -> StepResult | str:
+    """Replace the volumes of a node.
+
+    A pod that keeps restarting may already have joined as the new member. Its volumes then hold that member's
+    data and must not be deleted.
+    """
+    provider = orchestrated(context.provider)
+    member = member_by_urls(context.fresh().members, args.peer_urls)
+    if member is None and not args.registers_itself:
+        raise Refused(
+            f"{sanitize(args.node)}: no member has this node's peer URL anymore", "check the cluster again"
+        )
+    if member is not None and member.started:
+        return f"{sanitize(args.node)} has joined already, with its current volume"
+    return provider.replace_volume(args.node, args.marks)
+
+
+@guard(JoinIsCertain)
+def _join_is_certain(args: JoinIsCertain, _state: ClusterState) -> Answer:
+    """Refuse unless overridden."""
+    return Answer(False, args.reason, True)
+
+
+@guard(NoMember)
+def _no_member(args: NoMember, state: ClusterState) -> Answer:
+    """Check that the node's member is not in the member list."""
+    member = member_by_urls(state.members, args.peer_urls)
+    if not state.members_known or state.members_error:
+        return Answer(False, "the member list is not known")
+    if member is not None:
+        text = f"a previous {sanitize(args.node)} is still member {member.hex_id}: remove it first"
+        return Answer(False, text)
+    return Answer(True, f"{sanitize(args.node)} is not a member yet")
+
+
+# -- verifications ---------------------------------------------------------------------------
+
+
+@verification(StaysHealthy)
+def _is_steady(args: StaysHealthy, state: ClusterState) -> CheckResult:
+    """Check that all members are healthy for ``hold`` seconds."""
+    if not state.members_known:
+        return CheckResult(False, "the member list is not known yet")
+    if unhealthy := unhealthy_members(state, set(args.apart)):
+        return CheckResult(False, ", ".join(unhealthy))
+    return CheckResult(
+        True, f"healthy for {args.hold:g} s: {quorum_status(state).sentence()}", stable_for=args.hold
+    )
+
+
+@verification(JoinedByScript)
+def _joined(args: JoinedByScript, state: ClusterState) -> CheckResult:
+    """Check that a node has added its own member and that all voters stay healthy for ``hold`` seconds.
+
+    The pod's script may fail and restart, so the check gives up only after several restarts.
+    """
+    node = state.node(args.node or "")
+    member, name = find(args, state.members), member_name_in(args, state)
+    row = state.row_of_member(member.id) if member is not None else None
+    if node is not None and node.run_state is RunState.FAILED:
+        text = f"{name} has failed ({sanitize(node.detail)})"
+        return CheckResult(False, text, lost=(node.restarts or 0) >= MAX_NODE_RESTARTS, stable_for=3.0)
+    if member is None or row is None:
+        return CheckResult(False, f"{name} has not added itself yet")
+    return check_voter(state, row, name, set(), args.hold)
+
+
+@dataclass
+class DisruptionBudget:
+    """Builds the steps that update the PodDisruptionBudget, if etcdtui manages it."""
+
+    provider: Provider
+    now: int | None = field(init=False)
+    """``minAvailable`` after the steps planned so far. None if etcdtui does not manage the budget."""
+
+    def __post_init__(self) -> None:
+        self.now = self.provider.min_available() if isinstance(self.provider, Orchestrated) else None
+
+    def around_addition(self, voters: int, steps: Sequence[Step]) -> list[Step]:
+        """Wrap the steps that add one voter with budget updates. `voters` is the count before the change."""
+        before = self._set_to(quorum_of(voters) + 1)
+        return [*before, *steps, *self._set_to(quorum_of(voters + 1))]
+
+    def around_removal(self, voters: int, steps: Sequence[Step]) -> list[Step]:
+        """Wrap the steps that remove one voter with budget updates.
+
+        `voters` is the count before the change.
+        """
+        before = self._set_to(quorum_of(voters - 1) + 1)
+        # The last step has no undo. Undo cannot bring the member back, so the old budget would be wrong.
+        return [*before, *steps, *self._set_to(quorum_of(voters - 1), back=False)]
+
+    def sized_for(self, voters: int) -> list[Step]:
+        """Return the step that sets the budget for this voter count, or no step if it is already correct."""
+        return self._set_to(quorum_of(voters))
+
+    def remarks(self, voters: int) -> tuple[str, ...]:
+        """Return warnings about budgets that etcdtui does not manage and that do not fit this voter count."""
+        return self.provider.budget_remarks(voters) if isinstance(self.provider, Orchestrated) else ()
+
+    def _set_to(self, nodes: int, *, back: bool = True) -> list[Step]:
+        if self.now in (None, nodes) or not isinstance(self.provider, Orchestrated):
+            return []
+        undo = _budget_step(self.provider, self.now) if back and self.now is not None else None
+        self.now = nodes
+        return [_budget_step(self.provider, nodes, undo)]
+
+
+def _budget_step(provider: Orchestrated, nodes: int, undo: Step | None = None) -> Step:
+    title = f"require at least {plural(nodes, 'available pod')} (PodDisruptionBudget)"
+    return Step.of(SetMinAvailable(nodes), title, provider.describe_min_available(nodes), undo=undo)
+
+
+@executor(SetMinAvailable)
+def _set_min_available(args: SetMinAvailable, context: Context) -> StepResult | str:
+    return orchestrated(context.provider).set_min_available(args.keep)

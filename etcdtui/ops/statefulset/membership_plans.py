@@ -1,0 +1,295 @@
+"""Scales a StatefulSet, and replaces the member and the volume of a pod.
+
+Pods are numbered, and only the last one can be removed. The scripts of some charts add and remove the pod's
+own member.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from etcdtui.errors import AlreadyDone, GuardRefused
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node
+from etcdtui.model.notes import Note
+from etcdtui.model.quorum import transferee
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops import nodes
+from etcdtui.ops.arguments.members import (
+    HaltNode,
+    HoldsNoVote,
+    JoinedByScript,
+    JoinIsCertain,
+    MemberGone,
+    NodeDecommissioned,
+    NoMember,
+    OfMember,
+    RemoveMember,
+    ReplaceVolume,
+    SetSize,
+    StaysHealthy,
+)
+from etcdtui.ops.arguments.nodes import DataIsOlder, NodeRunState
+from etcdtui.ops.arguments.rolling import OthersHealthy
+from etcdtui.ops.bootstrap import resized_steps
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
+from etcdtui.ops.maintenance.compare import compare_step
+from etcdtui.ops.members import steps as members_steps
+from etcdtui.ops.members.steps import MEMBER_STABLE_PERIOD, Scaling, join_names, size_note
+from etcdtui.ops.rolling import steps as rolling_steps
+from etcdtui.ops.rolling.checks import is_healthy
+from etcdtui.ops.statefulset import members as pods
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.suggestions import Command
+
+JOIN_TIMEOUT = 300.0
+"""Timeout in seconds for a new pod to join. Its script may fail and restart a few times."""
+REGISTRATION_TIMEOUT = 60.0
+"""Timeout in seconds for a new pod to exist, in any state."""
+LEAVE_TIMEOUT = 300.0
+"""Timeout in seconds for a pod to terminate. Its script may use the whole grace period, and a busy kubelet
+adds more delay.
+"""
+
+
+# -- scaling -------------------------------------------------------------------------------
+
+
+def scale(request: Request, wanted: int) -> Scaling:
+    """Plan to add or remove the pods with the highest ordinals, and to remove members that have no pod."""
+    state, order = request.state, orchestrated(request.provider).removal_order()
+    without_node = [row for row in state.rows if row.member is not None and row.node is None]
+    if elsewhere := [row for row in without_node if is_healthy(state, row)]:
+        raise GuardRefused(
+            f"{join_names(row.name for row in elsewhere)} is healthy but has no node in this profile",
+            "change the membership with add-member and remove-member",
+        )
+    staying = order[-wanted:]
+    if idle := [r.node.name for r in state.rows if r.node and r.node.name in staying and not r.member]:
+        hint = f"run {Command('replace-member', (sanitize(idle[0]),))} first"
+        raise GuardRefused(f"no member of this cluster runs on {join_names(idle)}", hint)
+    if wanted > len(order):
+        if without_node:
+            names = join_names(row.name for row in without_node)
+            raise GuardRefused(f"{names} has no node", f"scale to {len(order)} first, which removes it")
+        return _grow(request, wanted, len(order))
+    if wanted < len(order) or without_node:
+        return _shrink(request, order[: len(order) - wanted], without_node, wanted)
+    if not (steps := pods.DisruptionBudget(request.provider).sized_for(wanted)):
+        raise AlreadyDone(f"{sanitize(state.name)} has {plural(wanted, 'node')} already")
+    return Scaling(steps, (size_note(wanted),))
+
+
+def _grow(request: Request, wanted: int, now: int) -> Scaling:
+    provider, numbered, state = request.provider, orchestrated(request.provider), request.state
+    members_steps.require_healthy(state)
+    pods.require_reachable_peers(state)
+    new_nodes = numbered.next_nodes(wanted - now)
+    scripted = [new_node for new_node in new_nodes if numbered.registers_itself(new_node.name)]
+    learner, max_learners = members_steps.learners(state), members_steps.max_learners(request)
+    steps, budget = list[Step](), pods.DisruptionBudget(provider)
+    for number, new_node in enumerate(new_nodes, now + 1):
+        if new_node in scripted:
+            joins = _scripted_join_steps(provider, new_node, number)
+        else:
+            joins = members_steps.join_steps(provider, new_node, learner=learner, most=max_learners)
+        steps += budget.around_addition(number - 1, joins)
+    notes = members_steps.join_notes(state, new_nodes, learner=learner)
+    if scripted:
+        notes = (size_note(wanted), "the pods add themselves as voters")
+    notes += (members_steps.ONE_AT_A_TIME, *_size_remarks(budget, wanted))
+    steps += [*resized_steps(provider, wanted), compare_step(joined=True)]
+    names = [new_node.name for new_node in new_nodes]
+    return Scaling(steps, notes, added=names, dangerous=bool(scripted) or not learner)
+
+
+def _shrink(
+    request: Request, going: tuple[str, ...], without_node: list[EndpointRow], wanted: int
+) -> Scaling:
+    provider, numbered, state = request.provider, orchestrated(request.provider), request.state
+    rows = {row.node.name: row for row in state.rows if row.node is not None and row.node.name in going}
+    nodes_by_name = {node.name: node for node in state.nodes}
+    removed = {r.member_id for r in (*rows.values(), *without_node) if r.member_id is not None}
+    exclude = members_steps.require_healthy(state, removed)
+    steps: list[Step] = []
+    for orphan in without_node:
+        if orphan.member is not None:
+            steps += members_steps.remove_steps(state, orphan, orphan.member, exclude)
+    size = len(numbered.removal_order())
+    budget = pods.DisruptionBudget(provider)
+    for name in going:
+        size -= 1
+        row, node = rows.get(name), nodes_by_name[name]
+        if numbered.registers_itself(name):
+            removal = _scripted_removal_steps(provider, state, row, node, size, exclude)
+        elif row is not None and row.member is not None:
+            removal = members_steps.removal_steps(provider, state, row, row.member, exclude)
+        else:
+            removal = [members_steps.decommission_step(provider, name, OfMember(None, node.peer_urls, name))]
+        steps += budget.around_removal(size + 1, removal)
+        if request.options.get("delete_data"):
+            steps.append(pods.discard_step(provider, node))
+    steps += [*budget.sized_for(wanted), *(resized_steps(provider, wanted) if going else ())]
+    notes = (
+        size_note(wanted),
+        "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
+        "the PVCs of removed nodes and their data will be deleted"
+        if request.options.get("delete_data")
+        else numbered.removal_remark(),
+        *_size_remarks(budget, wanted),
+    )
+    return Scaling(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
+
+
+def _size_remarks(budget: pods.DisruptionBudget, voters: int) -> tuple[Note | str, ...]:
+    return *budget.remarks(voters), *filter(None, (orchestrated(budget.provider).resize_remark(voters),))
+
+
+# -- pods whose scripts add and remove their members ---------------------------------------
+
+
+def _scripted_join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
+    """Return the steps that grow to `size` pods and wait until the new member is a healthy voter."""
+    node, urls, name = new_node.name, (new_node.peer_url,), sanitize(new_node.name)
+    return [
+        *pods.discard_old_steps(provider, new_node),
+        _wait_healthy_step(f"wait until the cluster is healthy before {name} adds itself", ()),
+        Step.of(
+            SetSize(size, node),
+            f"scale to {plural(size, 'node')}: {name} adds its own member",
+            orchestrated(provider).describe_size(size),
+            guards=(OthersHealthy(), NoMember(node, urls), *_join_guards(provider, node)),
+            verify=NodeRunState(node, states=("running", "starting", "failed")),
+            verify_timeout=REGISTRATION_TIMEOUT,
+            # Undo runs in reverse order, so the node is removed before the member. Otherwise the pod's script
+            # would add the member again.
+            undo=members_steps.undo_add_step(urls, node),
+        ),
+        replace(_joined_step(node, urls), undo=_shrink_step(provider, size - 1, node, ())),
+    ]
+
+
+def _joined_step(node: str, peer_urls: tuple[str, ...]) -> Step:
+    """Return the step that waits until a pod has added its own member and is a healthy voter."""
+    joined = JoinedByScript(None, peer_urls, node, hold=MEMBER_STABLE_PERIOD)
+    return wait_step(f"wait until {sanitize(node)} is a healthy voter", joined, JOIN_TIMEOUT)
+
+
+def _join_guards(provider: Provider, node: str) -> tuple[JoinIsCertain, ...]:
+    """Return a guard that requires an override if the pod may bootstrap its own cluster."""
+    doubt = orchestrated(provider).join_doubt(node)
+    return (JoinIsCertain(sanitize(doubt)),) if doubt else ()
+
+
+def _scripted_removal_steps(
+    provider: Provider,
+    state: ClusterState,
+    row: EndpointRow | None,
+    node: Node,
+    size: int,
+    exclude: Sequence[int],
+) -> list[Step]:
+    """Return the steps that transfer leadership, remove a pod, and remove its member if still listed.
+
+    Args:
+        row: the row of the pod's member, if it has one.
+        size: number of pods afterwards.
+        exclude: IDs of members that do not have to be healthy.
+    """
+    member = row.member if row is not None else None
+    who = OfMember(None, member.peer_urls if member is not None else node.peer_urls, node.name)
+    steps: list[Step] = []
+    if row is not None and row.member_id is not None and row.member_id == state.leader_id:
+        target = transferee(state)
+        steps += [rolling_steps.move_step(row, target)] if target is not None else []
+    name, urls, others = sanitize(node.name), sanitize(", ".join(who.peer_urls)), tuple(exclude)
+    allowed, quorum = members_steps.change_guards(who, "remove")
+    return [
+        *steps,
+        _wait_healthy_step(f"wait until the cluster is healthy before {name} is removed", others),
+        _shrink_step(provider, size, node.name, (OthersHealthy(apart=others), quorum)),
+        Step.of(
+            RemoveMember(**who.ref),
+            f"remove the member of {name} unless its script has done so",
+            f"Cluster.MemberRemove(ID of the member with {urls}), if there is one",
+            guards=(allowed,),
+            verify=MemberGone(**who.ref),
+            verify_timeout=members_steps.CHANGE_TIMEOUT,
+        ),
+    ]
+
+
+def _wait_healthy_step(title: str, exclude: tuple[int, ...]) -> Step:
+    return wait_step(title, StaysHealthy(MEMBER_STABLE_PERIOD, exclude), members_steps.WAIT_TIMEOUT * 2)
+
+
+def _shrink_step(provider: Provider, size: int, node: str, guards: tuple[AnyCheck, ...]) -> Step:
+    return Step.of(
+        SetSize(size, node),
+        f"scale to {plural(size, 'node')}: remove {sanitize(node)}",
+        orchestrated(provider).describe_size(size),
+        guards=guards,
+        verify=NodeDecommissioned(node),
+        verify_timeout=LEAVE_TIMEOUT,
+    )
+
+
+# -- replacing -----------------------------------------------------------------------------
+
+
+def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, voters: int) -> list[Step]:
+    """Return the steps that replace a pod's volume and its member, which may have been removed already.
+
+    Args:
+        voters: the number of voters without this pod's member.
+    """
+    provider, state, node = request.provider, request.state, new_node.name
+    if row.member is not None:
+        steps = pods.with_halt(provider, members_steps.remove_steps(state, row, row.member))
+    else:
+        guards = (NoMember(node, (new_node.peer_url,)), OthersHealthy())
+        steps = [Step.of(HaltNode(node), f"halt {sanitize(node)}", pods.describe_halt(node), guards=guards)]
+    steps += _rejoin_steps(request, new_node)
+    steps += resized_steps(provider, len(state.members) + (row.member is None))
+    steps[0] = replace(steps[0], guards=(*steps[0].guards, *_volume_guards(request, row, node)))
+    return pods.DisruptionBudget(provider).around_addition(voters, steps)
+
+
+def _volume_guards(request: Request, row: EndpointRow, node: str) -> tuple[Check, ...]:
+    """Return the guards against deleting data that the other members do not have."""
+    guards = nodes.kept_data(request.provider, row, row.node) if row.node and row.member else ()
+    reason = orchestrated(request.provider).foreign_data_reason(node)
+    if not reason and (status := row.reading.answer) is not None and not request.state.is_ours(status):
+        reason = f"{node} runs another cluster ({status.cluster_id:x}), which may have accepted writes"
+    return checks(*guards, *([DataIsOlder(node, sanitize(reason), loses_data=True)] if reason else []))
+
+
+def _rejoin_steps(request: Request, new_node: NewNode) -> list[Step]:
+    """Return the steps that give a pod a new volume and a new member.
+
+    The member is added first, because the pod starts automatically as soon as it has a new volume.
+    """
+    provider, node, urls = orchestrated(request.provider), new_node.name, (new_node.peer_url,)
+    who, registers_itself = OfMember(None, urls, node), provider.registers_itself(node)
+    empty = Step.of(
+        ReplaceVolume(node, provider.volume_uids(node), urls, registers_itself),
+        f"replace the volume of {sanitize(node)} and delete its data",
+        provider.describe_replace_volume(node),
+        guards=(HoldsNoVote(**who.ref), *_join_guards(request.provider, node)),
+        verify=NodeRunState(node, states=("running", "starting")),
+        verify_timeout=members_steps.START_TIMEOUT,
+    )
+    if registers_itself:
+        return [empty, _joined_step(node, urls)]
+    learner, undo = members_steps.learners(request.state), members_steps.undo_add_step(urls, node)
+    return [
+        *members_steps.add_steps(node, urls, learner=learner),
+        members_steps.prepare_step(request.provider, new_node, None),
+        empty,
+        *(members_steps.promote_steps(node, who, undo=undo) if learner else ()),
+        members_steps.joined_step(node, who),
+        *members_steps.require_data_steps(request.provider, node, who),
+    ]
