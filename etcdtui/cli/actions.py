@@ -6,8 +6,6 @@ import argparse
 import dataclasses
 import json
 import os
-import re
-import shlex
 import signal
 import sys
 from collections.abc import Sequence
@@ -20,7 +18,6 @@ from etcdtui import exit_codes
 from etcdtui.cli import bootstrap, command_signals
 from etcdtui.cli.action_arguments import options
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
-from etcdtui.cli.follow_up import program, with_target
 from etcdtui.cli.plan_output import PlanLines
 from etcdtui.cli.planning import prepared
 from etcdtui.cli.printing import can_redraw, confirm, print_error, table
@@ -29,16 +26,18 @@ from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError, os_errors
-from etcdtui.model.text import fill_target, sanitize
+from etcdtui.model.notes import NoteKind
+from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Kind
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, plan_object, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.engine.review import leading_warnings, summary
+from etcdtui.ops.engine.review import command_lines, leading_warnings, summary
 from etcdtui.ops.engine.runner import Progress
 from etcdtui.ops.registry import follow_up
-from etcdtui.ops.summary import way_back
+from etcdtui.ops.summary import next_steps
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
 
 if TYPE_CHECKING:
     from etcdtui.cli.live_output import LivePlan
@@ -72,7 +71,7 @@ def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) ->
         return 0
     verdicts = session.verdicts(plan)
     failed, name = [verdict for verdict in verdicts if not verdict.ok], sanitize(plan.cluster_name)
-    print("\nNext:", "\n".join(review(plan, verdicts)), file=sys.stderr)
+    print("\nNext:", "\n".join(review(plan, verdicts, args)), file=sys.stderr)
     if not all(verdict.overridable for verdict in failed):
         return 0
     # An --override on the command line was meant for the first plan.
@@ -98,11 +97,11 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
     if args.dry_run:
         return _dry_run(args, session, plan, verdicts, **details)
     if not args.yes:
-        print("\n".join(review(plan, verdicts)), file=sys.stderr)
+        print("\n".join(review(plan, verdicts, args)), file=sys.stderr)
         confirm(sanitize(plan.title), "--yes or --dry-run", "cancelled")
     elif not _refusals(args, plan, verdicts):
         for warning in leading_warnings(plan):
-            print(f"warning: {warning}", file=sys.stderr)
+            print(warning.labelled(target_arguments(args)), file=sys.stderr)
     return _run_plan(args, session, plan, **details)
 
 
@@ -117,7 +116,7 @@ def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
         descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
         with os.fdopen(descriptor, "w") as file:
             file.write(text + "\n")
-    message = with_target(f"saved to {path}; run it with `etcdtui run {path}`")
+    message = f"saved to {path}; run it with {Command('run', (str(path),))}"
     if args.output == "json":
         print_outcome("saved", message, plan=plan, state=session.state(), file=str(path))
     else:
@@ -125,12 +124,20 @@ def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
     return 0
 
 
-def review(plan: Plan, verdicts: Sequence[Verdict]) -> list[str]:
-    """Format a plan for review: refusals, effects and warnings, then its steps with their calls."""
-    prefixes = {"refused": "REFUSED: ", "warning": "warning: ", "effect": "  ", "passed": "ok: "}
-    lines = [sanitize(plan.title), *(prefixes[kind] + text for kind, text in summary(plan, verdicts))]
+def review(plan: Plan, verdicts: Sequence[Verdict], args: argparse.Namespace) -> list[str]:
+    """Format a plan for review: refusals, effects and warnings, then its steps.
+
+    With --verbose, each step has its exact commands.
+    """
+    prefixes = {"refused": "REFUSED: ", "warning": "warning: ", "task": "  next: ", "passed": "ok: "}
+    lines = [sanitize(plan.title)]
+    for remark in summary(plan, verdicts, target_arguments(args)):
+        lines += [prefixes.get(remark.kind, "  ") + remark.text, *(f"    {line}" for line in remark.lines)]
     for number, step in enumerate(plan.steps, 1):
         lines += [f"{number}. {sanitize(step.title)}", f"     {sanitize(step.call)}"]
+        lines += [f"       {line}" for line in command_lines(step) if args.verbose]
+    if not args.verbose and any(step.commands for step in plan.steps):
+        lines.append("To see the exact commands, add --verbose")
     failed = [verdict for verdict in verdicts if not verdict.ok]
     if all(verdict.overridable or verdict.loses_data for verdict in failed):
         if any(verdict.overridable for verdict in failed):
@@ -157,7 +164,7 @@ def _dry_run(
             **details,
         )
     else:
-        print("\n".join(review(plan, verdicts)))
+        print("\n".join(review(plan, verdicts, args)))
     return exit_codes.REFUSED if refused else 0
 
 
@@ -200,58 +207,47 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
         return _stopped(args, session, plan, stop, stopped)
     if result.outcome is Outcome.DONE and plan.steps and not result.steps_done:
         raise AlreadyDone(result.message)
-    report = dataclasses.replace(result.summary, next_steps=_for_target(args, result.summary.next_steps))
-    tasks = (*way_back(result), *(own.fix for own in (*result.broken, *result.remaining)), *result.next_steps)
-    result = dataclasses.replace(result, next_steps=_for_target(args, tasks), summary=report)
-    if result.can_resume and not result.broken and isinstance(display, PlanLines):
-        result = _with_resume_command(args, result)
+    target = target_arguments(args)
     if args.output == "json":
         print_outcome(
             result.outcome.value,
-            result.message,
+            _message(result, target),
             plan=result.plan,
             state=session.state(),
             steps_done=result.steps_done,
             overridable=result.overridable,
-            next_steps=result.next_steps,
-            summary=dataclasses.asdict(report),
+            next_steps=[
+                (note.sentence if note.kind is NoteKind.TASK else note.labelled)(target)
+                for note in next_steps(result)
+            ],
+            summary=result.summary.to_json(target),
             **details,
         )
     if result.outcome is not Outcome.DONE:
-        _print_failure(result, is_brief=not isinstance(display, PlanLines))
+        _print_failure(result, target, is_brief=not isinstance(display, PlanLines))
     if args.output != "json":
         with suppress(OSError):
-            display.summarize(result)
+            display.summarize(result, target)
     if result.outcome is Outcome.CANCELLED and stop.number:
         return exit_codes.after_signal(stop.number)
     return result.exit_code
 
 
-def _print_failure(result: Result, *, is_brief: bool) -> None:
+def _message(result: Result, target: Sequence[str]) -> str:
+    """Return the result's message, with the command that resumes the plan right after the cause."""
+    if not result.can_resume or result.broken:
+        return result.message
+    cause = f"{result.cause}; {next_steps(result)[0].sentence(target)}"
+    return dataclasses.replace(result, cause=cause).message
+
+
+def _print_failure(result: Result, target: Sequence[str], *, is_brief: bool) -> None:
     """Print the cause to stderr. With `is_brief`, omit the completed steps and tasks, which are on screen."""
-    message = result.message
-    if is_brief:
-        message = re.sub(r"; (done before|to undo): [^;]*", "", message)
+    brief = dataclasses.replace(result, completed="", to_undo="")
+    message = brief.message if is_brief else _message(result, target)
     print_error(f"{result.outcome.value}: {sanitize(message)}{_hint(result)}")
-    # The message already has the command that resumes the plan.
-    for task in () if is_brief else result.next_steps[result.can_resume and not result.broken :]:
-        print_error(task if task.startswith("warning: ") else f"next: {task}")
-
-
-def _for_target(args: argparse.Namespace, tasks: Sequence[str], profile: str = "") -> tuple[str, ...]:
-    """Make the commands in tasks select the same cluster as the running command."""
-    target = shlex.join(target_arguments(args, profile))
-    return tuple(fill_target(with_target(task), target) for task in tasks)
-
-
-def _with_resume_command(args: argparse.Namespace, result: Result) -> Result:
-    """Name `resume` right after the cause of a failure, before the lists of completed and undo steps."""
-    words = [*program(), "resume", result.plan.id, *target_arguments(args)]
-    task = f"to finish, run `{sanitize(shlex.join(words))}`"
-    cause, *steps = result.message.partition("; done before: ")
-    return dataclasses.replace(
-        result, message=f"{cause}; {task}{''.join(steps)}", next_steps=(task, *result.next_steps)
-    )
+    for note in () if is_brief else next_steps(result)[result.can_resume and not result.broken :]:
+        print_error(note.labelled(target))
 
 
 def _stopped(
@@ -265,7 +261,8 @@ def _stopped(
     outcome, text = "cancelled", f"{stopped} before the first step"
     if where := stop.where():
         outcome = "unknown"
-        text = f"{stopped} in {sanitize(where)} (`etcdtui resume {plan.id}` or `etcdtui undo {plan.id}`)"
+        finish, undo = Command("resume", (plan.id,)), Command("undo", (plan.id,))
+        text = f"{stopped} in {sanitize(where)} ({finish} or {undo})"
     if args.output == "json":
         print_outcome(outcome, text, plan=plan, state=session.state())
     print_error(f"{outcome}: {text}")
@@ -278,7 +275,7 @@ def _hint(result: Result) -> str:
     if result.loses_data:
         return " (to give up the data, add --accept-data-loss)"
     if result.outcome is Outcome.UNKNOWN and not result.can_resume:
-        return " (check with `etcdtui status` before you retry)"
+        return f" (check with {Command('status')} before you retry)"
     return ""
 
 
@@ -294,7 +291,11 @@ def plans(args: argparse.Namespace) -> int:
     elif interrupted:
         rows = [(u.id, u.entry.saved[:19], sanitize(u.title, 60), sanitize(u.why, 100)) for u in interrupted]
         print(table(("ID", "started", "plan", "reason"), rows))
-        print(with_target("Continue with `etcdtui resume ID`, `etcdtui undo ID` or `etcdtui forget ID`"))
+        print(
+            "Continue with {}, {} or {}".format(
+                *(Command(name, ("ID",)) for name in ("resume", "undo", "forget"))
+            )
+        )
     else:
         print("no interrupted operations")
     return 1 if interrupted else 0
@@ -309,7 +310,14 @@ def resume(args: argparse.Namespace) -> int:
         interrupted = _find(session, args.id)
         if args.command == "forget":
             session.dismiss(interrupted)
-            print("\n".join((f"dismissed: {sanitize(interrupted.title)}", *interrupted.archived)))
+            print(
+                "\n".join(
+                    (
+                        f"dismissed: {sanitize(interrupted.title)}",
+                        *(note.sentence() for note in interrupted.archives),
+                    )
+                )
+            )
             return 0
         plan = session.undo(interrupted) if args.command == "undo" else session.resume(interrupted)
         return _decide_and_offer(args, session, plan)
@@ -383,8 +391,7 @@ def _reply(args: argparse.Namespace, given: dict[str, Any], stop: Stop, session:
     code = result.exit_code
     details = {"outcome": result.outcome.value, "steps": len(plan.steps), "steps_done": result.steps_done}
     text = "done" if result.outcome is Outcome.DONE else result.outcome.value
-    tasks = _for_target(args, result.summary.next_steps, session.profile)
-    report = dataclasses.asdict(dataclasses.replace(result.summary, next_steps=tasks))
+    report = result.summary.to_json(target_arguments(args, session.profile))
     return Reply(
         code, f"{text}: {result.message}. {result.summary.sentence()}", {**details, "summary": report}
     )

@@ -176,7 +176,9 @@ def add_decision(command: argparse.ArgumentParser) -> None:
     command.add_argument(
         "--accept-data-loss", action="store_true", help="run even if the only copy of some data is lost"
     )
-    command.add_argument("--verbose", action="store_true", help="print every check and call of each step")
+    command.add_argument(
+        "--verbose", action="store_true", help="print the exact commands and every check of each step"
+    )
     add_output(command, "text", "json")
 
 

@@ -22,6 +22,7 @@ from etcdtui.cli.results import OUTCOMES, Output, print_outcome, wants_json
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import sanitize
 from etcdtui.paths import discard_unwritable, save_crash
+from etcdtui.suggestions import Invocation
 
 COMMANDS = {
     "launch": "launch:launch",
@@ -102,6 +103,7 @@ def _run_and_report(argv: Sequence[str] | None) -> int:
     args = command_first(sys.argv[1:] if argv is None else argv)
     Output.printed, Output.action, Output.cluster, Output.as_etcdctl = False, args[0], None, False
     FollowUp.target = ()
+    Invocation.program, Invocation.target = ("etcdtui",), ()
     try:
         for stream in (sys.stdout, sys.stderr):
             # Print a question mark instead of crashing if the terminal cannot encode a character.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from rich.console import Console, RenderableType
@@ -113,15 +113,17 @@ class LivePlan:
             self._live.stop()
             self._end_step("stopped")
 
-    def summarize(self, result: Result) -> None:
+    def summarize(self, result: Result, target: Sequence[str] = ()) -> None:
         summary = result.summary
         color = "green" if result.outcome == "done" else "red"
         lines = [Text(), Text(summary.changed, f"bold {color}")]
         lines += [Text(f"  {text}") for text in summary.details]
         lines += [Text(summary.cluster)] if summary.cluster else []
-        lines += [Text.assemble(("Warning: ", "bold yellow"), text) for text in summary.warnings]
-        for task in summary.next_steps:
-            lines.append(Text.assemble(("Next: ", "bold"), task))
+        lines += [
+            Text.assemble(("Warning: ", "bold yellow"), note.sentence(target)) for note in summary.warnings
+        ]
+        for task in summary.tasks:
+            lines.append(Text.assemble(("Next: ", "bold"), task.sentence(target)))
             lines[-1].highlight_regex("`[^`]+`", "cyan")
         self._print(Text("\n").join(lines))
 

@@ -10,6 +10,7 @@ from typing import Any
 from etcdtui.errors import MembersUnknown, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.members import AddMember, RemoveMember
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.runtime.keys.revisions import revision_at
 from etcdtui.runtime.session import Session
@@ -24,7 +25,7 @@ def prepared(session: Session, args: argparse.Namespace, given: dict[str, Any]) 
         given = {**{name: value for name, value in given.items() if name != "last"}, "revision": revision}
     row = _find_row(session.settled(), args.node) if "node" in args else None
     plan = session.prepare(args.action, row, given)
-    if not args.dry_run and any(step.verb in ("member.add", "member.remove") for step in plan.steps):
+    if not args.dry_run and any(step.is_a(AddMember, RemoveMember) for step in plan.steps):
         # One scrape shows the uptimes, so the plan need not watch the members for 5 s first.
         session.read_metrics(math.inf)
     return plan

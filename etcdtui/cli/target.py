@@ -33,6 +33,7 @@ from etcdtui.config.profiles import (
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import NoPrompter, Prompter
+from etcdtui.suggestions import Invocation
 from etcdtui.ui.keymap import KEYS
 
 if TYPE_CHECKING:
@@ -74,7 +75,10 @@ def default_keys() -> dict[str, str]:
 def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] = os.environ) -> Profile:
     """Return the profile of the selected cluster. Raises UsageError."""
     profile = _selected(args, config, environ)
-    FollowUp.target = target_arguments(args) if args.this_host else ()
+    Invocation.target = FollowUp.target = target_arguments(args) if args.this_host else ()
+    # Under sudo, the plans and snapshots are in root's home.
+    is_sudo = args.this_host and os.getuid() == 0 and "SUDO_USER" in os.environ
+    Invocation.program = ("sudo", "etcdtui") if is_sudo else ("etcdtui",)
     given = {name: value for name in ("helper_image", "password_secret") if (value := getattr(args, name))}
     if not given:
         return profile

@@ -34,6 +34,14 @@ class Topic(StrEnum):
     """The restore tool may not be able to bump the revision. The summary checks whether it did."""
     SCALE_BACK = "scale-back"
     """The task to add members again after a recovery. A more specific task replaces it."""
+    START_AGAIN = "start-again"
+    """Does not apply if a service manager has started the node again."""
+    PATRONI = "patroni"
+    """Describes Patroni's state at planning time, so a resumed plan replaces it."""
+    ARCHIVE = "archive"
+    """Names the place of a node's old data."""
+    REBUILD = "rebuild"
+    """A task in Kubernetes after a restore or recovery. A resumed plan keeps the original ones."""
     OWNER = "owner"
     """The general warning that Helm reverts changes. A specific warning replaces it."""
     KEEP_CHANGE = "keep-change"
@@ -56,6 +64,15 @@ class Note:
         """Return the text and the command, safe to print. `target` has the cluster's arguments."""
         return sanitize(f"{self.text}: `{self.command.line(target)}`" if self.command else self.text)
 
+    def labelled(self, target: Sequence[str] = ()) -> str:
+        """Return the sentence as a line of plain output, which starts with its kind."""
+        label = {NoteKind.EFFECT: "", NoteKind.WARNING: "warning: "}.get(self.kind, "next: ")
+        return label + self.sentence(target)
+
+
+Notes = Sequence[Note | str]
+"""The notes of a plan. A plain string is an effect."""
+
 
 def effect(text: str, *, lines: Sequence[str] = (), topic: Topic = Topic.NONE) -> Note:
     return Note(NoteKind.EFFECT, text, None, tuple(lines), topic)
@@ -69,8 +86,12 @@ def task(text: str, command: Command | None = None, *, topic: Topic = Topic.NONE
     return Note(NoteKind.TASK, text, command, topic=topic)
 
 
-def suggestion(text: str, command: Command | None = None) -> Note:
-    return Note(NoteKind.SUGGESTION, text, command)
+def suggestion(text: str, command: Command | None = None, *, topic: Topic = Topic.NONE) -> Note:
+    return Note(NoteKind.SUGGESTION, text, command, topic=topic)
+
+
+def archived(node: str, place: str) -> Note:
+    return task(f"the old data of {node} is archived in {place}", topic=Topic.ARCHIVE)
 
 
 @dataclass(frozen=True, slots=True)

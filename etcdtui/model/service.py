@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.dependents import Dependent
+from etcdtui.model.notes import Note
 
 
 class Subject(NamedTuple):
@@ -27,8 +28,7 @@ class Condition:
     works: bool | None
     """None if it could not be checked."""
     problem: str = ""
-    fix: str = ""
-    """An instruction for the operator. In its commands, ``PROFILE`` stands for the cluster's arguments."""
+    fix: Note | None = None
     is_transient: bool = False
     """Whether the failure is typical of an election."""
     needs_repair: bool = False

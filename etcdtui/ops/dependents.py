@@ -6,19 +6,26 @@ import time
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
+from functools import reduce
 
 from etcdtui.errors import EtcdtuiError, NodeError, NotOffered, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.dependents import Dependent, Readiness, label_of
+from etcdtui.model.notes import StepResult, task, warning
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import (
+    AwaitedDependent,
+    ResetDependents,
+    RestartDependents,
+    WaitForDependents,
+)
 from etcdtui.ops.engine.closing import STABLE_PERIOD
-from etcdtui.ops.engine.executors import Changed, Context, Lock, executor, raise_if_cancelled, report_progress
-from etcdtui.ops.engine.plan import NEXT_STEPS, Args, Step
+from etcdtui.ops.engine.executors import Context, executor, raise_if_cancelled, report_progress
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.verifications import running_voters
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import ControlsDependents, HasDependents
-
-WAIT, RESTART, RESET = "dependents.wait", "dependents.restart", "dependents.reset"
+from etcdtui.suggestions import Command
 
 CHECK_INTERVAL = 0.5
 IDLE_TIMEOUT = 180.0
@@ -57,19 +64,19 @@ def wait_step(dependents: Sequence[Dependent], *, required: bool = False) -> Ste
     Args:
         required: fail even for a dependent that is not ready now. By default it only causes a warning.
     """
-    entries = [
-        {
-            "name": dependent.name,
-            "node": dependent.node,
-            "unknown": dependent.readiness is Readiness.UNKNOWN,
-            "required": dependent.is_ready or (required and dependent.readiness is Readiness.NOT_READY),
-        }
+    awaited = tuple(
+        AwaitedDependent(
+            dependent.name,
+            dependent.node,
+            unknown=dependent.readiness is Readiness.UNKNOWN,
+            required=dependent.is_ready or (required and dependent.readiness is Readiness.NOT_READY),
+        )
         for dependent in dependents
-    ]
+    )
     call = sanitize(", ".join(dict.fromkeys(dependent.check for dependent in dependents)))
     if any(dependent.can_restart for dependent in dependents):
         call += "; restart it if it has crashed or does not reconnect"
-    return Step(WAIT, {"dependents": entries}, f"wait until {_are_ready(dependents)}", call)
+    return Step.of(WaitForDependents(awaited), f"wait until {_are_ready(dependents)}", call)
 
 
 def restart_steps(provider: Provider, dependents: Sequence[Dependent]) -> tuple[Step, ...]:
@@ -78,7 +85,7 @@ def restart_steps(provider: Provider, dependents: Sequence[Dependent]) -> tuple[
     for dependent in sorted(dependents, key=lambda dependent: dependent.is_ready):
         if dependent.can_restart:
             call = _controlling(provider).describe_restart_dependents(dependent.node)
-            restart = Step(RESTART, {"node": dependent.node}, f"restart {dependent.label}", call)
+            restart = Step.of(RestartDependents(dependent.node), f"restart {dependent.label}", call)
             steps += [restart, wait_step([dependent])]
     return tuple(steps)
 
@@ -87,7 +94,7 @@ def reset_step(provider: ControlsDependents, dependents: Sequence[Dependent]) ->
     """Return the step that makes dependents drop their caches, because etcd's data was replaced."""
     nodes = list(dict.fromkeys(dependent.node for dependent in dependents))
     call = "; ".join(map(provider.describe_reset_dependents, nodes))
-    return Step(RESET, {"nodes": nodes}, f"restart {labels(dependents)} and its clients", call)
+    return Step.of(ResetDependents(tuple(nodes)), f"restart {labels(dependents)} and its clients", call)
 
 
 def _controlling(provider: Provider) -> ControlsDependents:
@@ -96,27 +103,26 @@ def _controlling(provider: Provider) -> ControlsDependents:
     return provider
 
 
-@executor(RESTART)
-def _restart(args: Args, context: Context) -> str:
-    """Restart the dependents of a node. Args: ``node``."""
-    return _controlling(context.provider).restart_dependents(args["node"])
+@executor(RestartDependents)
+def _restart(args: RestartDependents, context: Context) -> str:
+    """Restart the dependents of a node."""
+    return _controlling(context.provider).restart_dependents(args.node)
 
 
-@executor(RESET)
-def _reset(args: Args, context: Context) -> str:
-    """Restart everything that has cached the old data. Args: ``nodes``."""
-    provider, problems = _controlling(context.provider), []
+@executor(ResetDependents)
+def _reset(args: ResetDependents, context: Context) -> StepResult:
+    provider = _controlling(context.provider)
 
-    def reset(node: str) -> str:
+    def reset(node: str) -> StepResult:
         try:
-            return provider.reset_dependents(node)
+            return StepResult.of(provider.reset_dependents(node))
         except EtcdtuiError as error:
             # A failed step would leave etcd stopped.
-            problems.append(f"restart etcd's clients on {node}, which may have cached the old data: {error}")
-            return f"warning: {error.message}"
+            todo = task(f"restart etcd's clients on {node}, which may have cached the old data: {error}")
+            return StepResult(error.message, (warning(error.message), todo))
 
     with ThreadPoolExecutor() as pool:
-        return Changed("; ".join(pool.map(reset, args["nodes"])), {NEXT_STEPS: problems})
+        return reduce(StepResult.then, pool.map(reset, args.nodes), StepResult(""))
 
 
 @dataclass
@@ -200,20 +206,16 @@ def _pod_excuse(state: ClusterState, name: str) -> str:
     )
 
 
-@executor(WAIT, Lock.CLUSTER)
-def _wait(args: Args, context: Context) -> str:
-    """Wait until dependents are ready. Args: see `wait_step`."""
+@executor(WaitForDependents)
+def _wait(args: WaitForDependents, context: Context) -> StepResult:
+    """Wait until dependents are ready."""
     provider, state = context.provider, context.state()
     if not isinstance(provider, HasDependents):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot check etcd's clients")
     no_etcd = "its etcd is stopped or has no quorum"
     watches = [
-        _Watch(
-            Dependent(entry["name"], entry["node"], Readiness.NOT_READY, no_etcd),
-            entry["required"],
-            entry["unknown"],
-        )
-        for entry in args["dependents"]
+        _Watch(Dependent(entry.name, entry.node, Readiness.NOT_READY, no_etcd), entry.required, entry.unknown)
+        for entry in args.dependents
     ]
     waiting, excused = [], []
     for watch in watches:
@@ -232,16 +234,16 @@ def _wait(args: Args, context: Context) -> str:
             raise_if_cancelled(f"{labels(slow)} not ready")
         time.sleep(CHECK_INTERVAL)
     if failed := [w.latest.sentence() for w in watches if w.required and not w.latest.is_ready]:
-        raise NodeError("; ".join(failed), "check its log, or run `etcdtui diagnose`")
+        raise NodeError("; ".join(failed), "check its log, or find the cause", command=Command("diagnose"))
     ready = [watch.latest for watch in watches if watch.latest.is_ready]
     broken = [watch.latest for watch in watches if not watch.latest.is_ready and watch not in excused]
     results = [_are_ready(ready)] if ready else []
-    results += [f"warning: {dependent.sentence()}" for dependent in broken]
+    results += [dependent.sentence() for dependent in broken]
     results += [f"did not wait for {watch.latest.label}: {watch.latest.detail}" for watch in excused]
-    next_steps = [
-        f"check that {dependent.label} works"
+    tasks = (
+        task(f"check that {dependent.label} works")
         if dependent.readiness is Readiness.UNKNOWN
-        else f"run `etcdtui diagnose`, because {dependent.sentence()}"
+        else task(f"find out why {dependent.label} is not ready", Command("diagnose"))
         for dependent in broken
-    ]
-    return Changed("; ".join(results), {NEXT_STEPS: next_steps})
+    )
+    return StepResult("; ".join(results), (*(warning(dependent.sentence()) for dependent in broken), *tasks))

@@ -2,22 +2,47 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any, TypeGuard
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.notes import Note, Notes, Topic, effect, suggestion, warning
 from etcdtui.model.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import ClusterHealthy
+from etcdtui.ops.arguments.nodes import (
+    KeepsData,
+    KillNode,
+    MemberDown,
+    MemberHealthy,
+    NodeRunning,
+    NodeRunState,
+    NodesDown,
+    NodeStopped,
+    QuorumAfterLoss,
+    RestartNode,
+    StartAll,
+    StartNode,
+    StopAll,
+    StopNode,
+)
+from etcdtui.ops.arguments.recovery import ArchiveData, NodesStopped, StageRestore, UnarchiveData
+from etcdtui.ops.arguments.rolling import Restarted
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan, target
+from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.data_checks import StartCheck, awaits_kubelet, check_start, check_votes
 from etcdtui.ops.engine.executors import killable, startable
 from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.engine.plan import AnyCheck, Check, Plan, Step, checks
 from etcdtui.ops.restart_check import check_restart
+from etcdtui.ops.statefulset import nodes as pods
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, RestartsInPlace, StartStop
 from etcdtui.providers.data_dir import largest
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.traits import traits
+from etcdtui.suggestions import Command, is_plain_word
 
 DOWN_TIMEOUT = 15.0
 """Timeout in seconds for a stopped node to be reported as down."""
@@ -41,17 +66,21 @@ def can_kill(provider: Provider) -> bool:
     return isinstance(provider, Killable) and isinstance(provider, HasNodes)
 
 
-def ids(row: EndpointRow | None, node: Node) -> dict[str, Any]:
-    """Return the verification arguments that identify a node and its member."""
-    return {"node": node.name, "member": row.member_id if row is not None else None}
+def ids(row: EndpointRow | None, node: Node) -> dict[str, Any]:  # transitional
+    return {"node": node.name, "member": member_of(row)}
 
 
-def loss(rows: list[tuple[EndpointRow | None, Node]], doing: str) -> Check:
+owner_remarks = pods.owner_remarks  # transitional
+
+
+def member_of(row: EndpointRow | None) -> int | None:
+    return row.member_id if row is not None else None
+
+
+def loss(rows: Sequence[tuple[EndpointRow | None, Node]], doing: str) -> Check:
     """Return the quorum guard for nodes and members that go down together."""
-    members = [row.member_id for row, _ in rows if row is not None and row.member_id is not None]
-    return Check(
-        "quorum-after-loss", {"members": members, "nodes": [n.name for _, n in rows], "doing": doing}
-    )
+    members = tuple(member for row, _ in rows if (member := member_of(row)) is not None)
+    return Check.of(QuorumAfterLoss(members, tuple(node.name for _, node in rows), doing))
 
 
 def kept_data(provider: object, row: EndpointRow | None, node: Node, way: str = "") -> tuple[Check, ...]:
@@ -60,29 +89,23 @@ def kept_data(provider: object, row: EndpointRow | None, node: Node, way: str = 
     Args:
         way: the recommended alternative.
     """
-    why = provider.loss_reason(node.name) if isinstance(provider, Orchestrated) else ""
+    if not (why := pods.loss_reason(provider, node.name)):
+        return ()
+    members = () if (member := member_of(row)) is None else (member,)
     reason = "; ".join(filter(None, (f"{sanitize(node.name)}: {why}", way)))
-    return (Check("keeps-data", {**loss([(row, node)], "").args, "reason": reason}),) if why else ()
-
-
-def owner_remarks(provider: object) -> tuple[str, ...]:
-    """Return warnings about other controllers that manage the nodes and may revert a change."""
-    return provider.owner_remarks() if isinstance(provider, Orchestrated) else ()
+    return checks(KeepsData(members, (node.name,), reason=reason))
 
 
 REPLACE = "replace the member instead"
 
 
-@guard("keeps-data")
-def _keeps_data(args: Args, state: ClusterState) -> Answer:
-    """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum.
-
-    Args: ``members`` and ``nodes`` (as for ``quorum-after-loss``), ``reason``.
-    """
+@guard(KeepsData)
+def _keeps_data(args: KeepsData, state: ClusterState) -> Answer:
+    """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum."""
     after = after_losing(state, lost_rows(args, state))
     if state.members_known and after.has_quorum:
-        return Answer(False, args["reason"], True)
-    text = f"{args['reason']}; {after.healthy} of {after.voters} voters would keep their data"
+        return Answer(False, args.reason, True)
+    text = f"{args.reason}; {after.healthy} of {after.voters} voters would keep their data"
     return Answer(False, f"{text}, quorum is {after.quorum}")
 
 
@@ -95,18 +118,17 @@ def start_step(
         wait: wait until the member is healthy, not just until its process is running.
         guard: refuse if the node is already running.
     """
-    healthy = Check("member-healthy", ids(row, node))
-    running = Check("node-run-state", {**ids(row, node), "states": [str(RunState.RUNNING)]})
-    timeout = RENEW_TIMEOUT if isinstance(provider, Orchestrated) else START_TIMEOUT
+    healthy = MemberHealthy(node.name, member_of(row))
+    running = NodeRunState(node.name, member_of(row), states=(RunState.RUNNING,))
+    timeout = RENEW_TIMEOUT if traits(provider).restarts_nodes else START_TIMEOUT
     call = startable(provider).describe_start(node.name)
     start = bare_start(node.name, call, healthy if wait else running, timeout)
-    return replace(start, guards=(Check("node-stopped", {"node": node.name}),)) if guard else start
+    return replace(start, guards=checks(NodeStopped(node.name))) if guard else start
 
 
-def bare_start(node: str, call: str, verify: Check, timeout: float) -> Step:
+def bare_start(node: str, call: str, verify: AnyCheck, timeout: float) -> Step:
     """Return the step that starts a node, without guards and undo."""
-    args, title = {"node": node}, f"start {sanitize(node)}"
-    return Step("node.start", args, title, call, verify=verify, verify_timeout=timeout)
+    return Step.of(StartNode(node), f"start {sanitize(node)}", call, verify=verify, verify_timeout=timeout)
 
 
 def with_data(start: Step, check: StartCheck) -> Step:
@@ -114,25 +136,24 @@ def with_data(start: Step, check: StartCheck) -> Step:
 
     Raises GuardRefused if the node has lost its data.
     """
-    args, guards = {**start.args, **check.accepted()}, (*start.guards, *check.guards())
-    return replace(start, args=args, guards=guards)
+    accepting = start.with_args(StartNode(start.node, raft_index=check.accepted()))
+    return replace(accepting, guards=(*start.guards, *check.guards()))
 
 
-def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: tuple[Check, ...]) -> Step:
+def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: Iterable[AnyCheck]) -> Step:
     """Return the step that stops a node gracefully; undoing it starts the node."""
     stop = bare_stop(row, node, startable(provider).describe_stop(node.name))
-    verify = Check("member-down", {**ids(row, node), "pid": node.pid})
-    return replace(stop, guards=guards, verify=verify, undo=start_step(provider, row, node))
+    verify = Check.of(MemberDown(node.name, member_of(row), node.pid))
+    return replace(stop, guards=checks(*guards), verify=verify, undo=start_step(provider, row, node))
 
 
 def bare_stop(row: EndpointRow | None, node: Node, call: str = "") -> Step:
     """Return the step that stops a node regardless of its current pid, without guards or undo."""
-    return Step(
-        verb="node.stop",
-        args={"node": node.name, "timeout": STOP_TIMEOUT},
-        title=f"stop {sanitize(node.name)}",
-        call=call or f"stop etcd on {sanitize(node.name)}",
-        verify=Check("member-down", ids(row, node)),
+    return Step.of(
+        StopNode(node.name, STOP_TIMEOUT),
+        f"stop {sanitize(node.name)}",
+        call or f"stop etcd on {sanitize(node.name)}",
+        verify=MemberDown(node.name, member_of(row)),
         verify_timeout=DOWN_TIMEOUT,
     )
 
@@ -142,26 +163,22 @@ def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
     stops: list[Step] = []
     known: set[str] = set()
     for step in plan.steps:
-        name = step.args.get("node", "")
-        if step.verb == "nodes.stop":
+        if step.is_a(StopAll):
             break
-        node = state.node(name) if name not in known and step.verb in _DATA_MOVING_VERBS else None
-        if node is not None and node.run_state.has_process:
-            if isinstance(provider, Orchestrated):
-                return replace(plan, steps=(stop_all_step(provider, "nodes-stopped", None), *plan.steps))
-            call = startable(provider).describe_stop(name)
-            stops.append(bare_stop(state.row_of_node(name), node, call))
-        if step.verb != "restore.stage":
-            known.add(name)
+        moves_data = step.node not in known and step.is_a(ArchiveData, UnarchiveData)
+        if moves_data and (node := state.node(step.node)) is not None and node.run_state.has_process:
+            if traits(provider).starts_in_order:
+                return replace(plan, steps=(stop_all_step(provider, NodesStopped(), None), *plan.steps))
+            call = startable(provider).describe_stop(step.node)
+            stops.append(bare_stop(state.row_of_node(step.node), node, call))
+        if not step.is_a(StageRestore):
+            known.add(step.node)
     return replace(plan, steps=(*stops, *plan.steps)) if stops else plan
-
-
-_DATA_MOVING_VERBS = ("data.shelve", "data.unshelve")
 
 
 def restarts_in_place(provider: object, node: Node) -> TypeGuard[RestartsInPlace]:
     """Return whether a single step restarts the node, as for pods and static pods."""
-    if isinstance(provider, Orchestrated):
+    if traits(provider).restarts_nodes:
         return True
     return isinstance(provider, RestartsInPlace) and bool(provider.describe_restart(node.name))
 
@@ -170,8 +187,8 @@ def restart_step(
     provider: RestartsInPlace,
     row: EndpointRow | None,
     node: Node,
-    guards: tuple[Check, ...],
-    verify: Check | None = None,
+    guards: Iterable[AnyCheck],
+    verify: AnyCheck | None = None,
 ) -> Step:
     """Return the step that restarts a node and waits until its member is healthy.
 
@@ -183,44 +200,33 @@ def restart_step(
     """
     kept = kept_data(provider, row, node, REPLACE)
     if kept and verify is not None:
-        raise GuardRefused(kept[0].args["reason"])
-    return Step(
-        verb="node.restart",
-        args={"node": node.name, "run": node.run},
-        title=f"restart {sanitize(node.name)}",
-        call=provider.describe_restart(node.name),
+        raise GuardRefused(KeepsData.read(kept[0].args).reason)
+    return Step.of(
+        RestartNode(node.name, node.run),
+        f"restart {sanitize(node.name)}",
+        provider.describe_restart(node.name),
         guards=(*guards, *kept),
-        verify=verify or Check("renewed", {**ids(row, node), "run": node.run}),
+        verify=verify or Restarted(node.name, member_of(row), node.run),
         verify_timeout=RENEW_TIMEOUT,
     )
 
 
-def start_all_step(provider: Orchestrated) -> Step:
+def start_all_step(provider: Any) -> Step:  # transitional: Provider
     """Return the step that starts all nodes with a single provider call."""
-    return Step(
-        verb="nodes.start",
-        args={},
-        title="start all nodes",
-        call=provider.describe_start_all(),
-        verify=Check("cluster-healthy"),
-        verify_timeout=RENEW_TIMEOUT,
+    call = orchestrated(provider).describe_start_all()
+    return Step.of(StartAll(), "start all nodes", call, verify=ClusterHealthy(), verify_timeout=RENEW_TIMEOUT)
+
+
+def stop_all_step(
+    provider: Any, verify: NodesDown | NodesStopped | str, undo: Step | None
+) -> Step:  # transitional
+    """Return the step that stops all nodes with a single provider call."""
+    call, check = (
+        orchestrated(provider).describe_stop_all(),
+        Check(verify) if isinstance(verify, str) else verify,
     )
-
-
-def stop_all_step(provider: Orchestrated, check: str, undo: Step | None) -> Step:
-    """Return the step that stops all nodes with a single provider call.
-
-    Args:
-        check: name of the verification: ``nodes-down`` or ``nodes-stopped``.
-    """
-    return Step(
-        verb="nodes.stop",
-        args={},
-        title="stop all nodes",
-        call=provider.describe_stop_all(),
-        verify=Check(check),
-        verify_timeout=STOP_ALL_TIMEOUT,
-        undo=undo,
+    return Step.of(
+        StopAll(), "stop all nodes", call, verify=check, verify_timeout=STOP_ALL_TIMEOUT, undo=undo
     )
 
 
@@ -234,19 +240,31 @@ def leadership_sentence(row: EndpointRow) -> str:
     return f"{name} is not the leader: the leader does not change"
 
 
-def budget_sentence(state: ClusterState, row: EndpointRow, then: str = "then") -> str:
+def budget_note(state: ClusterState, row: EndpointRow, then: str = "then") -> Note:
     """Describe the effect on the quorum of losing this member."""
     if not state.members_known:
-        return "the member list is unknown, so the effect on quorum is unknown"
+        return effect("the member list is unknown, so the effect on quorum is unknown")
     if not row.is_voter:
-        return f"quorum does not change: {quorum_status(state).sentence()}"
+        return effect(f"quorum does not change: {quorum_status(state).sentence()}")
     after = after_losing(state, [row])
     if is_down(state, row):
-        return f"{sanitize(row.name)} is already down: {quorum_status(state).sentence()}"
+        return effect(f"{sanitize(row.name)} is already down: {quorum_status(state).sentence()}")
     text = f"{then} {after.healthy} of {after.voters} voters are healthy"
     if not after.has_quorum:
-        return f"warning: {text}, quorum is {after.quorum}: the cluster rejects writes"
-    return f"{text}, failure tolerance {after.failure_tolerance}"
+        return warning(f"{text}, quorum is {after.quorum}: the cluster rejects writes")
+    return effect(f"{text}, failure tolerance {after.failure_tolerance}")
+
+
+def budget_sentence(state: ClusterState, row: EndpointRow, then: str = "then") -> str:  # transitional
+    return budget_note(state, row, then).labelled()
+
+
+def _start_again(state: ClusterState, stopping: Iterable[Node]) -> Note:
+    """Suggest the command that starts these nodes and those that are stopped already."""
+    names = {*(node.name for node in stopping), *stopped_nodes(state)}
+    is_one = len(names) == 1 and is_plain_word(min(names))
+    command = Command("start", tuple(names)) if is_one else Command("start-all")
+    return suggestion("to start again", command, topic=Topic.START_AGAIN)
 
 
 def start_sentence(state: ClusterState, starting: list[Node]) -> str:
@@ -271,15 +289,24 @@ def plan_start_node(request: Request) -> Plan:
     is_waiting = awaits_kubelet(request.provider, node)
     if node.run_state.has_process and not is_waiting:
         raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
-    if isinstance(request.provider, Orchestrated) and node.run_state is RunState.FAILED:
+    if traits(request.provider).restarts_nodes and node.run_state is RunState.FAILED:
         text = f"{sanitize(node.name)} fails whenever Kubernetes starts it{node_detail(node)}"
         raise NodeError(text, "fix the cause and restart it, or replace the member")
     check = check_start(request.provider, request.state, node.name)
     check = check_votes(request.provider, request.state, check)
     steps = (with_data(start_step(request.provider, row, node, guard=not is_waiting), check),)
     consequences = (start_sentence(request.state, [node]), *filter(None, (check.sentence(),)))
-    title = f"start {sanitize(node.name)}"
-    return make_plan(request, START_NODE.id, title, steps, consequences, (row,), size=largest([check.held]))
+    name, size = sanitize(node.name), largest([check.held])
+    return make_plan(
+        request,
+        START_NODE.id,
+        f"start {name}",
+        steps,
+        consequences,
+        (row,),
+        size=size,
+        closing=f"Started {name}",
+    )
 
 
 START_NODE = Action(
@@ -299,23 +326,24 @@ def plan_stop_node(request: Request) -> Plan:
     row, node = target(request, "stop")
     if node.run_state.has_ended:
         raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
-    if isinstance(request.provider, Orchestrated) and (
-        why := request.provider.stop_blocked_reason(node.name)
-    ):
-        raise UsageError(why)
-    guards = (
-        Check("node-running", {"node": node.name}),
+    pods.require_stoppable(request.provider, node.name)
+    guards = checks(
+        NodeRunning(node.name),
         loss([(row, node)], "stopping"),
         *kept_data(request.provider, row, node, REPLACE),
     )
-    consequences = (
-        budget_sentence(request.state, row),
+    consequences: Notes = (
+        budget_note(request.state, row),
         leadership_sentence(row),
         f"{sanitize(node.name)} stays stopped until it is started",
-        *owner_remarks(request.provider),
+        *pods.owner_remarks(request.provider),
+        _start_again(request.state, [node]),
     )
     steps = (stop_step(request.provider, row, node, guards),)
-    return make_plan(request, STOP_NODE.id, f"stop {sanitize(node.name)}", steps, consequences, (row,))
+    name = sanitize(node.name)
+    return make_plan(
+        request, STOP_NODE.id, f"stop {name}", steps, consequences, (row,), closing=f"Stopped {name}"
+    )
 
 
 STOP_NODE = Action(
@@ -330,31 +358,33 @@ STOP_NODE = Action(
 )
 
 
-def _require_restartable(provider: Provider, node: Node) -> None:
-    """Raise GuardRefused if the orchestrator would not start the node again after it stops."""
-    if isinstance(provider, Orchestrated) and (why := provider.return_blocked_reason(node.name)):
-        raise GuardRefused(why, "first fix the pods that are not ready")
-
-
 def plan_restart_node(request: Request) -> Plan:
     """Plan a restart: one step if the provider can restart nodes itself, otherwise a stop and a start."""
     row, node = target(request, "restart")
     provider, name = request.provider, sanitize(node.name)
     # Allow a failed orchestrated node, because the orchestrator keeps restarting it anyway.
-    returns = isinstance(provider, Orchestrated) and node.run_state is RunState.FAILED
+    returns = traits(provider).restarts_nodes and node.run_state is RunState.FAILED
     if node.run_state.has_ended and not returns:
         raise UsageError(f"{name} is not running{node_detail(node)}", "start it")
-    _require_restartable(provider, node)
+    pods.require_restartable(provider, node.name)
     quorum = loss([(row, node)], "restarting")
-    consequences = [budget_sentence(request.state, row, "in between"), leadership_sentence(row)]
+    consequences: list[Note | str] = [budget_note(request.state, row, "in between"), leadership_sentence(row)]
     consequences += check_restart(provider, request.state, [node.name])
     if restarts_in_place(provider, node):
         steps = [restart_step(provider, row, node, (quorum,))]
     else:
-        guards = (Check("node-running", {"node": node.name}), quorum)
+        guards = (NodeRunning(node.name), quorum)
         steps = [stop_step(provider, row, node, guards), start_step(provider, row, node, guard=False)]
         consequences.append(f"if the start fails, {name} stays stopped")
-    return make_plan(request, RESTART_NODE.id, f"restart {name}", tuple(steps), tuple(consequences), (row,))
+    return make_plan(
+        request,
+        RESTART_NODE.id,
+        f"restart {name}",
+        tuple(steps),
+        consequences,
+        (row,),
+        closing=f"Restarted {name}",
+    )
 
 
 RESTART_NODE = Action(
@@ -383,28 +413,31 @@ def plan_kill_node(request: Request) -> Plan:
     provider = request.provider
     if node.run_state.has_ended:
         raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
-    _require_restartable(provider, node)
-    step = Step(
-        verb="node.kill",
-        args={"node": node.name},
-        title=f"kill -9 {sanitize(node.name)}",
-        call=killable(provider).describe_kill(node.name),
+    pods.require_restartable(provider, node.name)
+    step = Step.of(
+        KillNode(node.name),
+        f"kill -9 {sanitize(node.name)}",
+        killable(provider).describe_kill(node.name),
         guards=(
-            Check("node-running", {"node": node.name}),
+            NodeRunning(node.name),
             loss([(row, node)], "killing"),
             *kept_data(provider, row, node, REPLACE),
         ),
-        verify=Check("member-down", {**ids(row, node), "pid": node.pid, "run": node.run}),
+        verify=MemberDown(node.name, member_of(row), node.pid, node.run),
         # A busy kubelet may take more than a minute to report the kill.
-        verify_timeout=STOP_TIMEOUT if isinstance(provider, Orchestrated) else DOWN_TIMEOUT,
+        verify_timeout=STOP_TIMEOUT if traits(provider).restarts_nodes else DOWN_TIMEOUT,
         undo=start_step(provider, row, node) if can_start(provider) else None,
     )
     consequences = (
-        budget_sentence(request.state, row),
+        budget_note(request.state, row),
         _election_sentence(row),
         "the process cannot shut down cleanly; it replays its write-ahead log at the next start",
+        _start_again(request.state, [node]),
     )
-    return make_plan(request, KILL_NODE.id, step.title, (step,), consequences, (row,), dangerous=True)
+    closing = f"Killed {sanitize(node.name)}"
+    return make_plan(
+        request, KILL_NODE.id, step.title, (step,), consequences, (row,), dangerous=True, closing=closing
+    )
 
 
 KILL_NODE = Action(
@@ -437,22 +470,32 @@ def plan_stop_all(request: Request) -> Plan:
         raise AlreadyDone(f"{sanitize(state.name)}: no node runs")
     pairs.sort(key=_stop_order)
     provider = request.provider
-    if isinstance(provider, Orchestrated):
-        steps = [stop_all_step(provider, "nodes-down", start_all_step(provider))]
+    if traits(provider).starts_in_order:
+        steps = [stop_all_step(provider, NodesDown(), start_all_step(provider))]
         order = "all nodes are stopped together"
     else:
         steps = [stop_step(provider, row, node, ()) for row, node in pairs]
         order = "the leader is stopped last, so that leadership does not move"
     steps[0] = replace(steps[0], guards=(loss(pairs, "stopping"),))
-    consequences = (
+    consequences: Notes = (
         f"{sanitize(state.name)} rejects reads and writes until a quorum runs again",
         order,
         "data directories are not changed",
-        *owner_remarks(provider),
+        *pods.owner_remarks(provider),
+        _start_again(state, state.nodes),
     )
-    title = f"stop {', '.join(sanitize(node.name) for _, node in pairs)}"
+    names = ", ".join(sanitize(node.name) for _, node in pairs)
     known = tuple(row for row, _ in pairs if row is not None)
-    return make_plan(request, STOP_ALL.id, title, tuple(steps), consequences, known, dangerous=True)
+    return make_plan(
+        request,
+        STOP_ALL.id,
+        f"stop {names}",
+        tuple(steps),
+        consequences,
+        known,
+        dangerous=True,
+        closing=f"Stopped {names}",
+    )
 
 
 STOP_ALL = Action(

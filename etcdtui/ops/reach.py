@@ -9,11 +9,13 @@ from pathlib import Path
 from etcdtui.errors import GuardRefused, ManagedElsewhere
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import warning
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import OnlyControlPlane
+from etcdtui.ops.arguments.recovery import CheckSnapshot
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, with_guard
-from etcdtui.ops.engine.plan_migration import notes_of
+from etcdtui.ops.engine.plan import Plan, all_args, with_guard
 from etcdtui.providers.base import Provider, reach_hint
 from etcdtui.providers.capabilities import MayLackHosts
 
@@ -47,27 +49,22 @@ def _plan(action: Action, request: Request) -> Plan:
     if action.id in _NEED_ALL_HOSTS:
         provider.require_hosts(state, name, unless_lost=action.id == "recover-quorum")
     plan = action.plan(request)
-    for step in plan.steps:
-        if step.verb == "snapshot.check":
-            snapshot = Path(step.args.get("copy_of") or step.args["path"])
-            provider.require_hosts(state, name, former=_peer_urls_in(snapshot))
+    for snapshot in all_args(plan.steps, CheckSnapshot):
+        provider.require_hosts(state, name, former=_peer_urls_in(Path(snapshot.copy_of or snapshot.path)))
     if action.id == "restore" and len(provider.hosts()) == 1:
         # A member that has lost its data knows no others, and the snapshot may be older than they are.
-        warning = (
-            "warning: no other member was found. If there are others, add --ssh, or the cluster is split"
-        )
-        plan = replace(plan, notes=notes_of((*plan.consequences, warning)))
+        text = "no other member was found. If there are others, add --ssh, or the cluster is split"
+        plan = replace(plan, notes=(*plan.notes, warning(text)))
         if endpoint := provider.shared_api_endpoint():
-            check = Check("only-control-plane", {"endpoint": endpoint})
-            plan = replace(plan, steps=with_guard(plan.steps, check))
+            plan = replace(plan, steps=with_guard(plan.steps, OnlyControlPlane(endpoint)))
     return plan
 
 
-@guard("only-control-plane")
-def _only_control_plane(args: Args, _state: ClusterState) -> Answer:
-    """Refuse unless the operator accepts data loss. Args: ``endpoint``, the address of the Kubernetes API."""
+@guard(OnlyControlPlane)
+def _only_control_plane(args: OnlyControlPlane, _state: ClusterState) -> Answer:
+    """Refuse unless the operator accepts data loss."""
     text = (
-        f"the Kubernetes API is at {sanitize(args['endpoint'])}, so there may be other control planes, and "
+        f"the Kubernetes API is at {sanitize(args.endpoint)}, so there may be other control planes, and "
         "restoring only this one would split the cluster: add --ssh with their hosts"
     )
     return Answer(False, text, loses_data=True)
@@ -83,7 +80,7 @@ def require_nodes(plan: Plan, provider: Provider, state: ClusterState) -> None:
     """Raise GuardRefused if a stored plan was made with more hosts than the profile has now."""
     if not isinstance(provider, MayLackHosts) or not reach_hint(provider):
         return
-    needed = {str(step.args["node"]) for step in plan.steps if step.args.get("node")}
+    needed = {step.node for step in plan.steps if step.node}
     if missing := sorted(needed - provider.hosts().keys()):
         hint = "use the same --ssh as when the plan was started"
         raise GuardRefused(f"{sanitize(state.name)}: the plan needs {sanitize(', '.join(missing))}", hint)

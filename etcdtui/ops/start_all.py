@@ -7,11 +7,13 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import Node
+from etcdtui.model.notes import Note, warning
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
+from etcdtui.ops.arguments.nodes import DataIsOlder
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import (
-    REPLACE,
     StartCheck,
     awaits_kubelet,
     check_start,
@@ -22,7 +24,8 @@ from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.nodes import START_TIMEOUT, can_start, start_all_step, start_sentence, start_step, with_data
 from etcdtui.providers.capabilities import MayNeedKubelet
 from etcdtui.providers.data_dir import Gap, StoredData, find_gap, largest, newest
-from etcdtui.providers.orchestrated import RECOVER_HINT, Orchestrated
+from etcdtui.providers.orchestrated import RECOVER_HINT, orchestrated
+from etcdtui.providers.traits import traits
 
 
 def plan_start_all(request: Request) -> Plan:
@@ -36,11 +39,12 @@ def plan_start_all(request: Request) -> Plan:
     down = [n for n in wanted if not n.run_state.has_process or awaits_kubelet(request.provider, n)]
     if not down:
         raise AlreadyDone(f"{sanitize(state.name)}: all nodes are already running")
-    if isinstance(request.provider, Orchestrated):
-        return _start_together(request, request.provider, down)
+    if traits(request.provider).starts_in_order:
+        return _start_together(request, down)
     checks = {node.name: _check_node(request, node) for node in down}
     if len(down) == len(wanted) and all(
-        check.overridable and check.hint == REPLACE for check in checks.values()
+        check.overridable and check.problem and not check.awaits_others and not check.loses_data
+        for check in checks.values()
     ):
         # There is no member to copy the data from.
         hint = "no member has its latest data: check the data directories, and override if they are right"
@@ -48,7 +52,9 @@ def plan_start_all(request: Request) -> Plan:
     lost = [node for node in down if checks[node.name].problem and not checks[node.name].overridable]
     # Start the node with the newest data first.
     down = sorted((n for n in down if n not in lost), key=lambda n: _progress(checks[n.name]), reverse=True)
-    left = [f"warning: {checks[n.name].problem}: it stays stopped; {checks[n.name].hint}" for n in lost]
+    left: list[Note | str] = [
+        warning(f"{checks[n.name].problem}: it stays stopped; {checks[n.name].hint}") for n in lost
+    ]
     if not down:
         raise GuardRefused("; ".join(checks[node.name].problem for node in lost), checks[lost[0].name].hint)
     rows = [state.row_of_node(node.name) for node in down]
@@ -63,7 +69,7 @@ def plan_start_all(request: Request) -> Plan:
     )
     if behind := _outdated_quorum(data, quorum):
         newest_node = sanitize(max(data, key=lambda name: data[name].progress))
-        wait = wait_step(f"wait until {newest_node} has a quorum", Check("quorum"), START_TIMEOUT)
+        wait = wait_step(f"wait until {newest_node} has a quorum", HasQuorum(), START_TIMEOUT)
         steps.insert(max(1, quorum - running), wait)
         order = f"{newest_node} has the newest data and runs first, so that only it can lead; {behind}"
     else:
@@ -75,19 +81,26 @@ def plan_start_all(request: Request) -> Plan:
     elif running + len(down) < quorum:
         left.append("too few members have data to form a quorum: recover it from one of them afterwards")
     elif lost:
-        steps.append(wait_step("wait until the others have a quorum", Check("quorum"), START_TIMEOUT))
+        steps.append(wait_step("wait until the others have a quorum", HasQuorum(), START_TIMEOUT))
     else:
-        steps.append(wait_step("wait until all members are healthy", Check("cluster-healthy"), START_TIMEOUT))
+        steps.append(wait_step("wait until all members are healthy", ClusterHealthy(), START_TIMEOUT))
     consequences = (
         *left,
         start_sentence(state, down),
         order,
         *filter(None, (checks[node.name].sentence() for node in down)),
     )
-    title = f"start {', '.join(sanitize(node.name) for node in down)}"
+    names = ", ".join(sanitize(node.name) for node in down)
     known = tuple(row for row in rows if row is not None)
     return make_plan(
-        request, START_ALL.id, title, tuple(steps), consequences, known, size=largest(data.values())
+        request,
+        START_ALL.id,
+        f"start {names}",
+        tuple(steps),
+        consequences,
+        known,
+        size=largest(data.values()),
+        closing=f"Started {names}",
     )
 
 
@@ -97,14 +110,14 @@ def _check_node(request: Request, node: Node) -> StartCheck:
         try:
             request.provider.require_kubelet(node.name)
         except NodeError as error:
-            return StartCheck(node.name, problem=error.message, hint=error.hint)
+            return StartCheck(node.name, problem=error.message, hint=error.advice)
     return check_start(request.provider, request.state, node.name)
 
 
-def _start_together(request: Request, provider: Orchestrated, down: list[Node]) -> Plan:
+def _start_together(request: Request, down: list[Node]) -> Plan:
     """Plan a single call that starts all nodes. An orchestrator cannot hold some nodes back."""
-    state = request.state
-    if why := provider.start_blocked_reason():
+    state, provider = request.state, request.provider
+    if why := orchestrated(provider).start_blocked_reason():
         scale = "scale down to the running nodes, then scale up again"
         raise GuardRefused(why, scale if quorum_status(state).has_quorum else RECOVER_HINT)
     step, consequences = start_all_step(provider), [start_sentence(state, down)]
@@ -116,7 +129,9 @@ def _start_together(request: Request, provider: Orchestrated, down: list[Node]) 
             f"the data of {', '.join(unread)} cannot be compared in advance: if disks were rolled back, "
             "acknowledged writes may be lost"
         )
-    return make_plan(request, START_ALL.id, step.title, (step,), tuple(consequences), ())
+    return make_plan(
+        request, START_ALL.id, step.title, (step,), consequences, (), closing="Started all nodes"
+    )
 
 
 def _voter_data(request: Request, known: Mapping[str, StoredData]) -> dict[str, StoredData]:
@@ -149,7 +164,7 @@ def _with_data_loss_guard(step: Step, gap: Gap) -> Step:
     """Add a guard to the step that refuses unless the operator accepts the loss of writes."""
     text = f"a leader that lacks acknowledged writes could be elected: {gap.sentence()}"
     reason = f"{text}; recover the quorum from {sanitize(gap.keeper)}"
-    check = Check("data-is-older", {"node": gap.keeper, "reason": reason, "loses_data": True})
+    check = Check.of(DataIsOlder(gap.keeper, reason, loses_data=True))
     return replace(step, guards=(*step.guards, check))
 
 

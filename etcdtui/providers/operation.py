@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
 
 from etcdtui.model.notes import StepResult
 
-BEFORE_RUN: ContextVar[Callable[[Operation], None] | None] = ContextVar("before_run", default=None)
-"""Lets the runner compare an operation with the reviewed step. It raises to prevent the operation."""
+_observer: ContextVar[Callable[[Operation], None] | None] = ContextVar("observer", default=None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,6 +31,16 @@ class Operation:
 
     def run(self) -> StepResult:
         """Make the change. Raises ProviderError."""
-        if (check := BEFORE_RUN.get()) is not None:
-            check(self)
+        if (observer := _observer.get()) is not None:
+            observer(self)
         return StepResult.of(self.perform())
+
+
+@contextmanager
+def observed_by(observer: Callable[[Operation], None]) -> Iterator[None]:
+    """Within the block, pass every operation of this thread to `observer` before it runs."""
+    token = _observer.set(observer)
+    try:
+        yield
+    finally:
+        _observer.reset(token)

@@ -14,9 +14,14 @@ from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, PlanStale, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.events import Severity
+from etcdtui.model.notes import task
 from etcdtui.model.text import sanitize
 from etcdtui.model.topology import moved
-from etcdtui.ops import dependents, nodes
+from etcdtui.ops import nodes
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.cluster import WaitForDependents
+from etcdtui.ops.arguments.nodes import RestartNode, StartNode, StopNode
+from etcdtui.ops.arguments.recovery import CopyData, ForceNewCluster, SaveV2Keys
 from etcdtui.ops.backups import files as snapshot_copies
 from etcdtui.ops.dependent_plans import with_dependents
 from etcdtui.ops.engine import action as engine_action
@@ -25,7 +30,7 @@ from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.node_names import find_target, with_current_node_names
-from etcdtui.ops.engine.plan import UNDO_FAILED, Check, Outcome, Plan, Result, check_plan
+from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Rollback, check_plan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.store import PlanStore
@@ -37,10 +42,12 @@ from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.restart_check import check_resumed
+from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.ops.summary import summarize
 from etcdtui.providers.base import StartStop, reach_hint
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 from etcdtui.runtime.open_cluster import OpenCluster
+from etcdtui.suggestions import Command
 
 _SEVERITY = {
     Outcome.DONE: Severity.OK,
@@ -48,40 +55,32 @@ _SEVERITY = {
     Outcome.REFUSED: Severity.WARNING,
 }
 
-
-_AUXILIARY = {
-    "alarm.clear",
-    "restore.rehearse",
-    "restore.stage",
-    "node.require-data",
-    dependents.WAIT,
-    dependents.RESTART,
-    dependents.RESET,
-}
-"""Steps that a plan saved by an earlier release may lack."""
-_REPLACING_VERBS = frozenset({"node.restore", "data.copy"})
 _RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-all", "stop-all"})
 _REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
 """Actions whose source of data depends on `ClusterState.data_loss`."""
 
 
-def _outline(plan: Plan, saved: Plan) -> list[tuple[str, Any, Any]]:
+def _outline(plan: Plan, saved: Plan) -> list[tuple[str, str, int | None]]:
     """Return the changes that a plan makes, for a comparison with the saved plan.
 
     Titles and checks are omitted: they differ between releases.
     """
     # A plan may now keep v2 keys that it used to drop, but not the reverse.
-    ignored = _AUXILIARY | ({"v2.save"} - {step.verb for step in saved.steps})
+    may_save_v2 = not any(step.is_a(SaveV2Keys) for step in saved.steps)
+    optional = (
+        step for step in plan.steps if step.has(Trait.AUXILIARY) or (may_save_v2 and step.is_a(SaveV2Keys))
+    )
+    ignored = {step.verb for step in optional}
     changing = [step for step in plan.steps if step.verb not in ignored and not only_reads([step])]
     # The steps of earlier releases name their member less often.
     unbound = {step.verb for step in saved.steps if "member" not in step.args}
     changes = [
-        (verb, step.args.get("node"), None if verb in unbound else step.args.get("member"))
+        (verb, step.node, None if verb in unbound else step.member)
         for step in changing
         # Released versions restart a static pod in two steps.
-        for verb in (("node.stop", "node.start") if step.verb == "node.restart" else (step.verb,))
+        for verb in ((StopNode.verb, StartNode.verb) if step.is_a(RestartNode) else (step.verb,))
     ]
-    survivor = next((node for verb, node, _ in changes if verb in ("data.copy", "node.force-new")), None)
+    survivor = next((step.node for step in changing if step.is_a(CopyData, ForceNewCluster)), None)
     if plan.action != "recover-quorum" or survivor is None:
         return changes
     # Releases rebuild the survivor in different ways, and archive the other nodes before or after that.
@@ -101,6 +100,17 @@ def _refuse_other_cluster(action_id: str, state: ClusterState, row: EndpointRow)
         )
     if action_id not in ("replace-member", "stop-node", "kill-node"):
         raise GuardRefused(f"{name} has the data from before a restore or recovery", "replace it")
+
+
+def _rolled_back(failure: Result, undo: Result, rollback: Rollback) -> Result:
+    """Add the result of the automatic undo to the result of a failed plan."""
+    ending = rollback.value
+    if undo.outcome is not Outcome.DONE:
+        rollback, ending = Rollback.FAILED, f"{undo.plan.title}: {undo.message}"
+    # The undo has moved the archives back, or has become the plan that knows about them.
+    return replace(
+        failure, notes=undo.notes, to_undo="", aftermath=(*failure.aftermath, ending), rollback=rollback
+    )
 
 
 class ActionService:
@@ -159,7 +169,7 @@ class ActionService:
         action = self._action(action_id)
         # A pod that runs another cluster is still ours. Its replacement has a guard against data loss.
         if row is not None and not (
-            action_id == "replace-member" and isinstance(self._session.provider, Orchestrated)
+            action_id == "replace-member" and traits(self._session.provider).restarts_nodes
         ):
             _refuse_other_cluster(action_id, state, row)
         values = engine_action.values(action, options or {})
@@ -308,7 +318,7 @@ class ActionService:
     def _with_ways_out(self, result: Result) -> Result:
         """Record in the result of an unfinished plan whether to offer resuming and undoing it."""
         state, steps = self._session.state(), result.plan.steps
-        failed_wait = [step.verb for step in steps[result.steps_done :][:1]] == [dependents.WAIT]
+        failed_wait = any(step.is_a(WaitForDependents) for step in steps[result.steps_done :][:1])
         has_broken = bool(result.broken) or (failed_wait and result.outcome is Outcome.FAILED)
         with contextlib.suppress(EtcdtuiError, StopIteration):
             own = next(own for own in self.interrupted() if own.id == result.plan.id)
@@ -318,9 +328,7 @@ class ActionService:
 
     def _gives_up_data(self, plan: Plan, *, accepted: bool) -> bool:
         """Return whether the cluster's earlier data no longer counts after this plan."""
-        if plan.action in ("bootstrap", "destroy") or any(
-            step.verb in _REPLACING_VERBS for step in plan.steps
-        ):
+        if plan.action in ("bootstrap", "destroy") or plan.has(Trait.FOUNDS):
             return True
         if not accepted:
             return False
@@ -337,7 +345,7 @@ class ActionService:
         state = self._session.state()
         if not all(guards.evaluate(check, state).ok for check in guards.cluster_checks(plan)):
             return ""
-        node = plan.steps[0].args.get("node", "") if plan.steps else ""
+        node = plan.steps[0].node if plan.steps else ""
         try:
             self._plan(plan.action, state, state.row_of_node(node), plan.options)
         except AlreadyDone as done:
@@ -369,9 +377,8 @@ class ActionService:
 
     def _has_pods_at_risk(self, plan: Plan) -> bool:
         """Return whether a plan may start pods whose scripts can delete their data."""
-        provider = self._session.provider
         is_risky = guards.depends_on_data(plan) and not only_reads(plan.steps)
-        return is_risky and isinstance(provider, Orchestrated) and provider.manages_members()
+        return is_risky and has_member_scripts(self._session.provider)
 
     def _recheck_data(self, state: ClusterState) -> ClusterState:
         loss = self._session.check_data(state, "planning").data_loss
@@ -387,14 +394,7 @@ class ActionService:
             undo = self.undo(interrupted)
         except (StopIteration, UsageError):
             return result
-        undo_result = self._run(undo, None, progress)
-        ending = (
-            "everything was undone"
-            if undo_result.outcome is Outcome.DONE
-            else f"{undo.title}: {undo_result.message}"
-        )
-        rollback = ending if undo_result.outcome is Outcome.DONE else UNDO_FAILED
-        return replace(result, message=f"{result.message}; {ending}", rollback=rollback)
+        return _rolled_back(result, self._run(undo, None, progress), Rollback.UNDONE)
 
     def _remove_learner(
         self, plan: Plan, result: Result, progress: Callable[[runner.Progress], None] | None
@@ -403,13 +403,11 @@ class ActionService:
         with contextlib.suppress(StopIteration, UsageError):
             undo = self.undo(next(own for own in self.interrupted() if own.id == plan.id))
             if removal := learner_removal(undo, self._session.fresh()):
-                undone = self._run(removal, None, progress)
-                rollback = "the learner was removed again"
-                ending = f"{rollback}: fix the cause, then run `etcdtui add-member`"
-                if undone.outcome is not Outcome.DONE:
-                    rollback, ending = UNDO_FAILED, f"{removal.title}: {undone.message}"
-                message = f"{result.message.partition('; to undo: ')[0]}; {ending}"
-                return replace(result, message=message, rollback=rollback)
+                result = _rolled_back(result, self._run(removal, None, progress), Rollback.LEARNER_REMOVED)
+                if result.rollback is Rollback.LEARNER_REMOVED:
+                    return replace(
+                        result, notes=(task("fix the cause, then try again", Command("add-member")),)
+                    )
         return result
 
     # -- interrupted operations ------------------------------------------------------------

@@ -28,11 +28,6 @@ LAUNCH_TIMEOUT = 30.0
 POLL_LAG_GRACE = 3.0
 """Seconds for which polls may still show the state from before a step."""
 
-_STOPS = frozenset({"node.stop", "nodes.stop", "member.remove", "node.retire", "node.set-aside"})
-"""`node.kill` is missing on purpose: it simulates a crash, which should look like one."""
-_STARTS = frozenset({"node.start", "nodes.start", "node.force-new", "nodes.size"})
-_RESTARTS = frozenset({"node.restart", "node.renew", "node.empty", "node.reconfigure"})
-_JOINS = frozenset({"member.add", "node.prepare"})
 _ROUTINE_WARNING = re.compile(r"(\S+): (Unhealthy: Readiness probe|FailedScheduling: .*unbound immediate)")
 """Kubernetes events that a pod gets whenever it is started or stopped."""
 _LAUNCH = ("", 0)
@@ -225,13 +220,25 @@ def _run_state(row: EndpointRow) -> RunState:
     return row.node.run_state if row.node is not None else RunState.UNKNOWN
 
 
-def _begun(entry: StoredPlan) -> Iterator[tuple[int, Step, bool]]:
-    """Yield the steps that stop, start or add a member and have begun, each with whether it is done."""
+def _begun(entry: StoredPlan) -> Iterator[tuple[Step, Cause]]:
+    """Yield the steps that stop, start or add a member and have begun, each with its own effect."""
+    from etcdtui.ops.arguments.base import Trait
+    from etcdtui.ops.arguments.members import NodeDecommissioned, SetSize
+    from etcdtui.ops.arguments.nodes import KillNode
+
     for index, (step, state) in enumerate(zip(entry.plan.steps, entry.states, strict=True)):
-        if step.verb == "node.reconfigure" and step.args.get("restart") not in ("rolling", "offline"):
+        # A kill simulates a crash, which should look like one.
+        if state.mark not in ("begun", "done") or step.is_a(KillNode):
             continue
-        if state.mark in ("begun", "done") and step.verb in _STOPS | _STARTS | _RESTARTS | _JOINS:
-            yield index, step, state.mark == "done"
+        if step.has(Trait.STOPS | Trait.NEEDS_MEMBER_DATA) or step.awaits(NodeDecommissioned):
+            yield step, Cause((entry.id, index), Activity.STOPPING)
+        elif step.has(Trait.STARTS | Trait.RESTARTS | Trait.JOINS):
+            activity = Activity.JOINING if step.has(Trait.JOINS) else Activity.STARTING
+            starts = step.has(Trait.STARTS | Trait.RESTARTS) or step.is_a(SetSize)
+            yield (
+                step,
+                Cause((entry.id, index), activity, starts, step.has(Trait.RESTARTS), state.mark == "done"),
+            )
 
 
 def _is_bootstrap(entry: StoredPlan) -> bool:
@@ -246,28 +253,24 @@ def _cause(entry: StoredPlan, row: EndpointRow) -> Cause | None:
     """Return the latest step of a plan that affects a row."""
     if _is_bootstrap(entry) and not is_responding(row) and _run_state(row) is not RunState.FAILED:
         return Cause((entry.id, 0), Activity.STARTING)
-    cause, joining = None, False
-    for index, step, done in _begun(entry):
-        if not _applies(step, row):
-            continue
-        step_id = (entry.id, index)
-        shrinks = step.verb == "nodes.size" and step.verify is not None and step.verify.name == "node-retired"
-        if step.verb in _STOPS or shrinks:
-            cause, joining = Cause(step_id, Activity.STOPPING), False
-            continue
-        joining = joining or step.verb in (*_JOINS, "nodes.size", "node.empty")
-        activity = Activity.JOINING if joining else Activity.STARTING
-        cause = Cause(step_id, activity, step.verb not in _JOINS, step.verb in _RESTARTS, done)
-    return cause
+    latest: Cause | None = None
+    for step, cause in _begun(entry):
+        if _applies(step, row):
+            keeps_joining = (
+                latest and latest.activity is Activity.JOINING and cause.activity is Activity.STARTING
+            )
+            latest = cause._replace(activity=Activity.JOINING) if keeps_joining else cause
+    return latest
 
 
 def _applies(step: Step, row: EndpointRow) -> bool:
-    args = step.args
-    if step.verb in ("nodes.stop", "nodes.start"):
+    from etcdtui.ops.arguments.base import Trait
+
+    if step.has(Trait.ALL_NODES) or (row.node is not None and row.node.is_named(step.node)):
         return True
-    if row.node is not None and row.node.is_named(args.get("node", "")):
-        return True
-    if row.member_id is not None and row.member_id == args.get("member"):
+    if row.member_id is not None and row.member_id == step.member:
         return True
     # A member that was just added has no name, and its node may not exist yet.
-    return row.member is not None and not set(row.member.peer_urls).isdisjoint(args.get("peer_urls") or ())
+    return row.member is not None and not set(row.member.peer_urls).isdisjoint(
+        step.args.get("peer_urls") or ()
+    )

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from etcdtui import paths
 from etcdtui.model.cluster import ClusterState
+from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.engine.resume import interrupted_plans
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.base import HasClusterIdentity, Provider
 from etcdtui.providers.factory import OpenCluster
-
-_MOVED = frozenset({"data.shelve", "data.copy", "node.restore"})
-"""Verbs that can leave some nodes with the old cluster's data and others with the new cluster's."""
 
 
 def prepare(opened: OpenCluster) -> str:
@@ -30,6 +28,7 @@ def _half_replaced(provider: Provider) -> str:
     """Return the title of the cluster's interrupted restore or recovery, or an empty string."""
     place = provider.place() if isinstance(provider, HasClusterIdentity) else ""
     for plan in interrupted_plans(PlanStore(paths.plans_dir()), ClusterState(provider.name, place=place)):
-        if any(step.verb in _MOVED for step in plan.executed):
+        # Some nodes may have the old cluster's data, and others the new cluster's.
+        if any(step.has(Trait.FOUNDS | Trait.NEEDS_CLUSTER_DATA) for step in plan.executed):
             return plan.title
     return ""

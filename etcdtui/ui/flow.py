@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from etcdtui.errors import EtcdtuiError, OptionNeeded, UsageError
 from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.notes import Topic
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.listing import text_of
@@ -195,7 +196,7 @@ class ActionFlow:
                 self._busy = False
                 return
             plan, session = decision.plan, self._session
-            if decision.how == "dismiss" and plan.archived:
+            if decision.how == "dismiss" and plan.archives:
                 self._app.push_screen(DismissPanel(plan), lambda sure: dismiss(plan) if sure else keep())
             elif decision.how == "dismiss":
                 dismiss(plan)
@@ -229,7 +230,13 @@ class ActionFlow:
     ) -> None:
         from etcdtui.ui.screens.action import Review
 
-        self._review = Review(plan, verdicts, self._session.state().rows, options=options is not None)
+        self._review = Review(
+            plan,
+            verdicts,
+            self._session.state().rows,
+            options=options is not None,
+            target=self._session.target,
+        )
         self._app.push_screen(self._review, lambda answer: self._decided(plan, answer, options))
 
     def _decided(self, plan: Plan, answer: Approval | None, options: Callable[[], None] | None) -> None:
@@ -274,10 +281,12 @@ class ActionFlow:
         self._busy = False
         self.running = None
         offer, lines = self._offer_after(result), result_lines(result, self._session.target)
-        needs_attention = result.next_steps or result.summary.warnings
+        needs_attention = result.summary.warnings or any(
+            note.topic is not Topic.ARCHIVE for note in result.notes
+        )
         fits = sum(len(folded(line, self._app.size.width - 6)) for line in lines) <= MAX_TOAST_LINES
         is_done = str(result.outcome) == "done"
-        if is_done or result.next_steps:
+        if is_done or result.notes:
             # Clear the notice. If another plan is interrupted, the periodic check shows it again.
             self._app.main.interrupted = ""
         if is_done and fits and not (offer or needs_attention) and self._app.screen is panel:

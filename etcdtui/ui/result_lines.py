@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from etcdtui.model.text import fill_target, sanitize
+import shlex
+
+from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ui.spans import Line, Span
 
@@ -24,7 +26,7 @@ def result_lines(result: Result, target: str) -> list[Line]:
         lines.append((Span(sanitize(result.message), TONES[result.outcome]),))
     if result.can_resume and not result.broken:
         lines.insert(0, (Span("Press r to review and resume the remaining steps.", "warn"),))
-    lines += [(Span(f"▲ warning: {text}", "warn"),) for text in summary.warnings]
-    tasks = summary.next_steps if summary.changed else result.next_steps
-    lines += [(Span("Next: ", "warn"), Span(fill_target(task, target))) for task in tasks]
+    words = shlex.split(target)
+    lines += [(Span(f"▲ warning: {note.sentence(words)}", "warn"),) for note in summary.warnings]
+    lines += [(Span("Next: ", "warn"), Span(note.sentence(words))) for note in summary.tasks]
     return [*lines, *((Span(text),) for text in summary.details)]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 
 class _Save(StepArgs, frozen=True):
@@ -18,6 +18,7 @@ class SaveSnapshot(_Save, frozen=True):
     """Save a snapshot of a member to a file, and apply the retention."""
 
     verb = "snapshot.save"
+    traits = Trait.SAVES_SNAPSHOT | Trait.REPORTED
     path: str
 
 
@@ -25,6 +26,7 @@ class SaveToStore(_Save, frozen=True):
     """Save a snapshot of a member to object storage or in encrypted form, and apply the retention."""
 
     verb = "backup.save"
+    traits = Trait.SAVES_SNAPSHOT | Trait.REPORTED
     place: str
     """An address or a directory."""
     recipient: str = ""
@@ -34,6 +36,7 @@ class SaveStoppedNode(StepArgs, frozen=True):
     """Save the database of a stopped node as a snapshot."""
 
     verb = "data.salvage"
+    traits = Trait.REPORTED
     node: str
     path: str
     cluster: str

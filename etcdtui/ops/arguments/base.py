@@ -27,7 +27,55 @@ class Trait(Flag):
     """Properties of a verb or a check, for the code that handles any plan."""
 
     NONE = 0
-    PLACEHOLDER = auto()
+
+    # -- the effect of a step on nodes and members
+    STOPS = auto()
+    """Leaves its node stopped. The etcd of a removed member exits on its own."""
+    STARTS = auto()
+    """Starts a stopped node."""
+    RESTARTS = auto()
+    """Stops its node and starts it again."""
+    MAY_RESTART = auto()
+    """The step or a service manager may start etcd again on the node's data."""
+    ALL_NODES = auto()
+    """Applies to all nodes at once."""
+    JOINS = auto()
+    """Its node becomes a new member."""
+    CHANGES_MEMBERS = auto()
+    """Only safe if the membership has not changed since planning."""
+
+    # -- the effect on data
+    FOUNDS = auto()
+    """Writes the data of a new cluster."""
+    REPLACES_DATA = auto()
+    """Gives its node other data, so that the caches of clients are stale."""
+    SAVES_SNAPSHOT = auto()
+
+    # -- requirements
+    ON_OWN_NODE = auto()
+    """Acts on a node, which must still belong to the step's member if the step has one."""
+    NEEDS_STOPPED_NODE = auto()
+    """A resumed plan first stops the node again."""
+    NEEDS_CLUSTER_DATA = auto()
+    """The node's data must belong to one of the plan's clusters."""
+    NEEDS_MEMBER_DATA = auto()
+    """Takes the data of a former member out of service. The data must belong to that member."""
+
+    # -- resuming, undoing and reporting
+    NOTHING_TO_UNDO = auto()
+    """Needs a lock, but leaves nothing to undo."""
+    AUXILIARY = auto()
+    """A plan that an earlier release has saved may lack it."""
+    REPORTED = auto()
+    """Its result has paths or figures that the operator needs later, so the summary shows it."""
+
+    # -- checks
+    UPFRONT = auto()
+    """No earlier step can change its result, so it also runs before the first step, to fail early."""
+    FAILS_WHEN_DONE = auto()
+    """Refuses once its step has taken effect, so it is dropped when the step is repeated."""
+    AWAITS_JOIN = auto()
+    """Waits for a node that was started as a new member."""
 
 
 class Arguments(msgspec.Struct, frozen=True):
@@ -47,7 +95,8 @@ class Arguments(msgspec.Struct, frozen=True):
 
 
 VERBS: dict[str, type[StepArgs]] = {}
-CHECKS: dict[str, type[CheckArgs]] = {}
+CHECKS: dict[str, list[type[CheckArgs]]] = {}
+"""A guard and a verification can have the same name, but different arguments."""
 
 
 class StepArgs(Arguments, frozen=True):
@@ -60,6 +109,11 @@ class StepArgs(Arguments, frozen=True):
         if "verb" in vars(cls):
             VERBS[cls.verb] = cls
 
+    @classmethod
+    def traits_of(cls, _args: Args) -> Trait:
+        """Return the traits of one step. A verb overrides this if they depend on its arguments."""
+        return cls.traits
+
 
 class CheckArgs(Arguments, frozen=True):
     """The arguments of a guard, of a verification, or of both if they have the same name."""
@@ -68,4 +122,4 @@ class CheckArgs(Arguments, frozen=True):
 
     def __init_subclass__(cls) -> None:
         if "check" in vars(cls):
-            CHECKS[cls.check] = cls
+            CHECKS.setdefault(cls.check, []).append(cls)

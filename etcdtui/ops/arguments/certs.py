@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import UNSET, UnsetType
 
-from etcdtui.ops.arguments.base import Args, CheckArgs, Lock, StepArgs
+from etcdtui.ops.arguments.base import Args, CheckArgs, Lock, StepArgs, Trait
 
 
 class ReplaceLocalFiles(StepArgs, frozen=True):
@@ -12,6 +12,7 @@ class ReplaceLocalFiles(StepArgs, frozen=True):
 
     verb = "certs.local"
     lock = Lock.CLUSTER
+    traits = Trait.REPORTED
     paths: tuple[str, ...]
     backup: str
     args: Args | UnsetType = UNSET

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 
 class Wait(StepArgs, frozen=True):
@@ -19,6 +19,7 @@ class RepeatClosingCheck(StepArgs, frozen=True):
 
     verb = "closing.check"
     lock = Lock.CLUSTER
+    traits = Trait.NOTHING_TO_UNDO
     required: tuple[tuple[str, str], ...]
     """The name and node of each `Subject` that must work."""
 
@@ -35,11 +36,13 @@ class AwaitedDependent(Struct, frozen=True):
 class WaitForDependents(StepArgs, frozen=True):
     verb = "dependents.wait"
     lock = Lock.CLUSTER
+    traits = Trait.NOTHING_TO_UNDO | Trait.AUXILIARY
     dependents: tuple[AwaitedDependent, ...]
 
 
 class RestartDependents(StepArgs, frozen=True):
     verb = "dependents.restart"
+    traits = Trait.AUXILIARY
     node: str
 
 
@@ -47,6 +50,7 @@ class ResetDependents(StepArgs, frozen=True):
     """Restart everything on these nodes that has cached the old data."""
 
     verb = "dependents.reset"
+    traits = Trait.NOTHING_TO_UNDO | Trait.AUXILIARY
     nodes: tuple[str, ...]
 
 

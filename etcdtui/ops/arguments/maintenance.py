@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 
 class Compact(StepArgs, frozen=True):
@@ -16,6 +16,7 @@ class Compact(StepArgs, frozen=True):
 class Defragment(StepArgs, frozen=True):
     verb = "member.defrag"
     lock = Lock.CLUSTER
+    traits = Trait.REPORTED
     member: int
 
 
@@ -36,6 +37,7 @@ class VerifyWrites(StepArgs, frozen=True):
 class CompareHashes(StepArgs, frozen=True):
     verb = "hash.compare"
     lock = Lock.NONE
+    traits = Trait.REPORTED
     joined: bool = False
     """Whether a member has just joined. If so, voters that do not respond are skipped."""
     without: int | None = None
@@ -47,6 +49,7 @@ class CountKeys(StepArgs, frozen=True):
 
     verb = "keys.count"
     lock = Lock.NONE
+    traits = Trait.REPORTED
     cluster_id: int
     keys: int | None
     """The expected number, if it is known."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Literal, TypedDict
 
-from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs
+from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs, Trait
 
 
 class MemberRef(TypedDict):
@@ -42,17 +42,20 @@ class OnNode(Arguments, frozen=True):
 class AddMember(OfMember, StepArgs, frozen=True, kw_only=True):
     verb = "member.add"
     lock = Lock.CLUSTER
+    traits = Trait.JOINS | Trait.CHANGES_MEMBERS
     learner: bool
 
 
 class PromoteMember(OfMember, StepArgs, frozen=True):
     verb = "member.promote"
     lock = Lock.CLUSTER
+    traits = Trait.CHANGES_MEMBERS
 
 
 class RemoveMember(OfMember, StepArgs, frozen=True):
     verb = "member.remove"
     lock = Lock.CLUSTER
+    traits = Trait.STOPS | Trait.CHANGES_MEMBERS
     halt: bool = False
     """Whether to halt its node too, whose scripts would add the member again."""
 
@@ -71,6 +74,7 @@ class PrepareNode(OnNode, StepArgs, frozen=True, kw_only=True):
     """Write the settings with which a node joins the current members."""
 
     verb = "node.prepare"
+    traits = Trait.JOINS | Trait.CHANGES_MEMBERS | Trait.ON_OWN_NODE
     peer_url: str
     client_url: str
     member_name: str = ""
@@ -80,18 +84,27 @@ class RequireData(OnNode, StepArgs, frozen=True):
     """Configure a node to refuse to start without its data."""
 
     verb = "node.require-data"
+    traits = Trait.ON_OWN_NODE | Trait.NOTHING_TO_UNDO | Trait.AUXILIARY
 
 
 class DecommissionNode(OnNode, StepArgs, frozen=True):
     """Stop a node if it runs, remove it from the provider's nodes and archive its data."""
 
     verb = "node.retire"
+    traits = Trait.CHANGES_MEMBERS | Trait.ON_OWN_NODE | Trait.NEEDS_MEMBER_DATA | Trait.REPORTED
 
 
 class ArchiveOldData(StepArgs, frozen=True):
     """Archive the data of a stopped node whose member is removed."""
 
     verb = "node.set-aside"
+    traits = (
+        Trait.CHANGES_MEMBERS
+        | Trait.ON_OWN_NODE
+        | Trait.NEEDS_STOPPED_NODE
+        | Trait.NEEDS_MEMBER_DATA
+        | Trait.REPORTED
+    )
     node: str
 
 
@@ -99,6 +112,7 @@ class HaltNode(StepArgs, frozen=True):
     """Keep a pod's scripts from changing the member list."""
 
     verb = "node.halt"
+    traits = Trait.ON_OWN_NODE
     node: str
 
 
@@ -106,6 +120,7 @@ class SetSize(StepArgs, frozen=True):
     """Set the number of pods."""
 
     verb = "nodes.size"
+    traits = Trait.JOINS | Trait.CHANGES_MEMBERS
     size: int
     node: str
     """The pod that is added or removed."""
@@ -115,11 +130,13 @@ class DiscardData(StepArgs, frozen=True):
     """Delete the volumes of a removed pod."""
 
     verb = "node.discard"
+    traits = Trait.CHANGES_MEMBERS | Trait.ON_OWN_NODE
     node: str
 
 
 class ReplaceVolume(StepArgs, frozen=True):
     verb = "node.empty"
+    traits = Trait.RESTARTS | Trait.JOINS | Trait.CHANGES_MEMBERS | Trait.ON_OWN_NODE
     node: str
     marks: dict[str, str]
     """The UIDs of the volumes to delete."""
@@ -175,12 +192,14 @@ class HoldsNoVote(OfMember, CheckArgs, frozen=True):
 
 class JoinIsCertain(CheckArgs, frozen=True):
     check = "join-is-certain"
+    traits = Trait.UPFRONT
     reason: str
     """Why the pod may bootstrap its own cluster, as found at planning time."""
 
 
 class NoMember(CheckArgs, frozen=True):
     check = "no-member"
+    traits = Trait.FAILS_WHEN_DONE
     node: str
     peer_urls: tuple[str, ...]
 
@@ -205,10 +224,12 @@ class NodeDecommissioned(CheckArgs, frozen=True):
 
 class LearnerInSync(OfMember, CheckArgs, frozen=True):
     check = "learner-in-sync"
+    traits = Trait.AWAITS_JOIN
 
 
 class Joined(OfMember, CheckArgs, frozen=True, kw_only=True):
     check = "joined"
+    traits = Trait.AWAITS_JOIN
     hold: float
     """Seconds for which all members must be healthy."""
     apart: tuple[int, ...] = ()
@@ -221,6 +242,7 @@ class JoinedByScript(OfMember, CheckArgs, frozen=True, kw_only=True):
     """A pod has added its own member. For `hold`, see `Joined`."""
 
     check = "joined-by-itself"
+    traits = Trait.AWAITS_JOIN
     hold: float
 
 

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from msgspec import UNSET, UnsetType
 
-from etcdtui.ops.arguments.base import CheckArgs, StepArgs
+from etcdtui.ops.arguments.base import CheckArgs, StepArgs, Trait
 
 
 class StartNode(StepArgs, frozen=True):
     verb = "node.start"
+    traits = Trait.STARTS | Trait.ON_OWN_NODE
     node: str
     member: int | UnsetType | None = UNSET
     """The member that the node must belong to. None until the member with `peer_urls` has been added."""
@@ -19,6 +20,7 @@ class StartNode(StepArgs, frozen=True):
 
 class StopNode(StepArgs, frozen=True):
     verb = "node.stop"
+    traits = Trait.STOPS | Trait.ON_OWN_NODE
     node: str
     timeout: float
     member: int | UnsetType | None = UNSET
@@ -29,6 +31,7 @@ class RestartNode(StepArgs, frozen=True):
     """Restart a node in one step, unless it has restarted since planning."""
 
     verb = "node.restart"
+    traits = Trait.RESTARTS | Trait.MAY_RESTART | Trait.ON_OWN_NODE
     node: str
     run: str
     """`Node.run` at planning time."""
@@ -36,6 +39,7 @@ class RestartNode(StepArgs, frozen=True):
 
 class KillNode(StepArgs, frozen=True):
     verb = "node.kill"
+    traits = Trait.STOPS | Trait.MAY_RESTART | Trait.ON_OWN_NODE
     node: str
 
 
@@ -43,12 +47,14 @@ class StopAll(StepArgs, frozen=True):
     """Stop all nodes with a single provider call."""
 
     verb = "nodes.stop"
+    traits = Trait.STOPS | Trait.ALL_NODES
 
 
 class StartAll(StepArgs, frozen=True):
     """Start all nodes with a single provider call."""
 
     verb = "nodes.start"
+    traits = Trait.STARTS | Trait.ALL_NODES
 
 
 # -- guards --------------------------------------------------------------------------------
@@ -56,11 +62,13 @@ class StartAll(StepArgs, frozen=True):
 
 class NodeRunning(CheckArgs, frozen=True):
     check = "node-running"
+    traits = Trait.FAILS_WHEN_DONE
     node: str
 
 
 class NodeStopped(CheckArgs, frozen=True):
     check = "node-stopped"
+    traits = Trait.FAILS_WHEN_DONE
     node: str
 
 
@@ -79,6 +87,7 @@ class QuorumAfterLoss(Loss, frozen=True):
 
 class KeepsData(Loss, frozen=True, kw_only=True):
     check = "keeps-data"
+    traits = Trait.UPFRONT
     reason: str
 
 
@@ -92,6 +101,7 @@ class DataProblem(CheckArgs, frozen=True):
 
 class DataIsOlder(DataProblem, frozen=True):
     check = "data-is-older"
+    traits = Trait.UPFRONT
 
 
 class DataIsNewer(DataProblem, frozen=True, kw_only=True):

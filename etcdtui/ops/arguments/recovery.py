@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 REVISION_BUMP = 1_000_000_000
 """Default revision bump of a restore, so that watchers never see the revision go back. From the etcd docs."""
@@ -25,6 +25,7 @@ class DryRunRestore(StepArgs, frozen=True):
     """Check that a restore is possible, without stopping or changing any node."""
 
     verb = "restore.rehearse"
+    traits = Trait.NOTHING_TO_UNDO | Trait.AUXILIARY
 
 
 class _Archive(StepArgs, frozen=True):
@@ -35,16 +36,19 @@ class _Archive(StepArgs, frozen=True):
 
 class ArchiveData(_Archive, frozen=True):
     verb = "data.shelve"
+    traits = Trait.NEEDS_STOPPED_NODE | Trait.NEEDS_CLUSTER_DATA
 
 
 class UnarchiveData(_Archive, frozen=True):
     verb = "data.unshelve"
+    traits = Trait.REPLACES_DATA
 
 
 class CopyData(_Archive, frozen=True):
     """Copy archived data back as the data of a single-member cluster."""
 
     verb = "data.copy"
+    traits = Trait.FOUNDS | Trait.REPLACES_DATA | Trait.NEEDS_CLUSTER_DATA
     keep: bool = True
     """Whether to leave the archive intact."""
     bump: int = REVISION_BUMP
@@ -66,6 +70,7 @@ class StageRestore(_Restore, frozen=True):
     """Restore a snapshot into a temporary directory, while the node may still run."""
 
     verb = "restore.stage"
+    traits = Trait.AUXILIARY
 
 
 class UnstageRestore(StepArgs, frozen=True):
@@ -77,6 +82,7 @@ class RestoreNode(_Restore, frozen=True):
     """Restore a snapshot on a node. `v2` and `revision` are as in `CopyData`."""
 
     verb = "node.restore"
+    traits = Trait.FOUNDS | Trait.REPLACES_DATA | Trait.ON_OWN_NODE | Trait.NEEDS_STOPPED_NODE
     staged: bool = False
     v2: str = ""
     revision: int | None = None
@@ -86,6 +92,7 @@ class ForceNewCluster(StepArgs, frozen=True):
     """Start a node as the only member. Only plans from older etcdtui versions have this step."""
 
     verb = "node.force-new"
+    traits = Trait.STARTS | Trait.FOUNDS | Trait.REPLACES_DATA | Trait.ON_OWN_NODE | Trait.NEEDS_CLUSTER_DATA
     node: str
 
 
@@ -103,12 +110,14 @@ class ClearAlarms(StepArgs, frozen=True):
 
     verb = "alarm.clear"
     lock = Lock.CLUSTER
+    traits = Trait.NOTHING_TO_UNDO | Trait.AUXILIARY
 
 
 class SaveV2Keys(StepArgs, frozen=True, omit_defaults=True):
     """Write the v2 store of stopped nodes to a file."""
 
     verb = "v2.save"
+    traits = Trait.NOTHING_TO_UNDO | Trait.REPORTED
     nodes: tuple[str, ...]
     path: str
     recovery: str

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import UNSET, UnsetType, field
 
-from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs
+from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs, Trait
 
 
 class Transfer(Arguments, frozen=True):
@@ -101,12 +101,14 @@ class SwitchVersion(VersionChange, frozen=True):
     """Set the version for the next start of a stopped node."""
 
     verb = "release.switch"
+    traits = Trait.ON_OWN_NODE | Trait.NEEDS_STOPPED_NODE
     start: bool = False
     """Whether to start the node with its old version if the switch fails."""
 
 
 class RestartWithVersion(VersionChange, frozen=True):
     verb = "node.renew"
+    traits = Trait.RESTARTS | Trait.MAY_RESTART | Trait.ON_OWN_NODE
     command: str = ""
     """The operator's command that installs the version on a host."""
 

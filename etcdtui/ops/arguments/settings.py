@@ -8,7 +8,7 @@ from typing import Any
 from msgspec import UNSET, UnsetType, field
 
 from etcdtui.model.settings.setting import Changes
-from etcdtui.ops.arguments.base import Args, Lock, StepArgs
+from etcdtui.ops.arguments.base import Args, Lock, StepArgs, Trait
 
 
 class Restart(StrEnum):
@@ -27,6 +27,7 @@ class Reconfigure(StepArgs, frozen=True):
     """Change the files and settings of one node, or restore them. See `NodeChange` for the other fields."""
 
     verb = "node.reconfigure"
+    traits = Trait.MAY_RESTART | Trait.ON_OWN_NODE
     node: str
     restart: Restart
     backup: str
@@ -49,9 +50,15 @@ class Reconfigure(StepArgs, frozen=True):
     def restarts(self) -> bool:
         return self.restart in (Restart.ROLLING, Restart.OFFLINE)
 
+    @classmethod
+    def traits_of(cls, args: Args) -> Trait:
+        restarts = cls.read(args).restart in (Restart.ROLLING, Restart.OFFLINE)
+        return cls.traits | Trait.RESTARTS if restarts else cls.traits
+
 
 class UpdateProfile(StepArgs, frozen=True):
     verb = "profile.update"
     lock = Lock.CLUSTER
+    traits = Trait.REPORTED
     values: dict[str, Any]
     """By dotted key below ``bootstrap``. None removes a key."""

@@ -99,6 +99,8 @@ class Record:
     members_before: list[dict[str, Any]] | None = None
     members_after: list[dict[str, Any]] | None = None
     who: Mapping[str, str | None] = field(default_factory=who)
+    commands: tuple[str, ...] = ()
+    """Before a step: its reviewed commands. After it: any that it ran instead."""
 
     def to_json(self) -> dict[str, Any]:
         """Return the record as JSON values, with the time of writing (RFC 3339, UTC)."""
@@ -116,6 +118,7 @@ class Record:
             "total": self.total,
             "phase": str(self.phase),
             "call": without_secrets(self.call),
+            "commands": [without_secrets(command) for command in self.commands],
             "outcome": self.outcome,
             "result": without_secrets(self.result),
             "duration": None if self.duration is None else round(self.duration, 3),

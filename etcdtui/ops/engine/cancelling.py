@@ -7,11 +7,11 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.arguments.members import ReplaceVolume
 from etcdtui.ops.engine.plan import Plan, Step
 
-_STOPS = ("node.stop", "nodes.stop", "node.kill", "member.remove")
-"""Verbs that leave a node stopped. The etcd of a removed member exits on its own."""
-_STARTS = ("node.start", "nodes.start", "node.force-new", "node.empty")
 ALL_NODES = ""
 """Placeholder node name for steps that apply to all nodes."""
 
@@ -46,9 +46,9 @@ def left_down(steps: Sequence[Step], idle: Collection[str] = ()) -> list[str]:
     down: list[str] = []
     for step in steps:
         node = _node_of(step)
-        if step.verb in _STARTS:
+        if _starts(step):
             down = [name for name in down if node not in (name, ALL_NODES)]
-        elif step.verb in _STOPS and node not in idle and node not in down:
+        elif step.has(Trait.STOPS) and node not in idle and node not in down:
             down.append(node)
     return down
 
@@ -60,7 +60,7 @@ def down_after(plan: Plan, count: int, idle: Collection[str]) -> tuple[str, ...]
         idle: nodes that were already stopped before the plan.
     """
     down = left_down(plan.steps[:count], idle)
-    started = {_node_of(step) for step in plan.steps[count:] if step.verb in _STARTS}
+    started = {_node_of(step) for step in plan.steps[count:] if _starts(step)}
     return tuple(name for name in down if started & {name, ALL_NODES} or (started and name == ALL_NODES))
 
 
@@ -72,8 +72,12 @@ def end_if_cancelled(plan: Plan, begun: int, idle: Collection[str]) -> End:
 
 def can_end_wait(plan: Plan, index: int) -> bool:
     """Return whether a step is a wait that can be cancelled, because no earlier step has stopped a node."""
-    return plan.steps[index].verb == "wait" and not any(s.verb in _STOPS for s in plan.steps[:index])
+    return plan.steps[index].is_a(Wait) and not any(s.has(Trait.STOPS) for s in plan.steps[:index])
 
 
 def _node_of(step: Step) -> str:
-    return ALL_NODES if step.verb.startswith("nodes.") else str(step.args.get("node") or "?")
+    return ALL_NODES if step.has(Trait.ALL_NODES) else step.node or "?"
+
+
+def _starts(step: Step) -> bool:
+    return step.has(Trait.STARTS) or step.is_a(ReplaceVolume)

@@ -15,11 +15,14 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.dependents import Dependent, label_of
 from etcdtui.model.quorum import is_healthy_voter, quorum_of
 from etcdtui.model.service import QUORUM, WRITES, Condition, Subject, etcd_nodes
+from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
+from etcdtui.ops.arguments.members import AddMember
+from etcdtui.ops.arguments.recovery import CopyData, UnarchiveData
 from etcdtui.ops.engine.cancelling import ALL_NODES, left_down
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Lock, executor
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.guards import removed_by
 from etcdtui.ops.engine.lock import REQUEST_TIMEOUT
-from etcdtui.ops.engine.plan import CLOSING_CHECK, Args, Plan, Step
+from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.service import DIAGNOSE, PROBE, check_service, subject_of
 
 RECOVERY_TIMEOUT = 45.0
@@ -69,10 +72,7 @@ def _gives_up_quorum(plan: Plan, state: ClusterState) -> bool:
     voters = [row for row in state.voters if row.member_id not in removed]
     up = [row for row in voters if is_healthy_voter(state, row) and not (row.node and row.node.name in down)]
     # etcd counts a new voter at once, but without a node, only the operator can start it.
-    unstarted = sum(
-        step.verb == "member.add" and not step.args["learner"] and not step.args.get("node")
-        for step in plan.steps
-    )
+    unstarted = sum(not add.learner and not add.node for add in all_args(plan.steps, AddMember))
     if down and not state.members_known:
         return True
     return bool(down or unstarted or removed) and len(up) < quorum_of(len(voters) + unstarted)
@@ -80,21 +80,19 @@ def _gives_up_quorum(plan: Plan, state: ClusterState) -> bool:
 
 def _rebuilds(plan: Plan) -> bool:
     """Return whether the purpose of a plan is a working cluster, so that it must end with one."""
-    is_recovery = plan.action == "recover-quorum" or any(step.verb == "data.copy" for step in plan.steps)
+    is_recovery = plan.action == "recover-quorum" or any(step.is_a(CopyData) for step in plan.steps)
     return not plan.undoes and (is_recovery or plan.founds is not None)
 
 
 def check_step(required: Collection[Subject]) -> Step:
     """Return the step that is stored after a failed closing check. `resume` repeats only this step."""
     call = f"KV.Txn with a false condition on {PROBE}, and the readiness check of each dependent"
-    return Step(
-        CLOSING_CHECK, {"required": sorted(map(list, required))}, "check that the cluster works", call
-    )
+    return Step.of(RepeatClosingCheck(tuple(sorted(required))), "check that the cluster works", call)
 
 
-@executor(CLOSING_CHECK, Lock.CLUSTER)
-def _check_again(_args: Args, _context: Context) -> str:
-    """Do nothing. The runner's closing check follows. Args: ``required``, the subjects that must work."""
+@executor(RepeatClosingCheck)
+def _check_again(_args: RepeatClosingCheck, _context: Context) -> str:
+    """Do nothing. The runner's closing check follows."""
     return "checked quorum, writes and the dependents again"
 
 
@@ -110,7 +108,7 @@ class ClosingCheck:
 
     def expect(self, plan: Plan, state: ClusterState) -> None:
         """Determine the required conditions, given the state in which a plan's first guards have passed."""
-        if any(step.verb == "data.unshelve" for step in plan.steps):
+        if any(step.is_a(UnarchiveData) for step in plan.steps):
             # Archived data comes back with the problems that the cluster had. They are only reported.
             return
         if not _rebuilds(plan) and _gives_up_quorum(plan, state):
@@ -119,9 +117,8 @@ class ClosingCheck:
         self._announced = _lost_subjects(plan, state, self._before)
         self.required = {subject for subject, condition in self._before.items() if condition.works}
         self.required |= {QUORUM, WRITES} if _rebuilds(plan) else set()
-        for step in plan.steps:
-            if step.verb == CLOSING_CHECK:
-                self.required |= {subject_of(name, node, state) for name, node in step.args["required"]}
+        for earlier in all_args(plan.steps, RepeatClosingCheck):
+            self.required |= {subject_of(name, node, state) for name, node in earlier.required}
         self.required -= self._announced
 
     def run(
@@ -138,9 +135,9 @@ class ClosingCheck:
         """
         if QUORUM in self._announced:
             return Closing()
-        has_waited = any(step.verb == "dependents.wait" for step in plan.steps)
+        has_waited = any(step.is_a(WaitForDependents) for step in plan.steps)
         with_dependents = has_waited or any(s.node for s in (*self._before, *self.required))
-        began, is_stable = time.monotonic(), plan.steps[-1].verb == "dependents.wait"
+        began, is_stable = time.monotonic(), plan.steps[-1].is_a(WaitForDependents)
         while True:
             elapsed, state = time.monotonic() - began, state or self._poll()
             # A write that was sent to a dead leader is never answered, so the first attempts are short.

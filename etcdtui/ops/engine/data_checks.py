@@ -10,6 +10,8 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 
+from msgspec import UNSET, UnsetType
+
 from etcdtui.errors import GuardRefused, NotOffered, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Node, RunState
 from etcdtui.model.mounts import refuse_missing
@@ -17,19 +19,17 @@ from etcdtui.model.quorum import TRANSFER_LAG, is_responding, quorum_of
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, DataProblem
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.last_seen import LastSeen, last_seen
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
+from etcdtui.ops.engine.plan import Check, Plan, Step, checks
 from etcdtui.providers.base import Provider, RestartsInPlace
 from etcdtui.providers.capabilities import DataInspectable, HasHosts, has_hosts, managed
 from etcdtui.providers.data_dir import StoredData, find_gap, newest, stored_cluster_id
 from etcdtui.providers.inspection import HasMounts
 from etcdtui.providers.node_config import HasNodeConfig
 
-_CLUSTER_DATA_VERBS = ("data.shelve", "data.copy", "node.force-new")
-"""Verbs that require the node's data to belong to one of the plan's clusters."""
-_MEMBER_DATA_VERBS = ("node.retire", "node.set-aside")
-"""Verbs that require the node's data to belong to a specific member."""
 REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies all data"
 UNDO = "if a restore or recovery was interrupted, resume or undo it on the machine that started it"
 START_OTHERS = "start the others first; if they cannot form a quorum, recover the quorum from one of them"
@@ -68,11 +68,11 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState
 
     While a cluster is down, only the data can reveal that the node now belongs to another cluster or member.
     """
-    member = step.args.get("member") if step.verb in _MEMBER_DATA_VERBS and not state.answers else None
-    clusters = plan.clusters if step.verb in _CLUSTER_DATA_VERBS else ()
+    member = step.member if step.has(Trait.NEEDS_MEMBER_DATA) and not state.answers else None
+    clusters = plan.clusters if step.has(Trait.NEEDS_CLUSTER_DATA) else ()
     if not isinstance(provider, DataInspectable) or (member is None and not clusters):
         return ""
-    name = step.args["node"]
+    name = step.node
     try:
         # The cluster is down now, and a full inspection of a host takes a dozen round trips.
         if (
@@ -109,6 +109,8 @@ class StartCheck:
     overridable: bool = False
     loses_data: bool = False
     """Whether overriding the problem can lose writes that no running member has."""
+    awaits_others: bool = False
+    """Whether the problem may disappear once the other nodes have a quorum."""
 
     def sentence(self) -> str:
         """Describe the node's data, or return an empty string if it is unknown."""
@@ -121,32 +123,30 @@ class StartCheck:
         """
         if self.problem and not self.overridable:
             raise GuardRefused(self.problem, self.hint)
-        args: dict[str, object] = {"node": self.node, "reason": f"{self.problem}; {self.hint}"}
-        args |= {"loses_data": True} if self.loses_data else {}
-        return (Check("data-is-older", args),) if self.problem else ()
+        reason = f"{self.problem}; {self.hint}"
+        return checks(DataIsOlder(self.node, reason, self.loses_data)) if self.problem else ()
 
-    def accepted(self) -> Args:
-        """Return the step arguments that record the operator's acceptance of this data."""
-        return {"raft_index": self.held.raft_index} if self.held is not None and self.problem else {}
+    def accepted(self) -> int | UnsetType:
+        """Return the `StartNode.raft_index` that records the operator's acceptance of this data."""
+        return self.held.raft_index if self.held is not None and self.problem else UNSET
 
 
-@guard("data-is-older")
-def _data_is_older(args: Args, _state: ClusterState) -> Answer:
-    """Always refuse. Args: ``node``; ``reason`` and ``loses_data``, determined at planning time."""
+@guard(DataIsOlder)
+def _data_is_older(args: DataIsOlder, _state: ClusterState) -> Answer:
+    """Always refuse."""
     return _refusal(args)
 
 
-def _refusal(args: Args) -> Answer:
-    loses_data = bool(args.get("loses_data"))
-    return Answer(False, args["reason"], not loses_data, loses_data)
+def _refusal(args: DataProblem) -> Answer:
+    return Answer(False, args.reason, not args.loses_data, args.loses_data)
 
 
-@guard("data-is-newer")
-def _data_is_newer(args: Args, state: ClusterState) -> Answer:
-    """Check that the leader has caught up with a member. Args: ``node``, its ``raft_index``, ``reason``."""
+@guard(DataIsNewer)
+def _data_is_newer(args: DataIsNewer, state: ClusterState) -> Answer:
+    """Check that the leader has caught up with a member."""
     status = _leader_status(state)
-    if status is not None and status.raft_index >= args["raft_index"]:
-        return Answer(True, f"the leader has all the data that {sanitize(args['node'])} had")
+    if status is not None and status.raft_index >= args.raft_index:
+        return Answer(True, f"the leader has all the data that {sanitize(args.node)} had")
     return _refusal(args)
 
 
@@ -170,10 +170,9 @@ def check_removal(state: ClusterState, row: EndpointRow) -> tuple[Check, ...]:
     name = sanitize(row.name)
     text = f"at {last.when} {name} was at revision {last.revision}, and the cluster is at {now.revision} now"
     reason = f"{text}: if the others have lost their data, stop all nodes and recover the quorum from {name}"
-    args = {"node": row.name, "reason": reason, "raft_index": last.raft_index}
     # A revision above the raft index means that the cluster was restored on purpose.
     is_lost = now.revision < min(last.revision, now.raft_index) and not row.reading.answered
-    return (Check("data-is-newer", {**args, "loses_data": is_lost}),)
+    return checks(DataIsNewer(row.name, reason, is_lost, raft_index=last.raft_index))
 
 
 def awaits_kubelet(provider: Provider, node: Node) -> bool:
@@ -211,7 +210,9 @@ def _check_data(provider: Provider, state: ClusterState, name: str) -> StartChec
         raise
     if held.empty:
         check = _check_empty(provider, state, node, held)
-        return replace(check, hint=f"{UNDO}; else {check.hint}") if held.archived else check
+        return (
+            replace(check, hint=f"{UNDO}; else {check.hint}", awaits_others=False) if held.archived else check
+        )
     if held.members != 1 and (where := _force_new_source(provider, name)):
         text = f"{sanitize(name)} has {FORCE_NEW_CLUSTER} set, which would split it from the cluster"
         return StartCheck(name, held, text, f"remove the setting from {sanitize(where, 200)}")
@@ -250,7 +251,7 @@ def check_votes(provider: Provider, state: ClusterState, check: StartCheck) -> S
     recover = f"recover the quorum from {sanitize(gap.keeper)}"
     hint = f"start {sanitize(gap.keeper)} first, or {recover}" if gap.can_lead else recover
     text = f"{sanitize(check.node)} could elect a leader that lacks acknowledged writes: {gap.sentence()}"
-    return replace(check, problem=text, hint=hint, overridable=True, loses_data=True)
+    return replace(check, problem=text, hint=hint, overridable=True, loses_data=True, awaits_others=False)
 
 
 def quorum_to_elect(state: ClusterState) -> int:
@@ -302,17 +303,23 @@ def _check_empty(provider: DataInspectable, state: ClusterState, node: Node, hel
         safe = enough or all(status.revision <= 1 for status in state.answers)
         text = f"{name} holds no data, and too few members are running to check whether it lost any"
         if enough or not safe:
-            return StartCheck(node.name, held, "" if safe else text, START_OTHERS)
+            return StartCheck(node.name, held, "" if safe else text, START_OTHERS, awaits_others=True)
     # A cluster also looks new if the running members have lost their data, so read the other disks.
     others, unread = _data_of_others(provider, state, node)
     best = newest(data for data in others.values() if data.has_writes)
     if best is not None and best.members != 2:
         holder = next(sanitize(other) for other, data in others.items() if data is best)
         text = f"{name} holds no data, and {holder} has some: {best.sentence()}"
-        return StartCheck(node.name, held, text, START_OTHERS)
+        return StartCheck(node.name, held, text, START_OTHERS, awaits_others=True)
     text = f"{name} holds no data, and the data on {', '.join(map(sanitize, unread))} is unknown"
     return StartCheck(
-        node.name, held, text if unread else "", START_OTHERS, overridable=True, loses_data=bool(unread)
+        node.name,
+        held,
+        text if unread else "",
+        START_OTHERS,
+        overridable=True,
+        loses_data=bool(unread),
+        awaits_others=True,
     )
 
 

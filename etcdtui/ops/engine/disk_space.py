@@ -7,15 +7,14 @@ from collections.abc import Iterable
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.space import WAL_SEGMENT_BYTES
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.ops.arguments.nodes import HasDiskSpace
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Args, Check
-
-_GUARD = "room-for-restore"
+from etcdtui.ops.engine.plan import Check, checks
 
 
 def no_space_checks(reason: str) -> tuple[Check, ...]:
     """Return a guard that refuses a plan for this reason; no guard if the reason is empty."""
-    return (Check(_GUARD, {"reason": reason}),) if reason else ()
+    return checks(HasDiskSpace(reason)) if reason else ()
 
 
 def copy_checks(sizes: Iterable[tuple[Node | None, int]]) -> tuple[Check, ...]:
@@ -32,11 +31,11 @@ def copy_checks(sizes: Iterable[tuple[Node | None, int]]) -> tuple[Check, ...]:
     return no_space_checks("; ".join(reasons))
 
 
-@guard(_GUARD)
-def _has_space(args: Args, _state: ClusterState) -> Answer:
-    """Refuse unless the operator overrides it. Args: ``reason``, determined when the plan was made."""
+@guard(HasDiskSpace)
+def _has_space(args: HasDiskSpace, _state: ClusterState) -> Answer:
+    """Refuse unless the operator overrides it."""
     return Answer(
         False,
-        f"{args['reason']}: the old data is kept in addition to the new data, so free some space first",
+        f"{args.reason}: the old data is kept in addition to the new data, so free some space first",
         True,
     )

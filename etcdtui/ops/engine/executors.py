@@ -15,6 +15,8 @@ from contextlib import contextmanager
 from contextvars import ContextVar, copy_context
 from typing import Any, Protocol, Self, TypeVar, overload
 
+from msgspec import UNSET
+
 from etcdtui.errors import GuardRefused, NotOffered, PlanStale, StepCancelled, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.values import KeyValue
@@ -22,9 +24,11 @@ from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Lock as Lock
-from etcdtui.ops.arguments.base import StepArgs
+from etcdtui.ops.arguments.base import StepArgs, Trait
+from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StartAll, StartNode, StopAll, StopNode
 from etcdtui.ops.engine.audit import AuditLog
-from etcdtui.ops.engine.data_checks import START_OTHERS, check_start
+from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.engine.guards import is_in_transition
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args, Step
@@ -140,8 +144,8 @@ def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUT
     if step.verb not in table:
         raise UsageError(f"this version of etcdtui has no step {step.verb!r}")
     if other := other_member(step, context.state()):
-        text = f"{sanitize(step.args['node'])} belongs to member {sanitize(other.label)} ({other.hex_id}) now"
-        raise PlanStale(f"{text}, not to {step.args['member']:x}", "make a new plan")
+        text = f"{sanitize(step.node)} belongs to member {sanitize(other.label)} ({other.hex_id}) now"
+        raise PlanStale(f"{text}, not to {step.member:x}", "make a new plan")
     result = table[step.verb](step.args, context)
     return StepResult(result, args=result.args) if isinstance(result, Changed) else StepResult.of(result)
 
@@ -151,9 +155,9 @@ def other_member(step: Step, state: ClusterState) -> Member | None:
 
     Members are compared by ID, because names can be reused and IDs cannot.
     """
-    if not step.verb.startswith(("node.", "release.")) or (member := step.args.get("member")) is None:
+    if not step.has(Trait.ON_OWN_NODE) or (member := step.member) is None:
         return None
-    row = state.row_of_node(step.args["node"])
+    row = state.row_of_node(step.node)
     return row.member if row is not None and row.member is not None and row.member.id != member else None
 
 
@@ -232,29 +236,29 @@ def killable(provider: Provider) -> Killable:
     return provider
 
 
-@executor("node.start")
-def _start(args: Args, context: Context) -> str:
-    """Start a node. Args: ``node``, ``raft_index`` (of outdated data that the operator has accepted)."""
-    check = check_start(context.provider, context.state(), args["node"])
+@executor(StartNode)
+def _start(args: StartNode, context: Context) -> str:
+    """Start a node."""
+    check = check_start(context.provider, context.state(), args.node)
     # The nodes that were just started may be forming a quorum, whose member list can be trusted.
-    for _ in attempts(CALL_TIMEOUT, 0.2) if check.problem and check.hint == START_OTHERS else ():
+    for _ in attempts(CALL_TIMEOUT, 0.2) if check.problem and check.awaits_others else ():
         state = context.settled(fresh=True)
-        check = check_start(context.provider, state, args["node"])
+        check = check_start(context.provider, state, args.node)
         if not check.problem or check.overridable or not is_in_transition(state):
             break
-    accepted = check.overridable and check.accepted().get("raft_index") == args.get("raft_index", -1)
+    accepted = check.overridable and args.raft_index is not UNSET and check.accepted() == args.raft_index
     if check.problem and not accepted:
         raise GuardRefused(check.problem, check.hint)
     if check.problem and check.held is not None:
         # Remember the operator's decision, so that the next start does not ask again.
-        accept(args["node"], check.held)
-    return startable(context.provider).start_node(args["node"])
+        accept(args.node, check.held)
+    return startable(context.provider).start_node(args.node)
 
 
-@executor("node.stop")
-def _stop(args: Args, context: Context) -> str:
-    """Stop a node. Args: ``node``, ``timeout`` in seconds."""
-    return stop(startable(context.provider), args["node"], args["timeout"])
+@executor(StopNode)
+def _stop(args: StopNode, context: Context) -> str:
+    """Stop a node."""
+    return stop(startable(context.provider), args.node, args.timeout)
 
 
 def stop(provider: StartStop, node: str, timeout: float) -> str:
@@ -270,39 +274,39 @@ def stop(provider: StartStop, node: str, timeout: float) -> str:
         timer.cancel()
 
 
-@executor("node.restart")
-def _restart(args: Args, context: Context) -> str:
-    """Restart a node unless it has already restarted. Args: ``node``, ``run`` (`Node.run` when planned)."""
+@executor(RestartNode)
+def _restart(args: RestartNode, context: Context) -> str:
+    """Restart a node unless it has already restarted."""
     provider = context.provider
     if not isinstance(provider, RestartsInPlace):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot restart nodes in one step")
     state = context.fresh()
-    node = state.node(args["node"])
-    if node is not None and args["run"] and node.run not in ("", args["run"]):
-        return f"{args['node']} was restarted already"
-    return provider.restart_node(args["node"])
+    node = state.node(args.node)
+    if node is not None and args.run and node.run not in ("", args.run):
+        return f"{args.node} was restarted already"
+    return provider.restart_node(args.node)
 
 
-@executor("nodes.stop")
-def _stop_all(_args: Args, context: Context) -> str:
+@executor(StopAll)
+def _stop_all(_args: StopAll, context: Context) -> str:
     """Stop all nodes with a single provider call."""
     return orchestrated(context.provider).stop_all()
 
 
-@executor("nodes.start")
-def _start_all(_args: Args, context: Context) -> str:
+@executor(StartAll)
+def _start_all(_args: StartAll, context: Context) -> str:
     """Start all nodes with a single provider call."""
     return orchestrated(context.provider).start_all()
 
 
-@executor("node.kill")
-def _kill(args: Args, context: Context) -> str:
-    """Kill a node. Args: ``node``."""
-    return killable(context.provider).kill_node(args["node"])
+@executor(KillNode)
+def _kill(args: KillNode, context: Context) -> str:
+    """Kill a node."""
+    return killable(context.provider).kill_node(args.node)
 
 
-@executor("wait", Lock.NONE)
-def _wait(_args: Args, _context: Context) -> str:
+@executor(Wait)
+def _wait(_args: Wait, _context: Context) -> str:
     """Do nothing. The waiting happens in the step's verification."""
     return ""
 

@@ -14,8 +14,13 @@ from typing import Any, TypeVar, overload
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import QuorumStatus, after_losing, is_responding, quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.base import CheckArgs
-from etcdtui.ops.engine.plan import AnyCheck, Args, Check, Plan, Step, with_guard
+from etcdtui.ops.arguments.backups import SaveStoppedNode
+from etcdtui.ops.arguments.base import CheckArgs, Trait
+from etcdtui.ops.arguments.cluster import MembersPresent, OnlyCopy, SameCluster, SameMembers, Settled
+from etcdtui.ops.arguments.members import RemoveMember, UpdatePeerUrls
+from etcdtui.ops.arguments.nodes import Loss, NodeRunning, NodeStopped, QuorumAfterLoss
+from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
+from etcdtui.ops.engine.plan import AnyCheck, Args, Check, Plan, Step, checks, with_guard
 
 MAX_STATUS_AGE = 5.0
 """A status older than this many seconds (or two refreshes, if longer) no longer proves a member healthy."""
@@ -104,40 +109,23 @@ def cluster_checks(plan: Plan, done: int = 0) -> tuple[Check, ...]:
         done: the number of completed steps. Members that those steps removed need not exist.
     """
     gone = removed_by(plan.steps[:done])
-    checks = (
-        Check("same-cluster", {"cluster_id": plan.cluster_id, "founds": plan.founds, "place": plan.place}),
-        Check("member-present", {"members": [mid for mid in plan.member_ids if mid not in gone]}),
-    )
-    if done or plan.members is None or not any(step.verb in _MEMBERSHIP_VERBS for step in plan.steps):
-        return checks
-    return (*checks, Check("same-members", {"members": list(plan.members)}))
-
-
-_MEMBERSHIP_VERBS = (
-    "member.add", "member.remove", "member.promote", "node.prepare", "node.retire", "node.set-aside",
-    "node.empty", "node.discard", "nodes.size",
-)  # fmt: skip
-"""Steps that are only safe if the membership has not changed since planning."""
+    present = MembersPresent(tuple(mid for mid in plan.member_ids if mid not in gone))
+    always = checks(SameCluster(plan.cluster_id, plan.founds, plan.place), present)
+    if done or plan.members is None or not plan.has(Trait.CHANGES_MEMBERS):
+        return always
+    return checks(*always, SameMembers(plan.members))
 
 
 def removed_by(steps: tuple[Step, ...]) -> frozenset[int]:
     """Return the IDs of the members that these steps remove, as far as the steps know them."""
-    return frozenset(
-        step.args["member"]
-        for step in steps
-        if step.verb == "member.remove" and isinstance(step.args.get("member"), int)
-    )
-
-
-_UPFRONT_GUARDS = frozenset({"data-is-older", "join-is-certain", "keeps-data"})
-"""Guards whose result no earlier step can change. They also run before the first step, to fail early."""
+    return frozenset(step.member for step in steps if step.is_a(RemoveMember) and step.member is not None)
 
 
 def step_checks(plan: Plan, index: int) -> tuple[Check, ...]:
     """Return the guards of a step. The first step also gets the upfront guards of later steps."""
     if index or not plan.steps:
         return plan.steps[index].guards if plan.steps else ()
-    later = (check for step in plan.steps[1:] for check in step.guards if check.name in _UPFRONT_GUARDS)
+    later = (check for step in plan.steps[1:] for check in step.guards if check.has(Trait.UPFRONT))
     first = plan.steps[0].guards
     return (*first, *(check for check in later if check not in first))
 
@@ -149,83 +137,77 @@ def initial_checks(plan: Plan) -> tuple[Check, ...]:
 
 def review(plan: Plan, state: ClusterState) -> tuple[Verdict, ...]:
     """Return the verdicts to show with a plan, refusals first. Verdicts without a reason are omitted."""
-    checks = (*state_checks(plan, state), *initial_checks(plan))
-    verdicts = (evaluate(check, state) for check in checks)
+    verdicts = (evaluate(check, state) for check in (*state_checks(plan, state), *initial_checks(plan)))
     return tuple(sorted((v for v in verdicts if v.reason), key=lambda v: (v.ok, not v.warning)))
 
 
 def state_checks(plan: Plan, state: ClusterState) -> tuple[Check, ...]:
     """Return the checks before the first step that the state calls for: it is incomplete, or data is lost."""
     return (
-        *([Check("settled")] if _needs_settled_guard(plan, state) else []),
+        *([Check.of(Settled())] if _needs_settled_guard(plan, state) else []),
         *data_loss_checks(plan, state),
     )
 
 
 def _needs_settled_guard(plan: Plan, state: ClusterState) -> bool:
-    if not state.timed_out or all(step.verb in _SAVING_VERBS for step in plan.steps):
+    if not state.timed_out or all(step.has(Trait.SAVES_SNAPSHOT) for step in plan.steps):
         return False
-    return all(check.name != "settled" for check in plan.steps[0].guards)
+    return not any(check.is_a(Settled) for check in plan.steps[0].guards)
 
 
 def record_timeout(plan: Plan, state: ClusterState) -> Plan:
     """Guard a plan that was made from an incomplete state. Results that arrive later do not correct it."""
     if not _needs_settled_guard(plan, state):
         return plan
-    check = Check("settled", {"timeout": state.timeout_sentence()})
-    return replace(plan, steps=with_guard(plan.steps, check))
+    return replace(plan, steps=with_guard(plan.steps, Settled(state.timeout_sentence())))
 
 
-@guard("settled")
-def _settled(args: Args, state: ClusterState) -> Answer:
-    """Refuse a plan that may be based on a part of the cluster. Args: ``timeout``, if planning had one."""
-    if timeout := args.get("timeout"):
+@guard(Settled)
+def _settled(args: Settled, state: ClusterState) -> Answer:
+    """Refuse a plan that may be based on a part of the cluster."""
+    if timeout := args.timeout:
         return Answer(False, f"the plan may be incomplete: {sanitize(timeout)}", True)
     return Answer(not state.timed_out, state.timeout_sentence(), True)
 
 
 # -- lost data -----------------------------------------------------------------------------
 
-_SAVING_VERBS = frozenset({"snapshot.save", "backup.save"})
-_STARTING_VERBS = frozenset({"node.start", "nodes.start"})
-_RESTARTING_VERBS = frozenset({"node.restart", "node.kill", "node.renew", "node.reconfigure"})
-_ENDANGERING_VERBS = frozenset({
-    *_SAVING_VERBS, *_STARTING_VERBS, *_MEMBERSHIP_VERBS, *_RESTARTING_VERBS, "member.update", "data.shelve",
-})  # fmt: skip
+_ENDANGERS_DATA = Trait.SAVES_SNAPSHOT | Trait.STARTS | Trait.MAY_RESTART | Trait.CHANGES_MEMBERS
 """Once a node starts, the leader can overwrite its data, and the start script of a pod can delete it."""
 
 
 def depends_on_data(plan: Plan) -> bool:
     """Return whether a plan can do harm if the cluster has lost its data."""
     # An interrupted rebuild has its own guards, and its nodes are expected to differ.
-    is_own = plan.action == "bootstrap" or (plan.origin and plan.action in _REBUILDS)
-    return not is_own and any(step.verb in _ENDANGERING_VERBS for step in plan.steps)
+    is_own = plan.action == "bootstrap" or (plan.origin and plan.action in REBUILDS)
+    return not is_own and any(
+        s.has(_ENDANGERS_DATA) or s.is_a(UpdatePeerUrls, ArchiveData) for s in plan.steps
+    )
 
 
-_REBUILDS = ("restore", "recover-quorum", "salvage")
+REBUILDS = ("restore", "recover-quorum", "salvage")
 
 
 def restarts_with_data(plan: Plan, step: Step) -> bool:
     """Return whether a step in the middle of a plan needs `data_loss_checks` again."""
-    return plan.action not in _REBUILDS and step.verb in _RESTARTING_VERBS
+    return plan.action not in REBUILDS and step.has(Trait.MAY_RESTART)
 
 
 def data_loss_checks(plan: Plan, state: ClusterState) -> tuple[Check, ...]:
     """Return the check that refuses a plan because of `ClusterState.data_loss`, if it applies."""
     if (loss := state.data_loss) is None or not depends_on_data(plan):
         return ()
-    verbs = {step.verb for step in plan.steps}
     if loss.keeper:
-        sources = {step.args["node"] for step in plan.steps if step.verb in ("data.copy", "data.salvage")}
+        sources = {step.node for step in plan.steps if step.is_a(CopyData, SaveStoppedNode)}
         is_harmful = sources != {loss.keeper}
     else:
-        founds_empty = loss.current is None and verbs & _STARTING_VERBS
-        is_harmful = plan.action not in _REBUILDS and bool(founds_empty or verbs & _SAVING_VERBS)
-    return (Check("only-copy"),) if is_harmful else ()
+        founds_empty = loss.current is None and plan.has(Trait.STARTS)
+        is_harmful = plan.action not in REBUILDS and (founds_empty or plan.has(Trait.SAVES_SNAPSHOT))
+    return checks(OnlyCopy()) if is_harmful else ()
 
 
-@guard("only-copy")
-def _only_copy(_args: Args, state: ClusterState) -> Answer:
+@guard(OnlyCopy)
+def _only_copy(_args: OnlyCopy, state: ClusterState) -> Answer:
     """Refuse while the cluster has lost its data."""
     if (loss := state.data_loss) is None:
         return Answer(True, "")
@@ -241,13 +223,13 @@ def is_elsewhere(place: str, state: ClusterState) -> bool:
     return bool(place and state.place) and place != state.place
 
 
-@guard("same-cluster")
-def _same_cluster(args: Args, state: ClusterState) -> Answer:
-    """Check the cluster's identity. Args: ``place``, ``founds``, ``cluster_id`` as in `Plan`."""
-    planned, seen = args["cluster_id"], state.cluster_id
-    if is_elsewhere(args.get("place", ""), state):
+@guard(SameCluster)
+def _same_cluster(args: SameCluster, state: ClusterState) -> Answer:
+    """Check the cluster's identity."""
+    planned, seen = args.cluster_id, state.cluster_id
+    if is_elsewhere(args.place, state):
         return Answer(False, f"the plan is for another cluster named {sanitize(state.name)}")
-    if seen is not None and seen == args.get("founds"):
+    if seen is not None and seen == args.founds:
         return Answer(True, f"cluster {seen:x} is the one that the plan creates")
     if planned is None or seen is None:
         return Answer(True, "cluster ID unknown: no endpoint is responding" if seen is None else "")
@@ -258,24 +240,24 @@ def _same_cluster(args: Args, state: ClusterState) -> Answer:
     return Answer(True, f"cluster ID matches the plan: {seen:x}")
 
 
-@guard("member-present")
-def _member_present(args: Args, state: ClusterState) -> Answer:
-    """Check that the members still exist. Args: ``members``, their IDs."""
-    if not args["members"] or not state.members_known:
-        return Answer(True, "" if not args["members"] else "the member list is not known")
+@guard(MembersPresent)
+def _member_present(args: MembersPresent, state: ClusterState) -> Answer:
+    """Check that the members still exist."""
+    if not args.members or not state.members_known:
+        return Answer(True, "" if not args.members else "the member list is not known")
     listed = {m.id for m in state.members}
-    gone = [f"{mid:x}" for mid in args["members"] if mid not in listed]
+    gone = [f"{mid:x}" for mid in args.members if mid not in listed]
     if gone:
         return Answer(False, f"member {', '.join(gone)} is no longer in the member list")
     return Answer(True, "all affected members are in the member list")
 
 
-@guard("same-members")
-def _same_members(args: Args, state: ClusterState) -> Answer:
-    """Check that the membership has not changed since planning. Args: ``members``, all member IDs."""
+@guard(SameMembers)
+def _same_members(args: SameMembers, state: ClusterState) -> Answer:
+    """Check that the membership has not changed since planning."""
     if not state.members_known or state.members_error:
         return Answer(True, "")
-    before, now = set(args["members"]), {m.id for m in state.members}
+    before, now = set(args.members), {m.id for m in state.members}
     changed = [f"{sanitize(state.label(mid))} is new" for mid in sorted(now - before)]
     changed += [f"{mid:x} is gone" for mid in sorted(before - now)]
     text = f"the membership has changed since the plan was made: {', '.join(changed)}"
@@ -285,9 +267,8 @@ def _same_members(args: Args, state: ClusterState) -> Answer:
 # -- nodes ---------------------------------------------------------------------------------
 
 
-def _node(args: Args, state: ClusterState) -> Node | Answer:
+def _node(name: str, state: ClusterState) -> Node | Answer:
     """Return the node that a check refers to, or a refusal if it does not exist."""
-    name = args["node"]
     node = state.node(name)
     if node is not None:
         return node
@@ -306,10 +287,10 @@ def describe_node(node: Node) -> str:
     return f"{sanitize(node.name)} is {node.run_state}{node_detail(node)}"
 
 
-@guard("node-running")
-def _node_running(args: Args, state: ClusterState) -> Answer:
-    """Refuse if the node's process has exited. Args: ``node``."""
-    node = _node(args, state)
+@guard(NodeRunning)
+def _node_running(args: NodeRunning, state: ClusterState) -> Answer:
+    """Refuse if the node's process has exited."""
+    node = _node(args.node, state)
     if isinstance(node, Answer):
         return node
     if node.run_state.has_ended:
@@ -317,10 +298,10 @@ def _node_running(args: Args, state: ClusterState) -> Answer:
     return Answer(True, describe_node(node))
 
 
-@guard("node-stopped")
-def _node_stopped(args: Args, state: ClusterState) -> Answer:
-    """Refuse if the node has a process, even a frozen one. Args: ``node``."""
-    node = _node(args, state)
+@guard(NodeStopped)
+def _node_stopped(args: NodeStopped, state: ClusterState) -> Answer:
+    """Refuse if the node has a process, even a frozen one."""
+    node = _node(args.node, state)
     if isinstance(node, Answer):
         return node
     if node.run_state.has_process:
@@ -331,12 +312,12 @@ def _node_stopped(args: Args, state: ClusterState) -> Answer:
 # -- quorum --------------------------------------------------------------------------------
 
 
-def lost_rows(args: Args, state: ClusterState) -> tuple[EndpointRow, ...]:
+def lost_rows(args: Loss, state: ClusterState) -> tuple[EndpointRow, ...]:
     """Return the rows that go down with a check's ``members`` (IDs) and ``nodes`` (names).
 
     Both are matched, because a different member may have started on the node since planning.
     """
-    members, nodes = set(args.get("members", ())), set(args.get("nodes", ()))
+    members, nodes = set(args.members), set(args.nodes)
     return tuple(
         row
         for row in state.rows
@@ -432,13 +413,9 @@ def _may_be_voter(state: ClusterState, lost: tuple[EndpointRow, ...]) -> Answer 
     return Answer(False, f"{text}: it may be a voter", True)
 
 
-@guard("quorum-after-loss")
-def _quorum_after_loss(args: Args, state: ClusterState) -> Answer:
-    """Check that enough voters stay healthy when some go down.
-
-    Args: ``members`` (IDs) and ``nodes`` (names) that go down together; ``doing``, the verb for the message,
-    for example ``stopping``.
-    """
+@guard(QuorumAfterLoss)
+def _quorum_after_loss(args: QuorumAfterLoss, state: ClusterState) -> Answer:
+    """Check that enough voters stay healthy when some go down."""
     if problem := quorum_unknown(state):
         return problem
     lost = lost_rows(args, state)
@@ -454,9 +431,7 @@ def _quorum_after_loss(args: Args, state: ClusterState) -> Answer:
         return Answer(True, f"{text}, failure tolerance {after.failure_tolerance}")
     if all(is_down(state, row) for row in voting):
         return Answer(True, f"{names} {'is' if len(voting) == 1 else 'are'} already down: no vote is lost")
-    return Answer(
-        False, _describe_quorum_loss(args.get("doing", "losing"), names, voting, after, state), True
-    )
+    return Answer(False, _describe_quorum_loss(args.doing, names, voting, after, state), True)
 
 
 def _describe_quorum_loss(

@@ -13,7 +13,7 @@ from etcdtui.errors import PlanStale
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.data_checks import read_data
-from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.engine.plan import Plan, read_plan
 from etcdtui.providers.base import Provider
 
 _NOT_NODES = (
@@ -52,7 +52,7 @@ def with_current_node_names(plan: Plan, state: ClusterState) -> Plan:
         return names.get(value, value) if isinstance(value, str) else value
 
     data = plan.to_json()
-    steps = Plan.from_json({**data, "steps": rename(data["steps"])}).steps
+    steps = read_plan({**data, "steps": rename(data["steps"])}).steps
     row = state.row_by_key(plan.target) or state.find(plan.target.removeprefix("node:"))
     target = row.key if row and plan.target else plan.target
     return replace(plan, steps=steps, options=options, target=target)
@@ -73,4 +73,4 @@ def find_target(plan: Plan, state: ClusterState, provider: Provider) -> Endpoint
 
 
 def _nodes(plan: Plan) -> set[str]:
-    return {name for step in plan.steps if isinstance(name := step.args.get("node"), str)}
+    return {step.node for step in plan.steps if step.node}

@@ -24,7 +24,7 @@ import time
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
-from enum import StrEnum
+from enum import Enum, StrEnum
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -33,11 +33,12 @@ import msgspec
 from etcdtui import exit_codes
 from etcdtui.errors import PlanStale, UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import Note, NoteKind
+from etcdtui.model.notes import Note, NoteKind, StepResult
 from etcdtui.model.service import Condition
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.base import CHECKS, VERBS, CheckArgs, StepArgs, Trait
+from etcdtui.ops.arguments.base import CHECKS, VERBS, Arguments, CheckArgs, StepArgs, Trait
 from etcdtui.ops.arguments.base import Args as Args
+from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
 from etcdtui.providers.operation import Operation
@@ -66,7 +67,7 @@ class Check:
 
     def has(self, traits: Trait) -> bool:
         """Return whether the check has any of these traits."""
-        return self.name in CHECKS and bool(CHECKS[self.name].traits & traits)
+        return any(kind.traits & traits for kind in CHECKS.get(self.name, ()))
 
 
 AnyCheck = Check | CheckArgs
@@ -138,7 +139,11 @@ class Step:
 
     def has(self, traits: Trait) -> bool:
         """Return whether the verb has any of these traits."""
-        return self.verb in VERBS and bool(VERBS[self.verb].traits & traits)
+        return self.verb in VERBS and bool(VERBS[self.verb].traits_of(self.args) & traits)
+
+    def awaits(self, kind: type[CheckArgs]) -> bool:
+        """Return whether the step has this kind of verification."""
+        return self.verify is not None and self.verify.is_a(kind)
 
     @property
     def node(self) -> str:
@@ -165,22 +170,15 @@ def all_args(steps: Iterable[Step], kind: type[A]) -> list[A]:
     return [args for step in steps if (args := step.args_of(kind)) is not None]
 
 
-AFTERWARDS = "next: "
-"""Prefix of the `Plan.consequences` that are left to the operator. They become `Result.next_steps`."""
-NEXT_STEPS = "next_steps"
-"""The argument in which an executor adds to `Result.next_steps`; see `executors.Changed`."""
-UNDO_FAILED = "the undo failed too"
-"""The `Result.rollback` of a plan whose automatic undo did not finish."""
-
-CLOSING_CHECK = "closing.check"
-"""The verb of the step that is added to a stored plan if its closing check has failed."""
+AFTERWARDS = "next: "  # transitional
+NEXT_STEPS = "next_steps"  # transitional
 WAIT_CALL = "Maintenance.Status of every endpoint"
 """The `Step.call` of a step that only waits for its verification."""
 
 
 def wait_step(title: str, check: AnyCheck, timeout: float, guards: Iterable[AnyCheck] = ()) -> Step:
     """Return a step that only waits until its verification passes."""
-    return Step("wait", {}, title, WAIT_CALL, checks(*guards), Check.of(check), timeout)
+    return Step.of(Wait(), title, WAIT_CALL, guards=guards, verify=check, verify_timeout=timeout)
 
 
 @dataclass(frozen=True, slots=True)
@@ -223,45 +221,25 @@ class Plan:
     """The effects, warnings and tasks for the review, most important first."""
     closing: str = ""
     """The change as a sentence for the summary, such as ``Stopped n2``."""
+    subject: str = ""
+    """The title of the first plan, which this plan may resume or undo."""
 
     def __post_init__(self) -> None:
+        object.__setattr__(self, "subject", self.subject if self.origin and self.subject else self.title)
         object.__setattr__(self, "notes", self.notes or notes_of(self.consequences))
         object.__setattr__(self, "consequences", tuple(line for note in self.notes for line in _lines(note)))
+
+    def has(self, traits: Trait) -> bool:
+        """Return whether any step has any of these traits."""
+        return any(step.has(traits) for step in self.steps)
 
     def to_json(self) -> dict[str, Any]:
         return asdict(self)
 
-    @classmethod
-    def from_json(cls, data: Mapping[str, Any]) -> Plan:
-        """Parse a plan from JSON values. Raises KeyError or TypeError if they are invalid."""
-        fields = dict(data)
-        fields["steps"] = tuple(_step(s) for s in data["steps"])
-        fields["consequences"] = tuple(data.get("consequences", ()))
-        fields["notes"] = msgspec.convert(data.get("notes", ()), tuple[Note, ...])
-        fields["member_ids"] = tuple(data.get("member_ids", ()))
-        fields["members"] = None if data.get("members") is None else tuple(data["members"])
-        fields["clusters"] = tuple(data.get("clusters", ()))
-        # In plans stored before this field existed, only the title shows that they are undo plans.
-        fields.setdefault("undoes", str(data["title"]).startswith("undo: "))
-        return cls(**fields)
-
 
 def _lines(note: Note) -> tuple[str, ...]:
-    prefix = {NoteKind.EFFECT: "", NoteKind.WARNING: "warning: ", NoteKind.TASK: "next: "}.get(note.kind)
-    return () if prefix is None else (prefix + note.sentence(), *(f"  {line}" for line in note.lines))
-
-
-def _check(data: Mapping[str, Any]) -> Check:
-    return Check(data["name"], dict(data.get("args", {})))
-
-
-def _step(data: Mapping[str, Any]) -> Step:
-    fields = dict(data)
-    fields["guards"] = tuple(_check(c) for c in data.get("guards", ()))
-    fields["commands"] = tuple(data.get("commands", ()))
-    fields["verify"] = _check(data["verify"]) if data.get("verify") else None
-    fields["undo"] = _step(data["undo"]) if data.get("undo") else None
-    return Step(**fields)
+    is_reviewed = note.kind is not NoteKind.SUGGESTION
+    return (note.labelled(), *(f"  {line}" for line in note.lines)) if is_reviewed else ()
 
 
 def with_guard(steps: Sequence[Step], check: AnyCheck) -> tuple[Step, ...]:
@@ -315,33 +293,57 @@ class Summary:
     """Sentences about the cluster's state afterwards; empty if the plan has removed the cluster."""
     details: tuple[str, ...] = ()
     """The results of steps that have paths or figures."""
-    warnings: tuple[str, ...] = ()
-    next_steps: tuple[str, ...] = ()
-    """Tasks for the operator. In their commands, ``PROFILE`` stands for the cluster's arguments."""
+    warnings: tuple[Note, ...] = ()
+    tasks: tuple[Note, ...] = ()
 
     def sentence(self) -> str:
         return f"{self.changed} {self.cluster}".strip()
+
+    def to_json(self, target: Sequence[str] = ()) -> dict[str, Any]:
+        """Return the summary as JSON values. `target` has the arguments that select the cluster."""
+        return {
+            "changed": self.changed,
+            "cluster": self.cluster,
+            "details": list(self.details),
+            "warnings": [note.sentence(target) for note in self.warnings],
+            "next_steps": [note.sentence(target) for note in self.tasks],
+        }
+
+
+class Rollback(Enum):
+    """The automatic undo after a failure. The values are for display."""
+
+    UNDONE = "everything was undone"
+    LEARNER_REMOVED = "the learner was removed again"
+    FAILED = "the undo failed too"
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
     plan: Plan
     outcome: Outcome
-    message: str
+    cause: str
     """One sentence that describes the outcome, or the reason for a refusal."""
     steps_done: int = 0
     overridable: bool = False
     """For REFUSED: whether the operator may override it by typing the cluster's name."""
     loses_data: bool = False
     """For REFUSED: whether the plan runs only if the operator accepts a loss of data."""
-    next_steps: tuple[str, ...] = ()
-    """The tasks that are left to the operator, safe to print on a terminal."""
+    notes: tuple[Note, ...] = ()
+    """The tasks that are left to the operator, and the warnings of the steps."""
+    final: bool = False
+    """Whether repeating the failed step cannot help."""
+    completed: str = ""
+    """For an unfinished plan: lists the completed steps."""
+    to_undo: str = ""
+    """For an unfinished plan: lists the steps that would undo them."""
+    aftermath: tuple[str, ...] = ()
+    """Describes the nodes that are stopped now, the automatic undo, and further errors."""
     can_resume: bool = False
     """Whether the plan has stopped midway, and resuming can finish it."""
-    step_results: tuple[str, ...] = ()
-    """The result of each completed step."""
-    rollback: str = ""
-    """Describes the automatic undo after a failure; empty if there was none."""
+    step_results: tuple[StepResult, ...] = ()
+    """The result of each completed step, without its verification."""
+    rollback: Rollback | None = None
     summary: Summary = Summary()
     """Set by `ActionService.execute`."""
     broken: tuple[Condition, ...] = ()
@@ -352,6 +354,11 @@ class Result:
     """See `Closing`."""
     offers_undo: bool = False
     """Whether the plan has broken the cluster's service, and can be undone."""
+
+    @property
+    def message(self) -> str:
+        """The whole report in one line."""
+        return "; ".join(filter(None, (self.cause, self.completed, self.to_undo, *self.aftermath)))
 
     @property
     def exit_code(self) -> int:
@@ -421,58 +428,38 @@ def damaged(error: Exception) -> str:
     if isinstance(error, json.JSONDecodeError):
         return f"damaged: not valid JSON: {sanitize(error.msg)} in line {error.lineno}"
     detail = f"{error.args[0]!r} is missing" if isinstance(error, KeyError) else str(error)
-    detail = detail.rpartition("() got an ")[2]
     return f"damaged: {sanitize(detail, 160) or 'nested too deeply'}"
 
 
 def read_plan(data: Mapping[str, Any]) -> Plan:
-    """Return a plan from untrusted JSON. Raises KeyError, TypeError, ValueError or AttributeError."""
-    plan = Plan.from_json(data)
-    for name in ("id", "action", "title", "cluster_name", "origin", "place", "target"):
-        _expect(getattr(plan, name), str, name)
-    if plan.cluster_id is not None:
-        _expect(plan.cluster_id, int, "cluster_id")
-    if plan.founds is not None:
-        _expect(plan.founds, int, "founds")
-    _expect(plan.dangerous, bool, "dangerous")
-    _expect(plan.undoes, bool, "undoes")
-    _expect(plan.undone_before, int, "undone_before")
-    for number in (*plan.member_ids, *(plan.members or ()), *plan.clusters):
-        _expect(number, int, "member_ids")
-    _expect(plan.options, dict, "options")
-    for value in plan.options.values():
-        _expect(value, (str, int, float, bool), "options")
-    for sentence in plan.consequences:
-        _expect(sentence, str, "consequences")
-    for step in plan.steps:
-        _check_step(step)
+    """Return a plan from untrusted JSON. Raises ValueError."""
+    plan = msgspec.convert(data, Plan)
+    msgspec.convert({"options": plan.options}, dict[str, dict[str, str | int | float | bool]])
     return plan
 
 
-def read_steps(data: list[Mapping[str, Any]]) -> tuple[Step, ...]:
-    """Return steps from untrusted JSON. Raises the same errors as `read_plan`."""
-    empty = Plan("x", "", "", "", None, ()).to_json()
-    return read_plan({**empty, "steps": data}).steps
+def read_steps(data: object) -> tuple[Step, ...]:
+    """Return steps that can be run from untrusted JSON. Raises ValueError."""
+    steps = msgspec.convert(data, tuple[Step, ...])
+    for step in steps:
+        _validate(step)
+    return steps
 
 
-def _check_step(step: Step) -> None:
-    for name in ("verb", "title", "call"):
-        _expect(getattr(step, name), str, f"steps.{name}")
-    _expect(step.args, dict, "steps.args")
-    _expect(step.final, bool, "steps.final")
-    _expect(step.verify_timeout, (int, float), "steps.verify_timeout")
-    for check in (*step.guards, *((step.verify,) if step.verify else ())):
-        _check_check(check)
+def _validate(step: Step) -> None:
+    """Check the types of all arguments. The runner refuses unknown verbs and checks."""
+    _require_one((VERBS[step.verb],) if step.verb in VERBS else (), step.verb, step.args)
+    for check in (*step.guards, *filter(None, (step.verify,))):
+        _require_one(CHECKS.get(check.name, ()), check.name, check.args)
     if step.undo is not None:
-        _check_step(step.undo)
+        _validate(step.undo)
 
 
-def _check_check(check: Check) -> None:
-    _expect(check.name, str, "the name of a check")
-    _expect(check.args, dict, "the arguments of a check")
-
-
-def _expect(value: object, kind: type | tuple[type, ...], name: str) -> None:
-    types = kind if isinstance(kind, tuple) else (kind,)
-    if not isinstance(value, kind) or (isinstance(value, bool) and bool not in types):
-        raise TypeError(f"{name} has the wrong type")
+def _require_one(kinds: Sequence[type[Arguments]], name: str, args: Args) -> None:
+    for kind in kinds:
+        try:
+            kind.read(args)
+            return
+        except msgspec.ValidationError as error:
+            if kind is kinds[-1]:
+                raise ValueError(f"the arguments of {name}: {error}") from None

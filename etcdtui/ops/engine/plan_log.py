@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Sequence
 from dataclasses import replace
 
 from etcdtui.errors import AuditError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note
 from etcdtui.ops.engine.audit import Phase, Record, members_of, who
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
@@ -28,6 +30,8 @@ class PlanLog:
         self._context = context
         self._who = who()
         self._began = 0.0
+        self._has_failed = False
+        """Whether the status of a step could not be stored."""
 
     def write(
         self,
@@ -38,14 +42,20 @@ class PlanLog:
         result: str = "",
         before: ClusterState | None = None,
         after: ClusterState | None = None,
+        commands: Sequence[str] = (),
+        notes: Sequence[Note] = (),
     ) -> None:
         """Write a line to the audit log and fsync it. Raises AuditError.
 
         Args:
             index: the zero-based index of the step; None for the plan as a whole.
+            commands: see `Record.commands`.
+            notes: see `StepState.notes`.
         """
         if index is not None:
-            self._store_status(phase, index, outcome, result)
+            self._has_failed = True
+            self._store_status(phase, index, outcome, result, notes)
+            self._has_failed = False
         now = time.monotonic()
         if phase is Phase.BEGIN:
             self._began = now
@@ -66,6 +76,7 @@ class PlanLog:
                 total=len(plan.steps),
                 step=0 if index is None else index + 1,
                 call=plan.title if index is None else plan.steps[index].call,
+                commands=tuple(commands),
                 outcome=outcome,
                 result=result,
                 duration=now - self._began if phase is Phase.END else None,
@@ -86,16 +97,19 @@ class PlanLog:
         store, plan = self._store, self._plan
         try:
             if self._file is not None:
-                self._file.end(result.outcome, result.message)
+                self._file.end(result.outcome, result.message, final=result.final)
             elif store is not None and plan.origin and result.outcome is Outcome.DONE:
                 store.retire(plan.origin)
         except AuditError as error:
-            if str(error) in result.message:
-                return result
-            return replace(result, message=f"{result.message}; and {error}")
+            # The same problem has probably stopped the plan already.
+            return (
+                result if self._has_failed else replace(result, aftermath=(*result.aftermath, f"and {error}"))
+            )
         return result
 
-    def _store_status(self, phase: Phase, index: int, outcome: Outcome | None, result: str) -> None:
+    def _store_status(
+        self, phase: Phase, index: int, outcome: Outcome | None, result: str, notes: Sequence[Note]
+    ) -> None:
         """Store the status of a step, before its line in the audit log is written. Raises StoreError."""
         if self._store is None:
             return
@@ -114,4 +128,4 @@ class PlanLog:
                 Outcome.REFUSED: StepStatus.PENDING,
                 Outcome.CANCELLED: StepStatus.PENDING,
             }
-            self._file.mark(index, marks.get(outcome or Outcome.FAILED, StepStatus.FAILED), result)
+            self._file.mark(index, marks.get(outcome or Outcome.FAILED, StepStatus.FAILED), result, notes)

@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import Any
 
-from etcdtui.model.notes import Note, effect, task, warning
+from etcdtui.model.notes import Note, Topic, archived, effect, task, warning
 from etcdtui.renamed import current_name_of
+from etcdtui.suggestions import Command
 
 Json = Mapping[str, Any]
 
@@ -37,6 +38,26 @@ _ADDED = re.compile(r" is (?:learner|voter) ([0-9a-f]+)")
 """Extracts the added member's ID from the result of a format 1 step."""
 
 
+_TASK = re.compile(
+    r"next: (.*)|(?:warning: )?(?:then |afterwards, |)((?:scale back to|start etcd on the new host"
+    r"|its data directory must be empty|give all clients|restart all clients with watches"
+    r"|the alarm will return).*)"
+)
+_COMMAND = re.compile(r"(.*?)(?::| with|, run)? `etcdtui ([a-z-]+)([\w. -]*?)(?: PROFILE)?`")
+_TOPICS = {
+    "the result shows how to keep the change": Topic.KEEP_CHANGE,
+    "Patroni (": Topic.PATRONI,
+    "clients with watches": Topic.WATCHERS,
+    "scale back to": Topic.SCALE_BACK,
+    "is archived in": Topic.ARCHIVE,
+    "next: ": Topic.REBUILD,
+}
+"""Phrases by which the lines of format 1 and 2 are recognized."""
+_FINAL_FAILURE = re.compile(
+    r"make a new plan|plan again:|run change-address again|; rolled back:| differs?\b"
+)
+
+
 def notes_of(lines: Iterable[str | Note]) -> tuple[Note, ...]:
     """Convert the consequences of released plans and recipes, which mark their kind with a prefix."""
     notes: list[Note] = []
@@ -46,14 +67,27 @@ def notes_of(lines: Iterable[str | Note]) -> tuple[Note, ...]:
         elif line.startswith(" ") and notes:
             notes[-1] = replace(notes[-1], lines=(*notes[-1].lines, line.removeprefix("  ")))
         else:
-            prefix, _, text = line.partition(": ")
-            notes.append(
-                {"warning": warning, "next": task}[prefix](text) if prefix in _KINDS else effect(line)
-            )
+            notes.append(_note(line))
     return tuple(notes)
 
 
-_KINDS = ("warning", "next")
+def _note(line: str) -> Note:
+    topic = next((topic for phrase, topic in _TOPICS.items() if phrase in line), Topic.NONE)
+    if match := _TASK.fullmatch(line):
+        text = match[1] or match[2]
+        if command := _COMMAND.fullmatch(text):
+            return task(command[1], Command(command[2], tuple(command[3].split())), topic=topic)
+        return task(text.replace(" PROFILE", ""), topic=topic)
+    text = line.removeprefix("warning: ")
+    return effect(text, topic=topic) if text == line else warning(text, topic=topic)
+
+
+def _with_subject(plan: Json) -> dict[str, Any]:
+    """Add the fields that formats 1 and 2 have only in the title."""
+    title = plan["title"]
+    subject = title.removeprefix("finish: ").removeprefix("undo: ")
+    undoes = plan.get("undoes") or title.removeprefix("finish: ").startswith("undo: ")
+    return {**plan, "subject": subject, "undoes": undoes}
 
 
 def saved_plan(data: Json) -> Json:
@@ -103,12 +137,25 @@ def _options(plan: Json) -> dict[str, Any]:
 
 def interrupted_plan(data: Json) -> Json:
     """Return the JSON of a stored plan of any format. Raises KeyError, TypeError or ValueError."""
-    if data.get("format") != 1:
+    if data.get("format") not in (1, 2):
         return data
-    steps = data["plan"]["steps"]
-    added = _added(steps, data["states"])
-    plan = {**data["plan"], "steps": [_with_member(step, added) for step in steps]}
-    return {**data, "plan": plan, "before": [_with_member(step, added) for step in data["before"]]}
+    plan, before = _with_subject(data["plan"]), data["before"]
+    if data["format"] == 1:
+        added = _added(plan["steps"], data["states"])
+        plan["steps"] = [_with_member(step, added) for step in plan["steps"]]
+        before = [_with_member(step, added) for step in before]
+    states = [_with_notes(*pair) for pair in zip(plan["steps"], data["states"], strict=True)]
+    final = bool(_FINAL_FAILURE.search(data["message"]))
+    return {**data, "plan": plan, "before": before, "states": states, "final": final}
+
+
+def _with_notes(step: Json, state: Json) -> Json:
+    """Add the notes that formats 1 and 2 have in a step's arguments and in the text of its result."""
+    notes = [_note(f"next: {text}") for text in step["args"].get("next_steps", ())]
+    _, _, place = state["result"].partition(": its data is in ")
+    if step["verb"] == "data.shelve" and place:
+        notes.append(archived(step["args"]["node"], place))
+    return {**state, "notes": [asdict(note) for note in notes]}
 
 
 def _added(steps: list[Json], states: list[Json]) -> dict[str, int]:

@@ -7,48 +7,43 @@ is repeated. That is safe because every executor checks the cluster before it ac
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.membership import member_by_urls
+from etcdtui.model.notes import Note, Topic, effect
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.cluster import ResetDependents, Wait
+from etcdtui.ops.arguments.members import AddMember, ArchiveOldData, MemberGone, PrepareNode, RemoveMember
+from etcdtui.ops.arguments.nodes import StartNode, StopNode
+from etcdtui.ops.arguments.recovery import (
+    ArchiveData,
+    CopyData,
+    ForceNewCluster,
+    NewClusterHealthy,
+    SaveV2Keys,
+    UnarchiveData,
+)
 from etcdtui.ops.engine import executors, guards
 from etcdtui.ops.engine.action import member_ids
 from etcdtui.ops.engine.node_names import with_current_node_names
 from etcdtui.ops.engine.plan import (
-    AFTERWARDS,
-    CLOSING_CHECK,
     WAIT_CALL,
     Args,
-    Check,
     Plan,
     Step,
+    all_args,
     bind_member,
     wait_step,
 )
-from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
-
-_REBUILDS = ("restore", "recover-quorum", "salvage")
-_SAVES = {"snapshot.save", "backup.save"}
-_NOTHING_TO_UNDO = {
-    "restore.rehearse", "node.require-data", "v2.save", "dependents.wait", "dependents.reset", "alarm.clear",
-    CLOSING_CHECK,
-}  # fmt: skip
-"""Steps that need a lock but leave nothing to undo."""
-_NEED_STOPPED_NODE = ("data.shelve", "node.set-aside", "node.restore", "release.switch")
-"""Steps that need a stopped node. ``node.prepare`` is absent because `_archive_again` stops its node."""
-_SKIPPED_ON_REPEAT = ("node-running", "node-stopped", "no-member")
-"""Guards that fail once their step has taken effect, so they are dropped when the step is repeated."""
-_FINAL_FAILURE = re.compile(
-    r"make a new plan|plan again:|run change-address again|; rolled back:| differs?\b"
-)
-"""Matches the failures that repeating the step does not solve."""
+from etcdtui.suggestions import Command
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,24 +88,23 @@ class InterruptedPlan:
         return (*self.done, *(step for step, mark in self.open if mark is not StepStatus.PENDING))
 
     @property
-    def archived(self) -> tuple[str, ...]:
-        """Descriptions of the data archives that the plan created and that only this plan can move back."""
-        pairs = zip(self.entry.plan.steps, self.entry.states, strict=True)
-        moved = (state for step, state in pairs if step.verb == "data.shelve")
-        return tuple(state.result for state in moved if state.mark is StepStatus.DONE)
+    def notes(self) -> tuple[Note, ...]:
+        """The tasks and archives that the completed steps have left."""
+        return tuple(note for state in self.entry.states for note in state.notes)
+
+    @property
+    def archives(self) -> tuple[Note, ...]:
+        """The archives of data that the plan has created and that only this plan can move back."""
+        return tuple(note for note in (*self.entry.plan.notes, *self.notes) if note.topic is Topic.ARCHIVE)
+
+    def command(self, name: str) -> Command:
+        """Return ``resume``, ``undo`` or ``forget`` for this plan."""
+        return Command(name, (self.id,))
 
     @property
     def _marked(self) -> tuple[tuple[Step, StepStatus], ...]:
         pairs = zip(self.entry.plan.steps, self.entry.states, strict=True)
         return tuple((step, state.mark) for step, state in pairs)
-
-
-def archive_task(result: str) -> str:
-    """Return the line of `Result.next_steps` for the result of ``data.shelve``; empty without data."""
-    node, _, path = result.partition(": its data is in ")
-    return (
-        f"the old data of {node} is archived in {path}; delete it once you no longer need it" if path else ""
-    )
 
 
 def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
@@ -161,7 +155,9 @@ def _is_superseded(entry: StoredPlan, store: PlanStore) -> bool:
         if later.founds is not None and later.founds in (plan.cluster_id, *plan.clusters):
             continue
         # A recovery that keeps the cluster ID leaves other kinds of plans valid.
-        replaces = later.action in _REBUILDS and (plan.action in _REBUILDS or later.founds is not None)
+        replaces = later.action in guards.REBUILDS and (
+            plan.action in guards.REBUILDS or later.founds is not None
+        )
         if replaces and not later.undoes and other.id not in continued and _has_rebuilt(other):
             return True
     return False
@@ -172,7 +168,7 @@ def _has_rebuilt(entry: StoredPlan) -> bool:
     if all(state.mark is StepStatus.DONE for state in entry.states):
         return True
     done = InterruptedPlan(entry, "").done
-    return any(step.verify is not None and step.verify.name == "cluster-founded" for step in done)
+    return any(step.awaits(NewClusterHealthy) for step in done)
 
 
 def _with_current_node_names(entry: StoredPlan, state: ClusterState) -> StoredPlan:
@@ -206,11 +202,11 @@ def with_member_id(interrupted: InterruptedPlan, state: ClusterState) -> Interru
     """
     entry = interrupted.entry
     for step, mark in interrupted.open:
-        if step.verb != "member.add" or mark is StepStatus.PENDING or step.args.get("member") is not None:
+        if (add := step.args_of(AddMember)) is None or mark is StepStatus.PENDING or add.member is not None:
             continue
-        member = member_by_urls(state.members, step.args["peer_urls"])
+        member = member_by_urls(state.members, add.peer_urls)
         if member is not None and not member.started:
-            steps = bind_member(entry.plan.steps, step.args["peer_urls"], member.id)
+            steps = bind_member(entry.plan.steps, add.peer_urls, member.id)
             entry = replace(entry, plan=replace(entry.plan, steps=steps))
     return replace(interrupted, entry=entry)
 
@@ -219,25 +215,22 @@ def _is_gone(step: Step, state: ClusterState) -> bool:
     """Return whether a step would remove a member that is no longer in the member list."""
     listed = {member.id for member in state.members}
     known = state.members_known and not state.members_error
-    return step.verb == "member.remove" and known and step.args.get("member") not in (None, *listed)
+    return step.is_a(RemoveMember) and known and step.member not in (None, *listed)
 
 
 def _check_additions(interrupted: InterruptedPlan, state: ClusterState) -> None:
     """Raise UsageError if another client has removed an added member or taken over its node."""
     if not state.members_known or state.members_error:
         return
-    hint = f"etcdtui forget {interrupted.id}, and start over"
-    listed = {member.id for member in state.members}
-    joined = [s for s in (*interrupted.done, *(s for s, _ in interrupted.open)) if s.verb == "member.add"]
-    waiting = [step.args for step, _ in interrupted.open]
-    for step in joined:
-        node, member = step.args["node"], step.args.get("member")
-        name = sanitize(node or ", ".join(step.args["peer_urls"]))
-        if member is not None and member not in listed and any(a.get("member") == member for a in waiting):
-            raise UsageError(f"member {member:x}, which was added as {name}, has been removed since", hint)
-        row = state.row_of_node(node) if node else None
+    stale = partial(UsageError, hint="dismiss it, and start over", command=interrupted.command("forget"))
+    listed, waiting = {member.id for member in state.members}, [step for step, _ in interrupted.open]
+    for add in all_args((*interrupted.done, *waiting), AddMember):
+        name, member = sanitize(add.node or ", ".join(add.peer_urls)), add.member
+        if member is not None and member not in listed and any(step.member == member for step in waiting):
+            raise stale(f"member {member:x}, which was added as {name}, has been removed since")
+        row = state.row_of_node(add.node) if add.node else None
         if member is None and row is not None and row.member is not None:
-            raise UsageError(f"{name} has since been added as member {row.member.hex_id}", hint)
+            raise stale(f"{name} has since been added as member {row.member.hex_id}")
 
 
 def serves_again(interrupted: InterruptedPlan, state: ClusterState) -> bool:
@@ -245,10 +238,9 @@ def serves_again(interrupted: InterruptedPlan, state: ClusterState) -> bool:
     plan = interrupted.entry.plan
     if not state.members_known or state.cluster_id == plan.founds:
         return False
-    alone = ("data.copy", "node.force-new")
-    is_recovery = any(step.verb in alone for step in (*interrupted.done, *plan.steps))
+    is_recovery = any(step.is_a(CopyData, ForceNewCluster) for step in (*interrupted.done, *plan.steps))
     # A recovery adds members only after it has archived the data of the old cluster.
-    has_grown = any(step.verb == "member.add" for step in interrupted.executed)
+    has_grown = any(step.is_a(AddMember) for step in interrupted.executed)
     recovered = is_recovery and (len(state.members) == 1 or has_grown)
     old = state.cluster_id in plan.clusters and not recovered
     return old and state.leader_id is not None and quorum_status(state).has_quorum
@@ -258,12 +250,12 @@ def _skip_to_new_cluster(interrupted: InterruptedPlan, state: ClusterState) -> I
     """If the new cluster is already serving, mark all steps that create it as done."""
     steps, states = interrupted.entry.plan.steps, interrupted.entry.states
     for number, step in enumerate(steps):
-        if step.verify is not None and step.verify.name == "cluster-founded":
+        if step.verify is not None and step.verify.is_a(NewClusterHealthy):
             if not run_check(step.verify, state).done:
                 break
             # Whoever started the nodes may not have restarted their dependents.
             done = (
-                old if earlier.verb == "dependents.reset" else replace(old, mark=StepStatus.DONE)
+                old if earlier.is_a(ResetDependents) else replace(old, mark=StepStatus.DONE)
                 for earlier, old in zip(steps, states[:number], strict=False)
             )
             return replace(interrupted, entry=replace(interrupted.entry, states=(*done, *states[number:])))
@@ -290,7 +282,11 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         else:
             steps += [*_archive_again(interrupted, step), _repeat(step)]
     if not steps:
-        raise UsageError(f"no steps remain of {sanitize(plan.title)!r}", f"etcdtui forget {interrupted.id}")
+        raise UsageError(
+            f"no steps remain of {sanitize(plan.title)!r}",
+            "dismiss it",
+            command=interrupted.command("forget"),
+        )
     steps = [
         *_start_again(interrupted, state),
         *_stop_again(interrupted, state),
@@ -298,14 +294,12 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         *steps,
     ]
     gone = guards.removed_by((*interrupted.done, *happened))
-    has_tasks = any(line.startswith(AFTERWARDS) for line in plan.consequences)
-    archives = [AFTERWARDS + task for task in map(archive_task, interrupted.archived) if task and has_tasks]
     return replace(
         plan,
         id=plan_id,
-        title=f"finish: {plan.title.removeprefix('finish: ')}",
+        title=f"finish: {'undo: ' if plan.undoes else ''}{plan.subject}",
         steps=tuple(steps),
-        notes=notes_of((*_progress_summary(interrupted), *plan.consequences, *archives)),
+        notes=(_progress_note(interrupted), *plan.notes, *interrupted.notes),
         member_ids=tuple(mid for mid in plan.member_ids if mid not in gone),
         members=member_ids(state),
         origin=interrupted.id,
@@ -322,7 +316,7 @@ def can_finish(interrupted: InterruptedPlan, state: ClusterState) -> bool:
     except UsageError:
         return False
     is_same_cluster = all(guards.evaluate(check, state).ok for check in guards.cluster_checks(rest))
-    return is_same_cluster and not _FINAL_FAILURE.search(interrupted.entry.message)
+    return is_same_cluster and not interrupted.entry.final
 
 
 def can_undo(interrupted: InterruptedPlan, state: ClusterState) -> bool:
@@ -335,39 +329,38 @@ def can_undo(interrupted: InterruptedPlan, state: ClusterState) -> bool:
 
 def _start_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:
     """Return steps to restart the nodes that the plan had started and that have stopped since."""
-    last: dict[str, Step] = {}
-    for step in interrupted.done:
-        if step.verb.startswith("node."):
-            last[step.args["node"]] = step
+    last = {step.node: step for step in interrupted.done if step.has(Trait.ON_OWN_NODE)}
     ended = {n.name for n in state.nodes if n.run_state.has_ended}
-    return [_repeat(step) for name, step in last.items() if step.verb == "node.start" and name in ended]
+    return [_repeat(step) for name, step in last.items() if step.is_a(StartNode) and name in ended]
 
 
 def _stop_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:
     """Return steps to stop nodes that are running again but must be stopped for the remaining steps."""
-    last = {step.args["node"]: step for step in interrupted.done if step.verb in ("node.stop", "node.start")}
-    needed = {step.args["node"] for step, _ in interrupted.open if step.verb in _NEED_STOPPED_NODE}
+    last = {step.node: step for step in interrupted.done if step.is_a(StopNode, StartNode)}
+    needed = {step.node for step, _ in interrupted.open if step.has(Trait.NEEDS_STOPPED_NODE)}
     running = {n.name for n in state.nodes if n.run_state.has_process}
-    return [_repeat(s) for name, s in last.items() if s.verb == "node.stop" and name in needed & running]
+    return [_repeat(step) for name, step in last.items() if step.is_a(StopNode) and name in needed & running]
 
 
 def _save_v2_again(interrupted: InterruptedPlan) -> list[Step]:
     """Return the step that saves the v2 keys, if a node still has its old data and so may have run since."""
     pending = (step for step, mark in interrupted.open if mark is StepStatus.PENDING)
-    nodes = {step.args["node"] for step in pending if step.verb == "data.shelve"}
-    saves = [s for s in interrupted.done if s.verb == "v2.save" and nodes.intersection(s.args["nodes"])]
+    nodes = {archive.node for archive in all_args(pending, ArchiveData)}
+    saves = [
+        s for s in interrupted.done if (save := s.args_of(SaveV2Keys)) and nodes.intersection(save.nodes)
+    ]
     return [replace(step, guards=()) for step in saves[:1]]
 
 
 def _archive_again(interrupted: InterruptedPlan, step: Step) -> list[Step]:
-    """Return steps to archive a node's data again before it is prepared, because it may have run since."""
-    if step.verb != "node.prepare":
+    """Return steps to stop a node and archive its data again before it is prepared: it may have run since."""
+    if (prepare := step.args_of(PrepareNode)) is None:
         return []
-    own = [done for done in interrupted.done if done.args.get("node") == step.args["node"]]
-    archived = any(done.verb == "node.set-aside" for done in own)
-    again = [_repeat(done) for done in own if archived and done.verb in ("node.stop", "node.set-aside")]
+    own = [done for done in interrupted.done if done.node == prepare.node]
+    archived = any(done.is_a(ArchiveOldData) for done in own)
+    again = [_repeat(done) for done in own if archived and done.is_a(StopNode, ArchiveOldData)]
     # By now the node belongs to the new member.
-    ref = {key: step.args.get(key) for key in ("member", "peer_urls")}
+    ref = {"member": prepare.member, "peer_urls": list(prepare.peer_urls)}
     return [replace(done, args={**done.args, **ref}) for done in again]
 
 
@@ -379,53 +372,48 @@ def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -
     interrupted = with_member_id(interrupted, state)
     executed = _without_repeats(interrupted.executed)
     if final := next((step for step in executed if step.final), None):
-        raise UsageError(
-            f"cannot undo: {sanitize(final.title)!r} is irreversible", f"etcdtui resume {interrupted.id}"
-        )
+        text = f"cannot undo: {sanitize(final.title)!r} is irreversible"
+        raise UsageError(text, "finish it", command=interrupted.command("resume"))
     steps: tuple[Step, ...] = ()
-    unadded = [
-        s.args["peer_urls"] for s in executed if s.verb == "member.add" and s.args.get("member", 0) is None
-    ]
+    unadded = [list(add.peer_urls) for add in all_args(executed, AddMember) if add.member is None]
     undone = [step.own_undo for step in reversed(executed) if step.own_undo is not None]
     # If the old cluster is serving again, a member that runs on a copy has newer data than the archive.
-    in_use = serves_again(interrupted, state) and any(step.verb == "data.copy" for step in executed)
+    in_use = serves_again(interrupted, state) and any(step.is_a(CopyData) for step in executed)
     for step in undone:
         if executors.other_member(step, state) or _is_gone(step, state):
             continue
-        if in_use and step.verb.startswith("data."):
+        if in_use and step.is_a(ArchiveData, UnarchiveData):
             continue
         if "member" in step.args and step.args.get("peer_urls") in unadded:
             continue
         # Several steps can share an undo step, such as removing a member. Run it only the first time.
         if all(_call(step) != _call(other) for other in steps):
             steps += (_repeat(step),)
-    if not steps and (gone := next((s for s in undone if s.verb == "member.remove"), None)):
+    if not steps and (gone := next((s for s in undone if s.is_a(RemoveMember)), None)):
         # The member was never added or is already gone, so the plan only verifies that.
-        check = Check("member-gone", {**gone.args, "member": gone.args["member"] or 0})
+        check = MemberGone.read({**gone.args, "member": gone.member or 0})
         steps = (wait_step(f"check: {gone.title}", check, 30.0),)
     changes = [
         step
         for step in executed
-        if step.verb in _SAVES or not (step.verb in _NOTHING_TO_UNDO or executors.only_reads([step]))
+        if step.has(Trait.SAVES_SNAPSHOT)
+        or not (step.has(Trait.NOTHING_TO_UNDO) or executors.only_reads([step]))
     ]
     lasting = [step for step in changes if step.own_undo is None]
     plan = interrupted.entry.plan
     if not steps:
-        if not changes:
-            raise UsageError("nothing was changed yet", f"etcdtui forget {interrupted.id}, or resume it")
-        raise UsageError(
-            f"nothing of {sanitize(plan.title)!r} can be undone",
-            f"etcdtui resume {interrupted.id}, or etcdtui forget {interrupted.id}",
-        )
-    consequences = [f"undoes: {', '.join(sanitize(s.title) for s in steps)}"]
-    if lasting:
-        consequences.append(f"cannot be undone: {', '.join(sanitize(step.title) for step in lasting)}")
+        text = f"nothing of {sanitize(plan.title)!r} can be undone" if changes else "nothing was changed yet"
+        hint = f"finish it with {interrupted.command('resume')}, or dismiss it"
+        raise UsageError(text, hint, command=interrupted.command("forget"))
+    limits = [f"cannot be undone: {', '.join(sanitize(step.title) for step in lasting)}"] if lasting else []
+    effects = (f"undoes: {', '.join(sanitize(step.title) for step in steps)}", *limits)
     return replace(
         plan,
         id=plan_id,
-        title=f"undo: {plan.title.removeprefix('finish: ').removeprefix('undo: ')}",
+        title=f"undo: {plan.subject}",
         steps=steps,
-        notes=notes_of((*_progress_summary(interrupted), *consequences)),
+        notes=(_progress_note(interrupted), *map(effect, effects)),
+        closing="; ".join((f'Undid "{plan.subject}"', *limits)),
         cluster_id=plan.cluster_id if plan.cluster_id is not None else state.cluster_id,
         member_ids=(),
         members=member_ids(state),
@@ -449,16 +437,18 @@ def _call(step: Step) -> tuple[str, Args]:
     return step.verb, step.args
 
 
-def _progress_summary(interrupted: InterruptedPlan) -> tuple[str, ...]:
+def _progress_note(interrupted: InterruptedPlan) -> Note:
     done = len(interrupted.done)
-    return (f"{plural(done, 'step')} {'was' if done == 1 else 'were'} done before; {interrupted.why}",)
+    return effect(f"{plural(done, 'step')} {'was' if done == 1 else 'were'} done before; {interrupted.why}")
 
 
 def _verify_only(step: Step) -> Step:
     """Return a step that only waits for the verification of a step that has already taken effect."""
-    return replace(step, verb="wait", args={}, title=f"check: {step.title}", call=WAIT_CALL, guards=())
+    return replace(
+        step, verb=Wait.verb, args={}, title=f"check: {step.title}", call=WAIT_CALL, commands=(), guards=()
+    )
 
 
 def _repeat(step: Step) -> Step:
     """Return a step for repeating, without the guards that would refuse if it already took effect."""
-    return replace(step, guards=tuple(g for g in step.guards if g.name not in _SKIPPED_ON_REPEAT))
+    return replace(step, guards=tuple(g for g in step.guards if not g.has(Trait.FAILS_WHEN_DONE)))

@@ -2,53 +2,65 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import takewhile
 from typing import Literal, NamedTuple
 
+from etcdtui.model.notes import Note, NoteKind
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.guards import Verdict
-from etcdtui.ops.engine.plan import Plan
-
-_WARNING = "warning: "
+from etcdtui.ops.engine.plan import Plan, Step
 
 
 class Remark(NamedTuple):
-    """One line of a review."""
+    """One statement of a review. Its texts are safe to print on a terminal."""
 
-    kind: Literal["refused", "warning", "effect", "passed"]
+    kind: Literal["refused", "warning", "effect", "task", "passed"]
     text: str
-    """The text of the line, safe to print on a terminal."""
+    lines: tuple[str, ...] = ()
+    """See `Note.lines`."""
 
 
-def summary(plan: Plan, verdicts: Sequence[Verdict]) -> list[Remark]:
-    """Return refusals, leading warnings, the main effect, other warnings and effects, and passed checks."""
-    warnings = [text.removeprefix(_WARNING) for text in plan.consequences if text.startswith(_WARNING)]
-    warnings += [verdict.reason for verdict in verdicts if verdict.ok and verdict.warning]
-    effects = [
-        Remark("effect", sanitize(text)) for text in plan.consequences if not text.startswith(_WARNING)
-    ]
-    remarks = [
+def summary(plan: Plan, verdicts: Sequence[Verdict], target: Sequence[str] = ()) -> list[Remark]:
+    """Return refusals, leading warnings, the main effect, other warnings, effects, tasks and passed checks.
+
+    Args:
+        target: the arguments that select the cluster in suggested commands.
+    """
+
+    def remarks(notes: Iterable[Note], kind: Literal["warning", "effect", "task"]) -> list[Remark]:
+        own = (note for note in notes if note.kind == kind)
+        return [Remark(kind, note.sentence(target), tuple(map(sanitize, note.lines))) for note in own]
+
+    effects, passed = remarks(plan.notes, "effect"), len(passed_checks(verdicts))
+    ordered = (
         *(Remark("refused", sanitize(verdict.reason)) for verdict in verdicts if not verdict.ok),
-        *(Remark("warning", text) for text in leading_warnings(plan)),
+        *remarks(leading_warnings(plan), "warning"),
         *effects[:1],
-        *(Remark("warning", sanitize(text)) for text in warnings),
+        *remarks(plan.notes, "warning"),
+        *(
+            Remark("warning", sanitize(verdict.reason))
+            for verdict in verdicts
+            if verdict.ok and verdict.warning
+        ),
         *effects[1:],
-    ]
-    if count := len(passed_checks(verdicts)):
-        remarks.append(Remark("passed", f"{plural(count, 'safety check')} passed"))
-    # An indented line belongs to the line above it, as in a diff, so it may repeat.
-    return [r for at, r in enumerate(remarks) if r.text.startswith(" ") or r not in remarks[:at]]
+        *remarks(plan.notes, "task"),
+        *([Remark("passed", f"{plural(passed, 'safety check')} passed")] if passed else ()),
+    )
+    return list(dict.fromkeys(ordered))
 
 
-def leading_warnings(plan: Plan) -> list[str]:
+def leading_warnings(plan: Plan) -> list[Note]:
     """Return the warnings that a plan puts before its main effect. They are shown even without a review."""
-    leading = takewhile(lambda text: text.startswith(_WARNING), plan.consequences)
-    return [sanitize(text.removeprefix(_WARNING)) for text in leading]
+    return list(takewhile(lambda note: note.kind is NoteKind.WARNING, plan.notes))
 
 
 def passed_checks(verdicts: Sequence[Verdict]) -> list[str]:
     """Return the sanitized reasons of the checks that passed without a warning."""
     reasons = (sanitize(v.reason) for v in verdicts if v.ok and not v.warning and v.reason)
-    # Only the guards of the first step have run, so their forecast is not the result of the whole plan.
-    return list(dict.fromkeys(text.replace("afterwards:", "after the first change:") for text in reasons))
+    return list(dict.fromkeys(reasons))
+
+
+def command_lines(step: Step) -> list[str]:
+    """Return the lines of a step's exact commands, safe to print on a terminal."""
+    return [sanitize(line) for command in step.commands for line in command.splitlines()]

@@ -25,8 +25,10 @@ from etcdtui.errors import (
     StepCancelled,
 )
 from etcdtui.etcd.errors import may_have_happened
-from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.cluster import ClusterState, State
+from etcdtui.model.notes import Note, NoteKind, StepResult, Topic, archived, task, warning
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.audit import Phase
 from etcdtui.ops.engine.cancelling import (
@@ -50,10 +52,6 @@ from etcdtui.ops.engine.executors import (
 )
 from etcdtui.ops.engine.lock import HeldLock, held
 from etcdtui.ops.engine.plan import (
-    AFTERWARDS,
-    CLOSING_CHECK,
-    NEXT_STEPS,
-    Check,
     Outcome,
     Plan,
     Result,
@@ -61,11 +59,12 @@ from etcdtui.ops.engine.plan import (
     bind_member,
 )
 from etcdtui.ops.engine.plan_log import PlanLog
-from etcdtui.ops.engine.resume import archive_task
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import CheckResult, run_check
-from etcdtui.providers.owned import ADVICE_FOLLOWS, HasOwner
+from etcdtui.providers.operation import Operation, observed_by
+from etcdtui.providers.owned import HasOwner
 from etcdtui.providers.timeouts import extended_timeouts
 
 _mutex = threading.Lock()
@@ -130,17 +129,17 @@ class Progress:
     """The completed share of the step, from 0 to 1, if the step reports it."""
 
 
+@dataclass
 class _PlanStopped(Exception):
-    """Raised inside a step to stop the plan."""
+    """Raised inside a step to stop the plan. See `Result` for the fields."""
 
-    def __init__(
-        self, outcome: Outcome, message: str, overridable: bool = False, loses_data: bool = False
-    ) -> None:
-        super().__init__(message)
-        self.outcome = outcome
-        self.message = message
-        self.overridable = overridable
-        self.loses_data = loses_data
+    outcome: Outcome
+    cause: str
+    overridable: bool = False
+    loses_data: bool = False
+    final: bool = False
+    described: str = ""
+    """The node whose current state the cause describes."""
 
 
 def run(
@@ -181,27 +180,9 @@ def run(
             log = PlanLog(plan, context, store)
             stop = cancel or threading.Event()
             run = _Run(plan, context, log, override, progress, stop, executors, accept_data_loss, check_data)
-            result = run.all(None if only_reads(plan.steps) else lock)
-            tasks = (*result.next_steps, *run.owner_tasks)
-            return log.end(replace(result, next_steps=tasks, step_results=tuple(run.results)))
+            return log.end(run.all(None if only_reads(plan.steps) else lock))
     except GuardRefused as error:
         return Result(plan, Outcome.REFUSED, str(error))
-
-
-def _success(plan: Plan, results: Sequence[str]) -> Result:
-    """Return the result of a finished plan, given the result of each step."""
-    verbs = [step.verb for step in plan.steps]
-    # The wait for dependents says nothing about etcd, so the result of the step before it is kept.
-    shown = results[-2:] if verbs[-1:] == ["dependents.wait"] else results[-1:]
-    tasks = [task for step in plan.steps for task in step.args.get(NEXT_STEPS, ())]
-    tasks += [line.removeprefix(AFTERWARDS) for line in plan.consequences if line.startswith(AFTERWARDS)]
-    if tasks:
-        tasks += [
-            archive_task(text) for verb, text in zip(verbs, results, strict=True) if verb == "data.shelve"
-        ]
-    message = "; ".join(shown) if results else "there was nothing to do"
-    next_steps = tuple(dict.fromkeys(map(sanitize, filter(None, tasks))))
-    return Result(plan, Outcome.DONE, message, len(results), next_steps=next_steps)
 
 
 @dataclass
@@ -220,8 +201,12 @@ class _Run:
     lock: HeldLock | None = None
     index: int = 0
     has_begun: bool = False
-    owner_tasks: tuple[str, ...] = ()
-    results: list[str] = field(default_factory=list)
+    results: list[StepResult] = field(default_factory=list)
+    reports: list[str] = field(default_factory=list)
+    """For each completed step, the texts of its result and of its verification."""
+    notes: list[Note] = field(default_factory=list)
+    unreviewed: list[str] = field(default_factory=list)
+    """The commands that the current step has run although its review had others."""
     closing_check: ClosingCheck | None = None
     closing: Closing = field(default_factory=Closing)
 
@@ -241,44 +226,75 @@ class _Run:
                     for index in range(len(self.plan.steps)):
                         self.index = index
                         # Reread the step, because an earlier step may have filled in a member ID.
-                        self.results.append(self._step(self.plan.steps[index]))
+                        self._step(self.plan.steps[index])
                 finally:
                     self._end_plan(is_done=len(self.results) == len(self.plan.steps))
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
             return Result(self.plan, Outcome.REFUSED, str(error), overridable=error.overridable)
         except _PlanStopped as end:
-            message = end.message
-            if self.index:
-                message += self._completed_before()
-            message += self._stopped_now(message)
-            return Result(self.plan, end.outcome, message, self.index, end.overridable, end.loses_data)
+            return self._failure(end)
         except AuditError as error:
             # If steps have already completed, return a result that lists them instead of raising.
             if not self.index:
                 raise
             text = f"stopped before step {self.index + 1} of {len(self.plan.steps)}: {error}"
-            text += self._completed_before()
-            return Result(self.plan, Outcome.FAILED, text + self._stopped_now(text), self.index)
-        return self._result()
+            return self._failure(_PlanStopped(Outcome.FAILED, text))
+        return self._success()
 
-    def _result(self) -> Result:
+    def _failure(self, end: _PlanStopped) -> Result:
+        """Return the result of a plan that stops at the current step."""
+        done = self.plan.steps[: self.index]
+        # Skip undo steps that the plan has already run, such as starting a node that it stopped.
+        ran = {(step.verb, step.node) for step in done}
+        undos = [
+            undo for step in reversed(done) if (undo := step.own_undo) and (undo.verb, undo.node) not in ran
+        ]
+        down = [sanitize(name) for name in sorted(stopped_nodes(self.state) - self.idle - {end.described})]
+        return Result(
+            self.plan,
+            end.outcome,
+            end.cause,
+            self.index,
+            end.overridable,
+            end.loses_data,
+            notes=tuple(self.notes),
+            final=end.final,
+            completed=f"done before: {', '.join(step.title for step in done)}" if done else "",
+            to_undo=f"to undo: {', '.join(step.title for step in undos)}" if undos else "",
+            aftermath=(f"{', '.join(down)} {'is' if len(down) == 1 else 'are'} stopped now",) if down else (),
+            step_results=tuple(self.results),
+        )
+
+    def _success(self) -> Result:
         """Return the result of a plan whose steps are all done."""
-        broken, remaining, needs_attention = self.closing
-        result = _success(self.plan, self.results)
-        result = replace(result, broken=broken, remaining=remaining, needs_attention=needs_attention)
+        steps, (broken, remaining, needs_attention) = self.plan.steps, self.closing
+        # The wait for dependents says nothing about etcd, so the result of the step before it is kept.
+        shown = self.reports[-2:] if steps and steps[-1].is_a(WaitForDependents) else self.reports[-1:]
+        planned = [note for note in self.plan.notes if note.kind is NoteKind.TASK]
+        result = Result(
+            self.plan,
+            Outcome.DONE,
+            "; ".join(shown) if steps else "there was nothing to do",
+            len(steps),
+            notes=tuple(dict.fromkeys((*planned, *self.notes))),
+            step_results=tuple(self.results),
+            broken=broken,
+            remaining=remaining,
+            needs_attention=needs_attention,
+        )
         if not broken or self.closing_check is None:
             return result
-        message = "; ".join(condition.problem for condition in broken)
-        steps = [step for step in self.plan.steps if step.verb != CLOSING_CHECK]
+        cause = "; ".join(condition.problem for condition in broken)
+        steps = tuple(step for step in steps if not step.is_a(RepeatClosingCheck))
         try:
             # With a failed step, the plan stays in the store, so that it can be undone or checked again.
             self.log.update(replace(self.plan, steps=(*steps, check_step(self.closing_check.required))))
             self.log.write(Phase.BEGIN, len(steps), before=self.state)
-            self.log.write(Phase.END, len(steps), outcome=Outcome.FAILED, result=message)
+            self.log.write(Phase.END, len(steps), outcome=Outcome.FAILED, result=cause)
         except AuditError as error:
-            message += f"; and {error}"
-        return replace(result, outcome=Outcome.FAILED, message=message)
+            result = replace(result, aftermath=(f"and {error}",))
+        return replace(result, outcome=Outcome.FAILED, cause=cause)
 
     def _end_plan(self, *, is_done: bool) -> None:
         """Let the provider revert its temporary changes. A failure does not change the plan's outcome."""
@@ -287,11 +303,11 @@ class _Run:
             return
         try:
             with extended_timeouts():
-                self.owner_tasks = provider.end_plan()
-                if is_done and ADVICE_FOLLOWS in self.plan.consequences:
-                    self.owner_tasks += provider.tasks_to_keep()
+                self.notes += notes_of(provider.end_plan())  # transitional
+                if is_done and any(note.topic is Topic.KEEP_CHANGE for note in self.plan.notes):
+                    self.notes += notes_of(provider.tasks_to_keep())  # transitional
         except EtcdtuiError as error:
-            self.owner_tasks += (f"the cleanup failed, and the next plan retries it: {sanitize(str(error))}",)
+            self.notes.append(task(f"the cleanup failed, and the next plan retries it: {error}"))
 
     def _note_lock(self, text: str) -> None:
         self.log.write(Phase.LOCK, result=text)
@@ -304,31 +320,54 @@ class _Run:
 
     # -- one step --------------------------------------------------------------------------
 
-    def _step(self, step: Step) -> str:
+    def _step(self, step: Step) -> None:
         self._check_cancel(step)
         self._guard(step)
         self._check_cancel(step)
         before = self.state
         if self.closing_check is not None and not self.index:
             self.closing_check.expect(self.plan, before)
-        self.log.write(Phase.BEGIN, self.index, before=before)
-        self.has_begun = True
-        outcome, text = self._run_step(step)
+        self.log.write(Phase.BEGIN, self.index, before=before, commands=step.commands)
+        self.has_begun, self.unreviewed = True, []
+        try:
+            result = self._execute(step)
+            text = self._verify(self.plan.steps[self.index], sanitize(result.text))
+        except _PlanStopped as end:
+            self._end_step(end.outcome, end.cause, before)
+            raise
+        notes = (*result.notes, *([archived(step.node, result.archive)] if result.archive else ()))
+        self.notes += notes
+        self._end_step(Outcome.DONE, text, before, [note for note in notes if note.kind is NoteKind.TASK])
+        if self.closing_check is not None and self.index == len(self.plan.steps) - 1:
+            state, report = self.state if step.verify else None, partial(self._report, StepPhase.VERIFY)
+            self.closing = self.closing_check.run(self.plan, state, report, self.cancel.is_set)
+        self._report(StepPhase.DONE, text)
+        self.results.append(result)
+        self.reports.append(text)
+
+    def _end_step(
+        self, outcome: Outcome, text: str, before: ClusterState, notes: Sequence[Note] = ()
+    ) -> None:
+        if self.unreviewed:
+            title = self.plan.steps[self.index].title
+            self.notes.append(
+                warning(f'"{title}" ran another command than the review showed: see the audit log')
+            )
         try:
             self.log.write(
-                Phase.END, self.index, outcome=outcome, result=text, before=before, after=self.state
+                Phase.END,
+                self.index,
+                outcome=outcome,
+                result=text,
+                before=before,
+                after=self.state,
+                commands=self.unreviewed,
+                notes=notes,
             )
         except AuditError as error:
             # The step has already run, so the result must not claim that nothing was done.
             outcome = outcome if outcome is not Outcome.DONE else Outcome.FAILED
             raise _PlanStopped(outcome, f"{text}; then {error}") from error
-        if outcome is not Outcome.DONE:
-            raise _PlanStopped(outcome, text)
-        if self.closing_check is not None and self.index == len(self.plan.steps) - 1:
-            state, report = self.state if step.verify else None, partial(self._report, StepPhase.VERIFY)
-            self.closing = self.closing_check.run(self.plan, state, report, self.cancel.is_set)
-        self._report(StepPhase.DONE, text)
-        return text
 
     @property
     def _should_cancel(self) -> bool:
@@ -363,14 +402,14 @@ class _Run:
         except EtcdtuiError as error:
             self._refuse(step, f"the cluster could not be read: {error}")
         if split := stop_foreign_nodes(self.context.provider, self.plan, self.index, self.state):
-            self._refuse(step, split)
+            self._refuse(step, split, final=True)
         for check in guards.cluster_checks(self.plan, self.index):
             verdict = guards.evaluate(check, self.state)
             if not verdict.ok and not self.index:
                 self.log.write(Phase.REFUSED, self.index, result=verdict.reason)
                 raise PlanStale(verdict.reason, "make a new plan")
             if not verdict.ok:
-                self._refuse(step, verdict.reason)
+                self._refuse(step, verdict.reason, final=verdict.final)
         if self.lock is not None and (lost := self.lock.check(self.state)):
             self._refuse(step, lost)
         if foreign := foreign_data(self.context.provider, self.plan, step, self.state):
@@ -391,51 +430,68 @@ class _Run:
         ]:
             can_pass = all(v.overridable or v.loses_data for v in left)
             loses_data = can_pass and any(v.loses_data for v in left)
-            self._refuse(step, reasons, can_pass and not loses_data, loses_data)
+            self._refuse(step, reasons, can_pass and not loses_data, loses_data, any(v.final for v in left))
         accepted = any(v.loses_data for v in refused)
         decision = "data loss was accepted" if accepted else f"{self.override!r} was typed"
         text = f"{decision} to override: {reasons}"
         self.log.write(Phase.OVERRIDE, self.index, result=text, before=self.state)
 
-    def _refuse(self, step: Step, reason: str, overridable: bool = False, loses_data: bool = False) -> None:
+    def _refuse(
+        self,
+        step: Step,
+        reason: str,
+        overridable: bool = False,
+        loses_data: bool = False,
+        final: bool = False,
+    ) -> None:
         self.log.write(Phase.REFUSED, self.index, result=reason, before=self.state)
         if not self.index:
             raise _PlanStopped(Outcome.REFUSED, reason, overridable, loses_data)
         text = f"stopped before step {self.index + 1} of {len(self.plan.steps)} ({step.title}): {reason}"
-        raise _PlanStopped(Outcome.FAILED, text)
+        raise _PlanStopped(Outcome.FAILED, text, final=final)
 
-    def _run_step(self, step: Step) -> tuple[Outcome, str]:
-        """Execute a step and its verification, and return the outcome and a message."""
+    def _execute(self, step: Step) -> StepResult:
+        """Run a step's executor, and store the arguments that it has changed."""
         self._report(StepPhase.RUN, step.call, is_routine=True)
         try:
             with (
                 extended_timeouts(),
                 cancellable_by(self.cancel),
                 reporting_to(partial(self._report, StepPhase.RUN), self._register),
+                observed_by(self._compare),
             ):
                 result = execute(step, self.context, self.executors)
-            summary = sanitize(result.text)
             if result.args:
                 step = self.plan.steps[self.index]
                 updated = replace(step, args={**step.args, **result.args})
                 self._update((*self.plan.steps[: self.index], updated, *self.plan.steps[self.index + 1 :]))
-        except StepCancelled as error:
-            return Outcome.CANCELLED, f"{step.title}: cancelled with {error}"
         except EtcdtuiError as error:
-            if isinstance(error, PlanStale) and not self.index:
-                # Nothing was changed, so there is nothing to resume.
-                return Outcome.REFUSED, sanitize(str(error))
-            sent = isinstance(error, OutcomeUnknown) or (
-                isinstance(error, EtcdError) and may_have_happened(error)
-            )
-            if sent and not only_reads([step]):
-                text = f"{step.title}: sent, but the result is unknown: {sanitize(str(error))}"
-                return Outcome.UNKNOWN, f"{text}; check the cluster before trying again"
-            return Outcome.FAILED, f"{step.title}: {sanitize(str(error))}{self._state_of(step)}"
-        step = self.plan.steps[self.index]
-        if step.verify is None:
-            return Outcome.DONE, summary
-        return self._await(step, step.verify, summary)
+            raise self._stopped_by(error, step) from error
+        return result
+
+    def _compare(self, operation: Operation) -> None:
+        """Record the commands that differ from the review, because the node has changed since.
+
+        The step still runs. A refusal could leave the cluster stopped because of a new process ID.
+        """
+        if reviewed := self.plan.steps[self.index].commands:
+            self.unreviewed += [command for command in operation.commands if command not in reviewed]
+
+    def _stopped_by(self, error: EtcdtuiError, step: Step) -> _PlanStopped:
+        text = sanitize(str(error))
+        if isinstance(error, StepCancelled):
+            return _PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled with {text}")
+        if isinstance(error, PlanStale) and not self.index:
+            # Nothing was changed, so there is nothing to resume.
+            return _PlanStopped(Outcome.REFUSED, text)
+        sent = isinstance(error, OutcomeUnknown) or (
+            isinstance(error, EtcdError) and may_have_happened(error)
+        )
+        if sent and not only_reads([step]):
+            text = f"{step.title}: sent, but the result is unknown: {text}"
+            return _PlanStopped(Outcome.UNKNOWN, f"{text}; check the cluster before trying again")
+        text = f"{step.title}: {text}{self._state_of(step)}"
+        return _PlanStopped(Outcome.FAILED, text, final=error.final, described=step.node)
 
     def _update(self, steps: tuple[Step, ...]) -> None:
         self.plan = replace(self.plan, steps=steps)
@@ -445,12 +501,14 @@ class _Run:
         """In all steps, replace a new member's peer URLs with its ID, in memory and on disk."""
         self._update(bind_member(self.plan.steps, peer_urls, member))
 
-    def _await(self, step: Step, check: Check, did: str) -> tuple[Outcome, str]:
-        """Evaluate a verification until it succeeds, fails permanently or times out.
+    def _verify(self, step: Step, did: str) -> str:
+        """Evaluate a step's verification until it succeeds, fails permanently or times out.
 
         Args:
-            did: the executor's result message.
+            did: the text of the executor's result.
         """
+        if (check := step.verify) is None:
+            return did
         deadline = time.monotonic() + step.verify_timeout
         but = f"{did}, but " if did else ""
         kind, since = (False, False), time.monotonic()
@@ -458,7 +516,7 @@ class _Run:
             try:
                 self.state = self._fresh()
                 if split := stop_foreign_nodes(self.context.provider, self.plan, self.index + 1, self.state):
-                    return Outcome.FAILED, f"{step.title}: {split}"
+                    raise _PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
                 result = run_check(check, self.state)
             except EtcdtuiError as error:
                 result = CheckResult(False, f"the cluster could not be read: {sanitize(str(error))}")
@@ -467,14 +525,14 @@ class _Run:
                 kind, since = (result.done, result.lost), now
             self._report(StepPhase.VERIFY, result.text)
             if result.done and now - since >= result.stable_for:
-                return Outcome.DONE, f"{did}; {result.text}" if did else result.text
+                return f"{did}; {result.text}" if did else result.text
             if result.lost and now - since >= result.stable_for:
-                return Outcome.FAILED, f"{step.title}: {but}{result.text}"
+                raise _PlanStopped(Outcome.FAILED, f"{step.title}: {but}{result.text}", final=result.final)
             if now >= deadline:
-                waited = f"{step.verify_timeout:g} s later"
-                return Outcome.FAILED, f"{step.title}: {but}{waited}: {result.text}"
+                text = f"{step.title}: {but}{step.verify_timeout:g} s later: {result.text}"
+                raise _PlanStopped(Outcome.FAILED, text, final=result.final)
             if self.cancel.is_set() and can_end_wait(self.plan, self.index):
-                return Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}"
+                raise _PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}")
             time.sleep(CHECK_INTERVAL)
 
     # -- helpers ---------------------------------------------------------------------------
@@ -502,25 +560,10 @@ class _Run:
             self.state = self._fresh()
         except EtcdtuiError:
             return "; its current state could not be read"
-        node = self.state.node(step.args.get("node") or "")
+        node = self.state.node(step.node)
         if node is None:
             return ""
         return f"; {sanitize(node.name)} is {node.run_state} now{guards.node_detail(node)}"
-
-    def _stopped_now(self, message: str) -> str:
-        """Return a message suffix that lists the nodes stopped since the plan began and not yet mentioned."""
-        names = [sanitize(name) for name in sorted(stopped_nodes(self.state) - self.idle)]
-        names = [name for name in names if f"{name} is {RunState.STOPPED} now" not in message]
-        return f"; {', '.join(names)} {'is' if len(names) == 1 else 'are'} stopped now" if names else ""
-
-    def _completed_before(self) -> str:
-        """Return a message suffix that lists the completed steps and the steps that would undo them."""
-        done = [step.title for step in self.plan.steps[: self.index]]
-        text = f"; done before: {', '.join(done)}"
-        undos = (step.own_undo for step in reversed(self.plan.steps[: self.index]))
-        # Skip undo steps that the plan has already run, such as starting a node that it stopped.
-        undo = [step.title for step in undos if step is not None and step.title not in done]
-        return f"{text}; to undo: {', '.join(undo)}" if undo else text
 
     def _report(
         self, phase: StepPhase, text: str, fraction: float | None = None, *, is_routine: bool = False

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 
@@ -10,7 +9,8 @@ from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
 from etcdtui.etcd.errors import blocking_alarm
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.dependents import Dependent, Readiness
-from etcdtui.model.findings.api_servers import instruction
+from etcdtui.model.findings.api_servers import fix_of
+from etcdtui.model.notes import Note, task
 from etcdtui.model.quorum import is_unknown, quorum_status, too_few_run
 from etcdtui.model.service import QUORUM, WRITES, Condition, Subject, etcd_nodes
 from etcdtui.model.text import sanitize
@@ -18,14 +18,17 @@ from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.lock import candidates
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasDependents
+from etcdtui.suggestions import Command, is_plain_word
 
 PROBE = "/etcdtui/probe"
 """The key of test writes."""
 _NO_SUCH_REVISION = (1 << 63) - 1
-DIAGNOSE = "find the cause with `etcdtui diagnose PROFILE`"
+DIAGNOSE = task("find the cause", Command("diagnose"))
 _ALARM_FIXES = {
-    "NOSPACE": "run `etcdtui free-space PROFILE`; if the keys fill the quota, raise quota-backend-bytes",
-    "CORRUPT": "find the member whose data differs with `etcdtui diagnose PROFILE`",
+    "NOSPACE": task(
+        "if the keys fill the quota, raise quota-backend-bytes; else free space", Command("free-space")
+    ),
+    "CORRUPT": task("find the member whose data differs", Command("diagnose")),
 }
 
 
@@ -74,7 +77,7 @@ def _quorum(state: ClusterState) -> Condition:
         return Condition(QUORUM, works=True)
     if status.is_uncertain or (not status.known and (state.answers or any(map(is_unknown, state.rows)))):
         return Condition(QUORUM, None, f"the quorum could not be checked: {status.sentence()}", DIAGNOSE)
-    fix = "start the stopped nodes with `etcdtui start-all PROFILE`" if too_few_run(state) else DIAGNOSE
+    fix = task("start the stopped nodes", Command("start-all")) if too_few_run(state) else DIAGNOSE
     figures = status.count_text() if status.voters else "no member responds"
     return Condition(QUORUM, False, f"the cluster has no quorum: {figures}", fix if state.nodes else DIAGNOSE)
 
@@ -112,7 +115,7 @@ def _dependents(provider: Provider, state: ClusterState) -> Iterator[Condition]:
         elif lacks_etcd and nodes:
             fix = _start_fix(nodes[0], state)
         else:
-            fix = instruction(dependent)
+            fix = fix_of(dependent)
         yield Condition(
             subject_of(dependent.name, dependent.node, state),
             None if dependent.readiness is Readiness.UNKNOWN else dependent.is_ready,
@@ -129,8 +132,7 @@ def _has_member(node: Node, state: ClusterState) -> bool:
     return not state.members_known or (row is not None and row.member is not None)
 
 
-def _start_fix(node: Node, state: ClusterState) -> str:
-    # A node's name is untrusted, and the operator may paste the command into a shell.
-    if _has_member(node, state) and re.fullmatch(r"\w[\w.-]*", node.name, re.ASCII):
-        return f"start its etcd with `etcdtui start {node.name} PROFILE`"
+def _start_fix(node: Node, state: ClusterState) -> Note:
+    if _has_member(node, state) and is_plain_word(node.name):
+        return task("start its etcd", Command("start", (node.name,)))
     return DIAGNOSE

@@ -8,12 +8,12 @@ from collections.abc import Iterator, Sequence
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.nodes import StartAll
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
-from etcdtui.providers.orchestrated import Orchestrated
-
-_START_VERBS = ("node.start", "node.restart", "node.kill", "node.renew", "node.reconfigure", "node.empty")
-_JOIN_CHECKS = ("learner-in-sync", "joined", "joined-by-itself")
+from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.traits import traits
 
 
 def stop_foreign_nodes(provider: Provider, plan: Plan, executed: int, state: ClusterState) -> str:
@@ -24,7 +24,7 @@ def stop_foreign_nodes(provider: Provider, plan: Plan, executed: int, state: Clu
     """
     ids = {row.node.name: s.cluster_id for row in state.rows if row.node and (s := row.reading.answer)}
     counts = Counter(filter(None, ids.values()))
-    if len(counts) < 2 or not isinstance(provider, Orchestrated):
+    if len(counts) < 2 or not traits(provider).restarts_nodes:
         return ""
     # A plan that was made while all pods were down has no cluster ID.
     majority = (cluster for cluster, count in counts.items() if 2 * count > len(state.nodes))
@@ -39,17 +39,17 @@ def stop_foreign_nodes(provider: Provider, plan: Plan, executed: int, state: Clu
 
 def _started_nodes(steps: Sequence[Step], state: ClusterState) -> Iterator[str | None]:
     for step in steps:
-        if step.verb == "nodes.start":
+        if step.is_a(StartAll):
             yield from (node.name for node in state.nodes)
-        elif step.verb in _START_VERBS:
-            yield step.args.get("node")
-        elif step.verify is not None and step.verify.name in _JOIN_CHECKS:
+        elif step.has(Trait.STARTS | Trait.RESTARTS | Trait.MAY_RESTART):
+            yield step.node
+        elif step.verify is not None and step.verify.has(Trait.AWAITS_JOIN):
             yield step.verify.args.get("node")
 
 
-def _stop(provider: Orchestrated, node: str) -> str:
+def _stop(provider: Provider, node: str) -> str:
     try:
-        result = provider.quarantine_node(node)
+        result = orchestrated(provider).quarantine_node(node)
     except EtcdtuiError as error:
         return f"it may still serve clients, so stop it manually now ({sanitize(str(error))})"
     return f"{sanitize(result)}; check its start settings and its data, then make a new plan"

@@ -11,21 +11,24 @@ import os
 import re
 import socket
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
 from enum import StrEnum
 from pathlib import Path
 from typing import Any
 
+import msgspec
 import psutil
 
 from etcdtui.errors import PlanStale, StoreError
+from etcdtui.model.notes import Note
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.audit import sync_directory, who, without_secrets
 from etcdtui.ops.engine.plan import Outcome, Plan, Step, damaged, read_plan, read_steps
 from etcdtui.ops.engine.plan_migration import interrupted_plan
 from etcdtui.paths import read_private, replace_file
+from etcdtui.suggestions import Command
 
 _BOOT = Path("/proc/sys/kernel/random/boot_id")
 
@@ -130,6 +133,8 @@ class StepState:
     result: str = ""
     time: str = ""
     """Time of the last status change, in RFC 3339 UTC."""
+    notes: tuple[Note, ...] = ()
+    """The tasks that the step has left, and its archive. A resumed plan reports them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,6 +154,8 @@ class StoredPlan:
     message: str = ""
     began_at: tuple[int, int] | None = None
     """The cluster's raft term and revision when the plan started. None if no member responded."""
+    final: bool = False
+    """See `Result.final`."""
 
     @property
     def id(self) -> str:
@@ -174,13 +181,14 @@ class StoredPlan:
             "outcome": None if self.outcome is None else str(self.outcome),
             "message": self.message,
             "began_at": self.began_at,
+            "final": self.final,
         }
 
 
 def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
-    """Build a stored plan from untrusted JSON. Raises the same errors as `read_plan`."""
-    plan = read_plan(data["plan"])
-    states = tuple(StepState(StepStatus(s["mark"]), str(s["result"]), str(s["time"])) for s in data["states"])
+    """Build a stored plan from untrusted JSON. Raises KeyError, TypeError or ValueError."""
+    plan = replace(read_plan(data["plan"]), steps=read_steps(data["plan"]["steps"]))
+    states = msgspec.convert(data["states"], tuple[StepState, ...])
     if len(states) != len(plan.steps):
         raise ValueError(f"{len(states)} states for {len(plan.steps)} steps")
     return StoredPlan(
@@ -194,15 +202,9 @@ def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
         before=read_steps(data["before"]),
         outcome=None if data["outcome"] is None else Outcome(data["outcome"]),
         message=str(data["message"]),
-        began_at=_pair(data.get("began_at")),
+        began_at=msgspec.convert(data.get("began_at"), tuple[int, int] | None),
+        final=bool(data["final"]),
     )
-
-
-def _pair(value: Any) -> tuple[int, int] | None:
-    if value is None:
-        return None
-    term, revision = value
-    return int(term), int(revision)
 
 
 def _now() -> str:
@@ -216,9 +218,10 @@ class PlanFile:
     store: PlanStore
     entry: StoredPlan
 
-    def mark(self, index: int, mark: StepStatus, result: str = "") -> None:
+    def mark(self, index: int, mark: StepStatus, result: str = "", notes: Sequence[Note] = ()) -> None:
         states = list(self.entry.states)
-        states[index] = StepState(mark, without_secrets(sanitize(result)), _now())
+        public = tuple(replace(note, text=without_secrets(note.text)) for note in notes)
+        states[index] = StepState(mark, without_secrets(sanitize(result)), _now(), public)
         self._write(replace(self.entry, states=tuple(states)))
 
     def update(self, plan: Plan) -> None:
@@ -226,9 +229,11 @@ class PlanFile:
         added = (StepState(),) * (len(plan.steps) - len(self.entry.states))
         self._write(replace(self.entry, plan=plan, states=(*self.entry.states, *added)))
 
-    def end(self, outcome: Outcome, message: str) -> None:
+    def end(self, outcome: Outcome, message: str, *, final: bool = False) -> None:
         """Record the outcome. The plan stays resumable unless it completed or no step was started."""
-        self._write(replace(self.entry, outcome=outcome, message=without_secrets(sanitize(message))))
+        self._write(
+            replace(self.entry, outcome=outcome, message=without_secrets(sanitize(message)), final=final)
+        )
         if outcome is Outcome.DONE or all(s.mark is StepStatus.PENDING for s in self.entry.states):
             self.store.retire(self.entry.id)
 
@@ -274,7 +279,7 @@ class PlanStore:
         if plan.origin and not self.retire(plan.origin):
             self._path(plan.id).unlink(missing_ok=True)
             text = f"{sanitize(plan.title, 80)}: another console has already resumed, undone or dismissed it"
-            raise PlanStale(text, "see `etcdtui plans`")
+            raise PlanStale(text, "list the plans", command=Command("plans"))
         return PlanFile(self, entry)
 
     def entries(self) -> tuple[StoredPlan, ...]:

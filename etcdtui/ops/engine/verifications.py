@@ -11,10 +11,14 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, overload
 
+from msgspec import UNSET
+
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import count_are, sanitize
 from etcdtui.ops.arguments.base import CheckArgs
+from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
+from etcdtui.ops.arguments.nodes import MemberDown, MemberHealthy, NodeRunState, NodesDown, OfNode
 from etcdtui.ops.engine.guards import C, describe_node, node_detail, register
 from etcdtui.ops.engine.plan import AnyCheck, Args, Check
 
@@ -58,13 +62,11 @@ def run_check(check: AnyCheck, state: ClusterState) -> CheckResult:
     return function(check.args, state)
 
 
-def _find(args: Args, state: ClusterState) -> tuple[EndpointRow | None, Node | None]:
-    """Return the row and the node for the arguments ``member`` (an optional ID) and ``node`` (a name)."""
-    member = args.get("member")
-    row = state.row_of_member(member) if member is not None else None
+def _find(args: OfNode, state: ClusterState) -> tuple[EndpointRow | None, Node | None]:
+    row = state.row_of_member(args.member) if args.member is not None else None
     if row is None:
-        row = state.row_of_node(args["node"])
-    node = state.node(args["node"])
+        row = state.row_of_node(args.node)
+    node = state.node(args.node)
     return row, node or (row.node if row is not None else None)
 
 
@@ -92,19 +94,17 @@ def running_voters(state: ClusterState) -> tuple[int, int]:
     return up, quorum_of(len(state.voters))
 
 
-@verification("member-healthy")
-def _member_healthy(args: Args, state: ClusterState) -> CheckResult:
+@verification(MemberHealthy)
+def _member_healthy(args: MemberHealthy, state: ClusterState) -> CheckResult:
     """Check that the node is running and that its member responds and agrees on the leader.
 
     While too few members are running for a quorum, no member can be healthy, so a process that stays up
     passes.
-
-    Args: ``node``, ``member`` (ID or None).
     """
     row, node = _find(args, state)
-    if problem := _not_running(node, args["node"]):
+    if problem := _not_running(node, args.node):
         return problem
-    name = sanitize(row.name if row is not None else args["node"])
+    name = sanitize(row.name if row is not None else args.node)
     status = row.reading.status if row is not None and row.reading.answered else None
     if row is not None and status is not None:
         if is_healthy_voter(state, row):
@@ -133,44 +133,41 @@ def undone_stop(nodes: Iterable[Node | None]) -> CheckResult | None:
     return CheckResult(False, f"{text}: change that first", lost=True) if back else None
 
 
-@verification("member-down")
-def _member_down(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the node's process has exited, or that its service manager has replaced it.
-
-    Args: ``node``, ``member`` (ID or None); ``pid`` or ``run`` (`Node.run`) of the old process, if known.
-    """
+@verification(MemberDown)
+def _member_down(args: MemberDown, state: ClusterState) -> CheckResult:
+    """Check that the node's process has exited, or that its service manager has replaced it."""
     row, node = _find(args, state)
     # A killed process is expected to be restarted.
-    if "run" not in args and (undone := undone_stop([node])):
+    if args.run is UNSET and (undone := undone_stop([node])):
         return undone
-    pid = args.get("pid")
+    pid = args.pid
     if node is not None and pid is not None and node.pid not in (None, pid):
         text = f"process {pid} has exited; {describe_node(node)}: its service manager has restarted it"
         return CheckResult(True, text)
-    if node is not None and args.get("run") and node.run not in ("", args["run"]):
+    if node is not None and args.run and node.run not in ("", args.run):
         text = f"the old process has exited; {describe_node(node)}: its service manager has restarted it"
         return CheckResult(True, text)
     # After a kill, the kubelet may back off for minutes before it starts a static pod again.
     is_starting = node is not None and node.run_state is RunState.STARTING and node.pid is None
-    is_pending = is_starting and "run" in args and pid is not None
+    is_pending = is_starting and args.run is not UNSET and pid is not None
     if node is not None and node.run_state.has_process and not is_pending:
         return CheckResult(False, f"{sanitize(node.name)} is still {node.run_state}{node_detail(node)}")
     if row is not None and (row.reading.answered or row.state is State.NOT_PERMITTED):
         return CheckResult(False, f"{sanitize(row.name)} still answers")
-    return CheckResult(True, f"{sanitize(args['node'])} is down: {quorum_status(state).sentence()}")
+    return CheckResult(True, f"{sanitize(args.node)} is down: {quorum_status(state).sentence()}")
 
 
-@verification("node-run-state")
-def _node_run_state(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the node is in one of these ``states`` (`RunState`). Args: ``node``, ``states``."""
+@verification(NodeRunState)
+def _node_run_state(args: NodeRunState, state: ClusterState) -> CheckResult:
+    """Check that the node is in one of these ``states`` (`RunState`)."""
     _, node = _find(args, state)
     if node is None:
-        return CheckResult(False, f"node {sanitize(args['node'])} is not listed")
-    return CheckResult(str(node.run_state) in args["states"], describe_node(node))
+        return CheckResult(False, f"node {sanitize(args.node)} is not listed")
+    return CheckResult(str(node.run_state) in args.states, describe_node(node))
 
 
-@verification("nodes-down")
-def _nodes_down(_args: Args, state: ClusterState) -> CheckResult:
+@verification(NodesDown)
+def _nodes_down(_args: NodesDown, state: ClusterState) -> CheckResult:
     """Check that no node runs etcd and no endpoint answers."""
     if undone := undone_stop(state.nodes):
         return undone
@@ -179,14 +176,14 @@ def _nodes_down(_args: Args, state: ClusterState) -> CheckResult:
     return CheckResult(not left, ", ".join(left) or f"{count_are(len(state.nodes), 'node')} down")
 
 
-@verification("quorum")
-def _quorum(_args: Args, state: ClusterState) -> CheckResult:
+@verification(HasQuorum)
+def _quorum(_args: HasQuorum, state: ClusterState) -> CheckResult:
     figures = quorum_status(state)
     return CheckResult(figures.confirmed or (figures.known and figures.has_quorum), figures.sentence())
 
 
-@verification("cluster-healthy")
-def _cluster_healthy(_args: Args, state: ClusterState) -> CheckResult:
+@verification(ClusterHealthy)
+def _cluster_healthy(_args: ClusterHealthy, state: ClusterState) -> CheckResult:
     """Check that all members answer and agree on one leader."""
     if not state.members_known:
         return CheckResult(

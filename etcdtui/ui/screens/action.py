@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import threading
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple
@@ -17,7 +18,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ops.engine.review import passed_checks, summary
+from etcdtui.ops.engine.review import command_lines, passed_checks, summary
 from etcdtui.ui.listing import Entry
 from etcdtui.ui.result_lines import TONES, result_lines
 from etcdtui.ui.screens.panel import Panel
@@ -128,9 +129,11 @@ _REMARK_STYLES = {
     "refused": ("✖ refused: ", "bad", "bad"),
     "warning": ("▲ warning: ", "warn", "warn"),
     "effect": ("▸ ", "title", ""),
+    "task": ("▸ next: ", "title", ""),
     "passed": ("✔ ", "ok", ""),
 }
 """By kind of remark: its prefix, the tone of the prefix, and the tone of the text."""
+_DIFF_TONES = {"+ ": "ok", "- ": "bad"}
 
 
 MAX_LISTED_STEPS = 5
@@ -138,33 +141,40 @@ MAX_LISTED_STEPS = 5
 
 
 def review_lines(
-    plan: Plan, verdicts: Sequence[Verdict], rows: Sequence[EndpointRow], key: str, *, details: bool
+    plan: Plan,
+    verdicts: Sequence[Verdict],
+    rows: Sequence[EndpointRow],
+    key: str,
+    *,
+    details: bool,
+    target: str = "",
 ) -> list[Line]:
     """Return a plan as text. The steps come last, because a long plan can fill the whole panel.
 
     Args:
         rows: the cluster's members.
         key: the key that shows the details.
-        details: whether to list the checks that passed, and the calls of a long plan.
+        details: whether to list the checks that passed, the calls of a long plan, and the exact commands.
+        target: the quoted arguments that select the cluster.
     """
     lines: list[Line] = []
-    for kind, text in summary(plan, verdicts):
+    for kind, text, quoted in summary(plan, verdicts, shlex.split(target)):
         prefix, prefix_tone, tone = _REMARK_STYLES[kind]
-        if text.startswith(("  + ", "  - ")):
-            # A line of a diff.
-            prefix, tone = "  ", "ok" if text[2] == "+" else "bad"
         lines.append((Span(prefix, prefix_tone), Span(text, tone or ("" if lines else "strong"))))
+        lines += [(Span("    "), Span(line, _DIFF_TONES.get(line[:2], ""))) for line in quoted]
     if details:
         lines += [(Span(f"  {reason}", "dim"),) for reason in passed_checks(verdicts)]
     ids = ", ".join(f"{i:x}" for i in plan.member_ids)
     heading = Span(f"{plural(len(plan.steps), 'step')} on cluster {sanitize(plan.cluster_name)}", "dim")
+    hint = (Span(" · ", "dim"), Span(key, "key"), Span(": show the exact commands", "dim"))
     if len(plan.steps) > MAX_LISTED_STEPS and not details:
-        hint = (Span(" · ", "dim"), Span(key, "key"), Span(": show the exact calls", "dim"))
         return [*lines, (heading, *hint), *grouped_steps(plan.steps, rows)]
-    lines.append((heading, Span(f" · member {ids}" if ids else "", "dim")))
+    has_more = not details and any(step.commands for step in plan.steps)
+    lines.append((heading, Span(f" · member {ids}" if ids else "", "dim"), *(hint if has_more else ())))
     for n, step in enumerate(plan.steps, 1):
         lines.append((Span(f"{n}. ", "dim"), Span(sanitize(step.title))))
         lines.append((Span("   "), Span(sanitize(step.call), "learner")))
+        lines += [(Span("     "), Span(line, "dim")) for line in command_lines(step) if details]
     return lines
 
 
@@ -194,10 +204,12 @@ class Review(Panel[Approval]):
         rows: Sequence[EndpointRow] = (),
         *,
         options: bool = False,
+        target: str = "",
     ) -> None:
         super().__init__(f"{sanitize(plan.title)}?")
         self.plan = plan
         self._rows = rows
+        self._target = target
         self._options = options
         self._details = False
         self._verdicts: tuple[Verdict, ...] = tuple(verdicts)
@@ -302,14 +314,18 @@ class Review(Panel[Approval]):
             self.action_close()
 
     def action_details(self) -> None:
-        """Show or hide the checks that passed, and the calls of a long plan."""
+        """Show or hide the checks that passed, and the exact commands."""
         self._details = not self._details
         self._draw()
 
     def _draw(self) -> None:
         # The field for the cluster name takes all letters while it has the focus.
         key = "Tab, then d" if self.overridable else "d"
-        self.show(review_lines(self.plan, self._verdicts, self._rows, key, details=self._details))
+        self.show(
+            review_lines(
+                self.plan, self._verdicts, self._rows, key, details=self._details, target=self._target
+            )
+        )
 
     def action_options(self) -> None:
         """Return to the form."""
@@ -481,7 +497,7 @@ class DismissPanel(Panel[bool]):
     def __init__(self, plan: InterruptedPlan) -> None:
         lines: list[Line] = [
             (Span("A dismissed plan cannot be undone, and its archived data must be moved back manually:"),),
-            *((Span(sanitize(text), "warn"),) for text in plan.archived),
+            *((Span(note.sentence(), "warn"),) for note in plan.archives),
         ]
         super().__init__("Dismiss?", "y: dismiss · Esc: keep", lines)
 
