@@ -15,6 +15,7 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.plan import Outcome, Result, Rollback, Summary
+from etcdtui.ops.recovery.actions import RESTART_WATCHERS
 from etcdtui.suggestions import Command
 
 
@@ -26,7 +27,7 @@ def summarize(result: Result, before: ClusterState, after: ClusterState) -> Summ
         note for note in next_steps(result) if note.kind is NoteKind.TASK and note.topic is not Topic.ARCHIVE
     ]
     if is_done and _watchers_may_be_stale(result, before, after):
-        tasks.insert(0, task("restart all clients with watches: revisions may repeat"))  # transitional
+        tasks.insert(0, RESTART_WATCHERS)
     if not tasks and not is_gone and result.outcome is not Outcome.REFUSED:
         tasks = _suggestions(result, after)
     warnings = [note for note in result.notes if note.kind is NoteKind.WARNING]
