@@ -33,6 +33,7 @@ from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record,
 from etcdtui.model.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.raft_log import FIRST_WAL, LogStart, count_writes, read_start
+from etcdtui.suggestions import Command
 
 DATABASE = "snap/db"
 _RESTORE_TIMEOUT = 600.0
@@ -264,7 +265,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         committed = max(committed, database.applied)
         commit = commit_record(wal, logs[-1], committed) if log[-1] > committed else None
     except DAMAGED as error:
-        hint = "keep that directory, and run `etcdtui diagnose`: the fix depends on the other members"
+        hint = f"keep that directory, and run {Command('diagnose')}: the fix depends on the other members"
         raise DataDamaged(f"{node}: {sanitize(files.path)}/member is damaged: {error}", hint) from None
     latest = max(modified, listing[logs[-1]][1])
     unapplied = log[-1] - database.applied

@@ -8,22 +8,22 @@ a snapshot.
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterable
-from dataclasses import dataclass
+from abc import abstractmethod
+from dataclasses import dataclass, replace
 
 from etcdtui.errors import NodeError
 from etcdtui.etcd.errors import exit_reason
 from etcdtui.etcd.storage.wal import CommitRecord
 from etcdtui.model.facts import MemberSettings
 from etcdtui.model.membership import cluster_id, member_id, restore_flags
-from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS, Place, temporary_flags
+from etcdtui.model.settings.temporary import Place, temporary_flags
 from etcdtui.model.space import time_for
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import force_new_cluster_is_safe, parse_version
-from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.archive import MOVE, PART, SHELF, Archive, NodeData
+from etcdtui.providers.data_dir import DataFiles, StoredData, inspect_survivor
+from etcdtui.providers.operation import Operation
 
-PART = "etcdtui-part"
-"""The name prefix of temporary work directories inside the data directory."""
 READY = "ready to serve client requests"
 """The message that etcd logs once it has applied its own first entry, and so all earlier entries."""
 
@@ -40,8 +40,6 @@ class RecoveryTools:
     """The number of copies of the data that fit on the disk."""
     why: str = ""
     """The reason an existing tool cannot be used; empty if none was found."""
-    settings: MemberSettings = UNKNOWN_SETTINGS
-    """The node's settings, whose limits also apply to the temporary etcd."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,9 +147,10 @@ fi
 # etcd listens on Unix sockets, named like addresses, in a directory that only its account can access. It runs
 # through a symlink with another name, so that no console mistakes it for the host's member.
 SCRIPT = (
-    r"""
+    MOVE
+    + r"""
 set -e
-data=$1 archive=$2 copied=$3 applies=$4 etcd=$5 tool=$6 bump=$7 flags=$8; shift 8
+data=${1:?} archive=${2:?} copied=$3 applies=$4 etcd=$5 tool=$6 flags=$7; shift 7
 seconds=$1 wal=$2 offset=$3 record=$4; shift 4
 [ ! -e "$data/member" ] || exit 0
 like=$archive/member # the account that etcd runs as
@@ -198,16 +197,13 @@ if [ "$applies" = 1 ]; then
     alone "$from"
 fi
 if [ -n "$tool" ]; then
-    if [ "$bump" != 0 ] && "$tool" snapshot restore --help 2>&1 | grep -q -e --bump-revision; then
-        set -- "$@" --bump-revision "$bump" --mark-compacted
-    fi
     $as env -i "PATH=$PATH" ETCDCTL_API=3 "$tool" snapshot restore "$from/member/snap/db" \
         --skip-hash-check --data-dir "$work/new" "$@" >"$work/log" 2>&1 || failed
     from=$work/new
     alone "$from"
 fi
-sync
-mv -nT -- "$from/member" "$data/member"
+synced -f -- "$from"
+move "$from" "$data"
 """.replace("PART", PART)
     .replace("AS_OWNER", AS_OWNER)
     .replace("READY", READY)
@@ -216,38 +212,80 @@ mv -nT -- "$from/member" "$data/member"
 """Creates the data of a single-member cluster from archived data.
 
 Arguments: the empty data directory; the archive directory; 1 to leave the archive unchanged; 1 to apply the
-WAL; the etcd binary; the restore tool, or an empty string to keep the WAL; the revision bump; etcd's
-flags, quoted for the shell; the timeout in seconds for each start of etcd; `commit_arguments`; the restore
-flags.
+WAL; the etcd binary; the restore tool, or an empty string to keep the WAL; etcd's flags, quoted for the
+shell; the timeout in seconds for each start of etcd; `commit_arguments`; the restore flags.
 """
 TIMEOUT = 3600.0
 """Generous, because etcd may have to read a large database and replay a long WAL."""
 _START_TIMEOUT = 600
 
 
-def arguments(
-    data_dir: str, archive: str, sole: SoleMember, means: RecoveryTools, name: str, bump: int
-) -> list[str]:
-    """Return the arguments of `SCRIPT`."""
-    switches = str(int(sole.undoable)), str(int(sole.applies))
-    commit = commit_arguments(sole.commit)
-    flags = shlex.join(temporary_flags(name, Place("data"), means.settings, means.version))
-    start = flags, str(_START_TIMEOUT + time_for(sole.size))
-    return [data_dir, archive, *switches, means.etcd, sole.tool, str(bump), *start, *commit, *sole.flags]
+class RecoverableData(NodeData):
+    """The data directory of a node at which etcd itself can run; see `HasOfflineTools`."""
 
+    @abstractmethod
+    def files_in(self, path: str) -> DataFiles:
+        """Return the files of the data directory or of an archive."""
 
-def describe(data_dir: str, archive: str, sole: SoleMember) -> str:
-    """Describe the actions of `SCRIPT` in one line."""
-    source = f"a copy of {archive}" if sole.undoable else archive
-    alone = f"commit the last WAL entries and run etcd --force-new-cluster on {source}, without clients"
-    if not sole.tool:
-        return f"{alone}; mv member {data_dir}/"
-    restore = [sole.tool, "snapshot", "restore", "member/snap/db", "--skip-hash-check", *sole.flags]
-    return f"{alone}; {shlex.join([*restore, '--data-dir', data_dir])}"
+    @abstractmethod
+    def recovery_tools(self, path: str) -> RecoveryTools:
+        """Return the binaries that can work on the data in `path`. Raises ProviderError without etcd."""
 
+    @abstractmethod
+    def member_settings(self) -> MemberSettings:
+        """Return the node's settings, whose limits also apply to the temporary etcd."""
 
-def failure(node: str, lines: Iterable[str]) -> NodeError:
-    """Return the error for the output of a failed `SCRIPT`."""
-    output = list(lines)
-    reason = exit_reason(output) or (output[-1] if output else "no reason given")
-    return NodeError(f"{node}: cannot create a new cluster from its data: {sanitize(reason, 240)}")
+    @abstractmethod
+    def set_token(self, token: str) -> None:
+        """Change only ``--initial-cluster-token``. Other settings could let the empty node bootstrap."""
+
+    def choose_method(self, path: str, archive_id: str) -> tuple[SoleMember, RecoveryTools]:
+        """Return how to recover from the data in `path`. Raises NodeError if that could lose writes."""
+        held = inspect_survivor(self.node, self.files_in(path))
+        if held.empty:
+            raise NodeError(f"{self.node}: {path} holds no data", "choose another node")
+        means, new_token = self.recovery_tools(path), f"recovered-{archive_id}"
+        return choose(self.node, self.member_name, held, self.stored_token(), new_token, means), means
+
+    def plan_copy(
+        self, archive_id: str, *, keep: bool = True, bump: int = 0, sole: SoleMember | None = None
+    ) -> Operation:
+        """Copy archived data back as the data of a single-member cluster.
+
+        The review has no command, because the arguments depend on the WAL at the time etcd stops.
+
+        Args:
+            sole: the expected method, for the summary.
+        """
+        archive = self.archive_of(SHELF, archive_id)
+
+        def perform() -> str:
+            with self.stopped("copied"):
+                self.copy(archive, archive_id, keep=keep, bump=bump)
+            return f"{self.node}: {self.data_dir} holds its data as the only member"
+
+        source = f"a copy of {archive.data}" if keep else archive.data
+        parts = [f"commit the last WAL entries and run etcd --force-new-cluster on {source}, without clients"]
+        if sole is not None and sole.tool:
+            flags = (*sole.flags, *self.bump_flags(sole.tool, bump))
+            parts.append(f"restore its database with {shlex.join((sole.tool, *flags))}")
+        return self.operation("; ".join((*parts, f"move the result to {self.data_dir}/")), perform)
+
+    def copy(self, archive: Archive, archive_id: str, *, keep: bool, bump: int) -> None:
+        if self.holds_member():
+            return
+        sole, means = self.choose_method(archive.data, archive_id)
+        if sole.token != self.stored_token():
+            self.set_token(sole.token)
+        if sole.tool:
+            sole = replace(sole, flags=(*sole.flags, *self.bump_flags(sole.tool, bump)))
+        flags = temporary_flags(self.member_name, Place("data"), self.member_settings(), means.version)
+        arguments = (
+            self.data_dir, archive.data, str(int(keep)), str(int(sole.applies)), means.etcd, sole.tool,
+            shlex.join(flags), str(_START_TIMEOUT + time_for(sole.size)), *commit_arguments(sole.commit),
+            *sole.flags,
+        )  # fmt: skip
+        if (output := self.call(["sh", "-c", SCRIPT, "sh", *arguments], sole.timeout)).code:
+            lines = output.err.splitlines()
+            reason = sanitize(exit_reason(lines) or (lines[-1] if lines else "no reason given"), 240)
+            raise NodeError(f"{self.node}: cannot create a new cluster from its data: {reason}")

@@ -8,7 +8,7 @@ from etcdtui.model.text import sanitize
 # etcdutl renames snapshot files that it cannot read, and etcd may be writing one, so give it copies. The WAL
 # needs no copy: etcdutl only reads it and tolerates an incomplete last record.
 SCRIPT = """
-tool=$1; [ -x "$tool" ] || tool=$(command -v etcdutl) || { echo "there is no etcdutl"; exit 0; }
+tool=$1; [ -x "$tool" ] || tool=$(command -v etcdutl) || { echo "there is no etcdutl"; exit 1; }
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/member/snap"
@@ -20,18 +20,13 @@ TIMEOUT = 120.0
 """Timeout in seconds for reading the WAL since the last snapshot."""
 
 
-def describe(data_dir: str) -> str:
-    """Return the command for the review."""
-    return f"etcdutl check v2store --data-dir COPY-OF:{data_dir}"
-
-
 def judge(node: str, code: int, text: str) -> str:
     """Turn the script's output into a message. Raises NodeError if etcd 3.6 would reject the data."""
     verdict = next((line.strip() for line in reversed(text.splitlines()) if line.strip()), "")
-    if "custom" in verdict and code:
+    if "custom" in verdict and code:  # text of etcdutl
         raise NodeError(
             f"{node}: {sanitize(verdict, 200)}: etcd 3.6 does not start with this data",
             "migrate the keys to v3 and delete them, remove --enable-v2 and restart the member once with "
             "--snapshot-count=1 (etcd.io/docs/latest/upgrades/upgrade_3_6)",
         )
-    return f"{node}: {'not checked: ' if code or 'no etcdutl' in verdict else ''}{sanitize(verdict, 200)}"
+    return f"{node}: {'not checked: ' if code else ''}{sanitize(verdict, 200)}"

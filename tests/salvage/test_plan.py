@@ -52,7 +52,7 @@ def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
         done(session.execute(plan))
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "red"
         assert session.fresh(3).answers[0].revision > REVISION_BUMP
-        assert (provider.archived("n1", plan.id) / "member/snap/db").read_bytes() == damaged
+        assert (provider.directory / f"aside/n1-{plan.id}/n1/member/snap/db").read_bytes() == damaged
 
 
 @pytest.mark.slow

@@ -17,6 +17,7 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import version_key
 from etcdtui.providers.local.cluster_file import JsonFile, write_json
+from etcdtui.suggestions import Command
 
 CACHE_FILE = "etcd-versions.json"
 _VERSION = re.compile(r"etcd Version:\s*(\d+\.\d+\.\d+\S*)")
@@ -75,9 +76,9 @@ def find_releases(cache_dir: Path, additional: Sequence[str] = ()) -> tuple[Bina
 def how_to_get_newer() -> str:
     """Return a hint on installing a newer etcd version."""
     if paths.CHECKOUT is not None and shutil.which("go"):
-        return "`make tools` builds newer releases, `etcdtui upgrade` switches to them"
+        return f"`make tools` builds newer releases, {Command('upgrade')} switches to them"
     releases = "https://github.com/etcd-io/etcd/releases"
-    return f"unpack a newer etcd from {releases} into {paths.cache_dir() / 'etcd'}; run `etcdtui upgrade`"
+    return f"unpack a newer etcd from {releases} into {paths.cache_dir() / 'etcd'}; run {Command('upgrade')}"
 
 
 def version_of(path: Path) -> str:

@@ -29,6 +29,7 @@ from etcdtui.providers.local.cluster_file import (
 )
 from etcdtui.providers.local.node import LocalNode, describe_exit
 from etcdtui.providers.local.ports import port_of
+from etcdtui.suggestions import Command
 
 _VERSION_TIMEOUT = 1.0
 """Timeout in seconds for ``GET /version``."""
@@ -348,8 +349,8 @@ class LocalCluster:
             return min(candidates, key=lambda binary: version_key(binary.version))
         raise ProviderError(
             f"etcd {version}, which ran last, is no longer installed",
-            f"put it on PATH or into {cache_dir() / 'etcd' / version}, or choose another version: "
-            "etcdtui upgrade VERSION",
+            f"put it on PATH or into {cache_dir() / 'etcd' / version}, or choose another version",
+            command=Command("upgrade", ("VERSION",)),
         )
 
     def known_paths(self) -> tuple[str, ...]:
@@ -373,7 +374,7 @@ class LocalCluster:
             except ProviderError as error:
                 if not self.next_version(name):
                     raise
-                result.errors[name] = NodeError(f"{name}: {error.message}", error.hint)
+                result.errors[name] = NodeError(f"{name}: {error.message}", error.hint, command=error.command)
         return allowed
 
     def _record_versions(self, allowed: Mapping[str, Binary]) -> None:
@@ -422,7 +423,7 @@ def join_error(local: LocalNode) -> NodeError | None:
 
 def may_join_later(error: NodeError) -> bool:
     """Return whether etcd exited because the cluster version was unknown, so a retry may succeed."""
-    return _NO_CLUSTER_VERSION in error.message
+    return _NO_CLUSTER_VERSION in error.message  # text of etcd
 
 
 def _has_wal(data_dir: Path) -> bool:

@@ -63,8 +63,8 @@ class JsonFile:
 
 
 @contextlib.contextmanager
-def locked(directory: Path, timeout: float) -> Iterator[None]:
-    """Hold the directory lock, which excludes both other processes and other threads.
+def locked(directory: Path, timeout: float) -> Iterator[int]:
+    """Hold the directory lock, which excludes other processes and threads. Yields its file descriptor.
 
     The kernel releases the lock when the process exits, so a killed console leaves no stale lock.
 
@@ -77,7 +77,7 @@ def locked(directory: Path, timeout: float) -> Iterator[None]:
         if not acquire_flock(descriptor, timeout):
             text = f"{directory}: another etcdtui is starting or stopping this cluster"
             raise ProviderError(text, "try again in a moment")
-        yield
+        yield descriptor
     finally:
         # This releases the lock.
         os.close(descriptor)

@@ -1,13 +1,14 @@
-"""Archives the data directories of local nodes and restores them from snapshots."""
+"""The data directories of local nodes: their archives, their start settings and their restore tool."""
 
 from __future__ import annotations
 
+import contextlib
+import json
 import os
-import shlex
 import shutil
+import signal
 import subprocess
-import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -15,39 +16,226 @@ from typing import Any
 from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import NodeError, ProviderError, file_errors, os_errors
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
+from etcdtui.model.facts import MemberSettings
 from etcdtui.model.formats import require_known_format
-from etcdtui.model.membership import initial_cluster_flag, restore_flags
-from etcdtui.model.text import sanitize
+from etcdtui.model.notes import StepResult
+from etcdtui.model.settings.arguments import of_argv
+from etcdtui.model.settings.effective import resolve
 from etcdtui.model.versions import minor_version
 from etcdtui.paths import replace_file
-from etcdtui.providers.data_dir import Disk, LocalFiles, StoredData, inspect, restore_timeout
+from etcdtui.providers.archive import PART, SHELF, Archive, NodeData, Output, Restore, RestoreTool, beside
+from etcdtui.providers.data_dir import Disk, LocalFiles, StoredData, inspect
 from etcdtui.providers.local.binaries import Binary
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
-from etcdtui.providers.local.cluster_file import JsonFile, locked, write_json
-from etcdtui.providers.local.node import LocalNode
+from etcdtui.providers.local.cluster_file import JsonFile, locked
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.scratch_etcd import on_this_machine
-from etcdtui.providers.sole_member import PART
+from etcdtui.providers.sole_member import RecoverableData, RecoveryTools, SoleMember
 
-ASIDE = "aside"
+ARCHIVES = "aside"
 """Subdirectory of the cluster directory that holds archived data."""
-NOTE = "node.json"
-"""File next to archived data that records the node's start settings."""
 _START_SETTINGS = ("initial_cluster", "initial_state", "token", "etcd_version")
-"""The `NodeSpec` fields that are stored in the `NOTE` file."""
+"""The `NodeSpec` fields that are stored in an archive."""
+
+
+class LocalData(RecoverableData):
+    """The data of a local node. An archive is ``aside/NODE-ID/DIRECTORY/member``."""
+
+    stamp_format = "%Y%m%dT%H%M%S.%fZ"
+
+    def __init__(self, cluster: LocalCluster, node: str) -> None:
+        self._cluster = cluster
+        self.node = self.member_name = node
+        spec = cluster.spec.node(node)
+        self._configured = cluster.directory / (spec.data_dir if spec else node)
+        self._real = self._configured.resolve()
+        self.data_dir, self.is_mount = str(self._real), os.path.ismount(self._real)
+        self._is_elsewhere = self.is_mount or self._real != self._configured
+        self._lock: tuple[int, ...] = ()
+        """The file descriptor of the directory's lock, while it is held."""
+
+    def call(
+        self, argv: Sequence[str], timeout: float, stdin: bytes = b"", fds: Sequence[int] = ()
+    ) -> Output:
+        # Use a separate process group, so that an etcd started by a script is terminated with it.
+        with os_errors(NodeError, f"{self.node}: {argv[0]}"), subprocess.Popen(
+            argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+            env=tool_environment(), start_new_session=True, pass_fds=fds,
+        ) as child:  # fmt: skip
+            try:
+                out, err = child.communicate(stdin, timeout)
+            except subprocess.TimeoutExpired:
+                raise NodeError(f"{self.node}: {argv[0]} did not finish within {timeout:g} s") from None
+            finally:
+                if child.poll() is None:
+                    os.killpg(child.pid, signal.SIGTERM)
+        return Output(child.returncode, out.decode(errors="replace"), err.decode(errors="replace"))
+
+    def call_tool(self, argv: Sequence[str], timeout: float) -> Output:
+        # The tool inherits the lock. If the console is killed, no second restore writes to the same files.
+        return self.call(argv, timeout, fds=self._lock)
+
+    @contextlib.contextmanager
+    def stopped(self, what: str) -> Iterator[None]:
+        del what
+        with locked(self._cluster.directory, DIRECTORY_LOCK_TIMEOUT) as lock, file_errors(ProviderError):
+            self._cluster.refresh()
+            self._cluster.node(self.node).check_stopped()
+            self._lock = (lock,)
+            try:
+                yield
+            finally:
+                self._lock = ()
+
+    def find_tool(self) -> RestoreTool:
+        binary = self._cluster.binary_for(self.node)
+        tool = restore_tool(binary)
+        return RestoreTool(str(tool), f"{tool.name} {binary.version}")
+
+    # -- archives ------------------------------------------------------------------------------------
+
+    def archive_of(self, kind: str, archive_id: str) -> Archive:
+        """Data on another disk stays there, and the archive gets a symlink to it."""
+        del kind
+        path = self._cluster.directory / ARCHIVES / f"{self.node}-{archive_id}"
+        inner = path / self._configured.name
+        if self._is_elsewhere and not inner.exists():
+            return Archive(str(path), beside(self.data_dir, path.name, is_mount=self.is_mount))
+        return Archive(str(path), str(inner.resolve() if inner.is_symlink() else inner))
+
+    def move_out(self, archive: Archive) -> StepResult | None:
+        result, inner = super().move_out(archive), Path(archive.path, self._configured.name)
+        if not self._is_elsewhere:
+            with contextlib.suppress(OSError):
+                self._real.rmdir()
+        elif result is not None and result.archive and not os.path.lexists(inner):
+            inner.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+            inner.symlink_to(archive.data)
+        return result
+
+    def set_aside(self, stamp: str = "", *files: Path) -> StepResult:
+        """Also archive `files`, and everything else that would be in a new member's way."""
+        stamp = stamp or self.now()
+        result = super().set_aside(stamp)
+        archive = Path(result.archive or self.archive_of(SHELF, stamp).path)
+        for path in filter(Path.exists, files if self._is_elsewhere else (self._real, *files)):
+            archive.mkdir(mode=0o700, parents=True, exist_ok=True)
+            target = archive / path.name
+            path.rename(f"{target}.{self.now()}" if target.exists() else target)
+            result = replace(result, archive=str(archive))
+        spec, own = self._cluster.spec, self._cluster.node(self.node).spec
+        if own.etcd_version:
+            self._cluster.save(spec.changed(spec.emptied(own)))
+        return result
+
+    def plan_unarchive(self, archive_id: str) -> Operation:
+        operation, archive = super().plan_unarchive(archive_id), self.archive_of(SHELF, archive_id)
+
+        def perform() -> StepResult | str:
+            result, inner = operation.perform(), Path(archive.path, self._configured.name)
+            with contextlib.suppress(OSError):
+                if inner.is_symlink() and not inner.exists():
+                    inner.unlink()
+                    inner.parent.rmdir()
+            return result
+
+        return replace(operation, perform=perform)
+
+    # -- start settings ------------------------------------------------------------------------------
+
+    def _change(self, **settings: Any) -> None:
+        self._cluster.save(
+            self._cluster.spec.changed(replace(self._cluster.node(self.node).spec, **settings))
+        )
+
+    def make_note(self) -> bytes:
+        spec = self._cluster.node(self.node).spec
+        return json.dumps({key: getattr(spec, key) for key in _START_SETTINGS}).encode()
+
+    def parse_note(self, note: str, path: str) -> Mapping[str, Any]:
+        del note
+        values = JsonFile(Path(path)).read() or {}
+        require_known_format(values, Path(path))
+        if any(not isinstance(values.get(key), str) for key in _START_SETTINGS):
+            raise ProviderError(f"{path}: damaged", "move the data back manually")
+        return {key: values[key] for key in _START_SETTINGS}
+
+    def block_bootstrap(self) -> None:
+        spec = self._cluster.spec
+        emptied = spec.emptied(self._cluster.node(self.node).spec)
+        self._cluster.save(spec.changed(replace(emptied, initial_state="existing", initial_cluster="")))
+
+    def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
+        del has_data
+        for left in self._real.glob(f"{PART}.*"):  # from a recovery that was killed
+            shutil.rmtree(left, ignore_errors=True)
+        self._change(**settings)
+
+    def configure_restored(self, initial_cluster: str, token: str) -> None:
+        # This fails if the disk behind a symlink is missing.
+        for left in self._real.parent.iterdir():
+            if left.name.startswith(f".restore-{self.node}-"):  # from an older version that was killed
+                shutil.rmtree(left, ignore_errors=True)
+        self._change(
+            token=token,
+            initial_cluster=initial_cluster,
+            initial_state="existing",
+            etcd_version=self._cluster.binary_for(self.node).version,
+            next_version="",
+        )
+
+    def stored_token(self) -> str:
+        return self._cluster.node(self.node).spec.token or self._cluster.spec.token
+
+    # -- recovery ------------------------------------------------------------------------------------
+
+    def files_in(self, path: str) -> LocalFiles:
+        return LocalFiles(Path(path))
+
+    def recovery_tools(self, path: str) -> RecoveryTools:
+        binary, tool = self._cluster.binary_for(self.node), ""
+        with contextlib.suppress(ProviderError):
+            tool = str(restore_tool(binary))
+        size = sum(file.stat().st_size for file in Path(path).rglob("*") if file.is_file())
+        copies = int(shutil.disk_usage(path).free / (size * 1.1 + 1))
+        return RecoveryTools(binary.path, binary.version, tool, copies)
+
+    def member_settings(self) -> MemberSettings:
+        return resolve(of_argv(self._cluster.command(self.node), ""))
+
+    def set_token(self, token: str) -> None:
+        self._change(token=token)
+
+    def copy(self, archive: Archive, archive_id: str, *, keep: bool, bump: int) -> None:
+        settings = self.parse_note("", self.note_of(archive))
+        super().copy(archive, archive_id, keep=keep, bump=bump)
+        self._change(**{**settings, "token": self.stored_token()})
 
 
 class LocalArchive:
-    """`LocalProvider` mixin that moves data directories into and out of the archive."""
+    """`LocalProvider` mixin that reads, archives and restores data directories."""
 
     directory: Path
     _cluster: LocalCluster
 
+    def _data(self, node: str) -> LocalData:
+        self._cluster.refresh()
+        return LocalData(self._cluster, self._cluster.node(node).name)
+
     def inspect_data(self, node: str) -> StoredData:
         local = self._cluster.node(node)
         held = inspect(node, LocalFiles(local.data_dir))
-        # `archive` clears the node's initial cluster, and it stays empty until the node has data again.
+        # Archiving clears the node's initial cluster, and it stays empty until the node has data again.
         archived = held.empty and not local.spec.initial_cluster
         return replace(held, archived=self._last_archive(node)) if archived else held
+
+    def _last_archive(self, node: str) -> str:
+        """Return the path of a node's newest archive, or an empty string."""
+        archives = [
+            note.parent for note in (self.directory / ARCHIVES).glob(f"{node}-*/{NodeData.note_name}")
+        ]
+        with_data = [path for path in archives if (path / self._cluster.node(node).data_dir.name).exists()]
+        return str(max(with_data, key=lambda archive: archive.stat().st_mtime, default=""))
 
     def data_files(self, node: str) -> LocalFiles:
         return LocalFiles(self._cluster.node(node).data_dir)
@@ -64,209 +252,81 @@ class LocalArchive:
         except OSError as error:
             raise NodeError(f"{node}: {error.filename}: {error.strerror}") from None
 
-    def _last_archive(self, node: str) -> str:
-        """Return the path of a node's newest archive, or an empty string."""
-        archives = [note.parent for note in (self.directory / ASIDE).glob(f"{node}-*/{NOTE}")]
-        with_data = [path for path in archives if self.archived(node, path.name[len(node) + 1 :]).exists()]
-        return str(max(with_data, key=lambda archive: archive.stat().st_mtime, default=""))
-
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        place = self._cluster.node(node).data_dir.resolve().parent
+        place = Path(self._data(node).part).parent
         with os_errors(ProviderError, place):
             device, free = place.stat().st_dev, shutil.disk_usage(place).free
         return (Disk(str(device), str(place), free),)
 
-    def archive_dir(self, node: str, archive_id: str) -> Path:
-        """Return the archive directory, which holds the data and the `NOTE` file."""
-        return self.directory / ASIDE / f"{node}-{archive_id}"
+    def plan_archive(self, node: str, archive_id: str) -> Operation:
+        return self._data(node).plan_archive(archive_id)
 
-    def archived(self, node: str, archive_id: str) -> Path:
-        """Return the path that the node's data directory has in an archive."""
-        return self.archive_dir(node, archive_id) / self._cluster.node(node).data_dir.name
+    def plan_archive_old_data(self, node: str, stamp: str = "") -> Operation:
+        return self._data(node).plan_archive_old_data(stamp)
 
-    def describe_archive(self, node: str, archive_id: str) -> str:
-        data_dir = self._cluster.node(node).data_dir
-        return shlex.join(["mv", str(data_dir), f"{self.archive_dir(node, archive_id)}/"])
+    def plan_unarchive(self, node: str, archive_id: str) -> Operation:
+        return self._data(node).plan_unarchive(archive_id)
 
-    def archive(self, node: str, archive_id: str) -> str:
-        """Archive a stopped node's data directory under `archive_id` and return a result message.
+    def plan_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0,
+        staged: bool = False,
+    ) -> Operation:  # fmt: skip
+        return self._data(node).plan_restore(Restore(snapshot, initial_cluster, token, bump), staged=staged)
 
-        Raises:
-            NodeError: if the node is running, or both the node and the archive hold data.
-            ProviderError: if the directory cannot be moved.
-        """
-        archive = self.archive_dir(node, archive_id)
-        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
-            spec = self._cluster.refresh()
-            local = self._cluster.node(node)
-            local.check_stopped()
-            archived = self.archived(node, archive_id)
-            with file_errors(ProviderError, f"cannot be moved to {archive}"):
-                if holds_member(local.data_dir) and archived.exists():
-                    raise NodeError(f"{node}: {archived} exists, and {local.data_dir} holds other data")
-                archive.mkdir(mode=0o700, parents=True, exist_ok=True)
-                if not (archive / NOTE).exists():
-                    note = {key: getattr(local.spec, key) for key in _START_SETTINGS}
-                    write_json(archive / NOTE, note, durable=True)
-                # Do this before moving the data, so that the empty node cannot bootstrap a new cluster.
-                emptied = replace(spec.emptied(local.spec), initial_state="existing", initial_cluster="")
-                self._cluster.save(spec.changed(emptied))
-                if local.data_dir.exists() and not archived.exists():
-                    move_away(local.data_dir, archived)
-        return f"{node}: its data is in {archive}" if archived.exists() else f"{node}: has no data directory"
+    def check_force_new(self, node: str, archive_id: str) -> SoleMember:
+        data = self._data(node)
+        return data.choose_method(data.data_dir, archive_id)[0]
 
-    def describe_unarchive(self, node: str, archive_id: str) -> str:
-        data_dir = self._cluster.node(node).data_dir
-        return shlex.join(["mv", str(self.archived(node, archive_id)), str(data_dir)])
+    def plan_copy(
+        self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0, sole: SoleMember | None = None
+    ) -> Operation:
+        return self._data(node).plan_copy(archive_id, keep=keep, bump=bump, sole=sole)
 
-    def unarchive(self, node: str, archive_id: str) -> str:
-        """Move archived data back, restore the node's start settings, and return a result message.
+    def describe_archive(self, node: str, archive_id: str) -> str:  # transitional
+        return self.plan_archive(node, archive_id).summary
 
-        Raises:
-            NodeError: if the node is running or holds other data.
-            ProviderError: if the directory cannot be moved, or the archive's `NOTE` file is damaged.
-        """
-        archive = self.archive_dir(node, archive_id)
-        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
-            spec = self._cluster.refresh()
-            note = JsonFile(archive / NOTE).read()
-            if note is None:
-                return f"{node}: there is no archive {archive}"
-            local = self._cluster.node(node)
-            local.check_stopped()
-            archived, settings = self.archived(node, archive_id), start_settings(note, archive)
-            with file_errors(ProviderError, "cannot be moved back"):
-                if archived.exists():
-                    check_no_member(node, local.data_dir)
-                    _move_back(archived, local.data_dir)
-                self._cluster.save(spec.changed(replace(local.spec, **settings)))
-                (archive / NOTE).unlink()
-                archive.rmdir()
-        return f"{node}: its data is back in {local.data_dir}"
+    def archive(self, node: str, archive_id: str) -> str:  # transitional
+        return self.plan_archive(node, archive_id).run().text
 
+    def describe_archive_old_data(self, node: str) -> str:  # transitional
+        return self.plan_archive_old_data(node).summary
 
-def move_away(data_dir: Path, archived: Path) -> None:
-    """Move a data directory into the archive.
+    def archive_old_data(self, node: str) -> str:  # transitional
+        return self.plan_archive_old_data(node).run().text
 
-    If it is a symlink, the target is renamed on its own disk and the archive gets a symlink to it.
-    """
-    if not data_dir.is_symlink():
-        data_dir.rename(archived)
-        return
-    real = data_dir.resolve()
-    kept = real.with_name(f"{real.name}.{archived.parent.name}")
-    real.rename(kept)
-    real.mkdir(mode=0o700)
-    archived.symlink_to(kept)
+    def describe_unarchive(self, node: str, archive_id: str) -> str:  # transitional
+        return self.plan_unarchive(node, archive_id).summary
 
+    def unarchive(self, node: str, archive_id: str) -> str:  # transitional
+        return self.plan_unarchive(node, archive_id).run().text
 
-def _move_back(archived: Path, data_dir: Path) -> None:
-    """Undo `move_away`. `data_dir` must not contain member data."""
-    place = data_dir.resolve()
-    if place.exists():
-        for left in place.glob(f"{PART}.*"):
-            shutil.rmtree(left, ignore_errors=True)
-        place.rmdir()
-    if archived.is_symlink():
-        archived.resolve().rename(place)
-        archived.unlink()
-    else:
-        archived.rename(place)
+    def describe_restore(  # transitional
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
+    ) -> str:
+        return self.plan_restore(node, snapshot, initial_cluster, token).summary
 
+    def restore_node(  # transitional
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
+    ) -> str:
+        return self.plan_restore(node, snapshot, initial_cluster, token, bump=bump).run().text
 
-def start_settings(note: dict[str, Any], archive: Path) -> dict[str, str]:
-    """Return the start settings from a `NOTE` file. Raises ProviderError if it is damaged or too new."""
-    require_known_format(note, archive / NOTE)
-    if any(not isinstance(note.get(key), str) for key in _START_SETTINGS):
-        raise ProviderError(f"{archive / NOTE}: damaged", "move the data back manually")
-    return {key: note[key] for key in _START_SETTINGS}
+    def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:  # transitional
+        return self.plan_copy(node, archive_id, keep=sole.undoable, sole=sole).summary
 
-
-def holds_member(data_dir: Path) -> bool:
-    """Return whether a data directory holds a member's data, which is in ``member/``."""
-    inside = data_dir / "member"
-    with os_errors(ProviderError, f"{inside}: cannot be read"):
-        return inside.is_dir() and any(inside.iterdir())
+    def copy_archived(  # transitional
+        self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0
+    ) -> str:
+        return self.plan_copy(node, archive_id, keep=keep, bump=bump).run().text
 
 
 def check_no_member(node: str, data_dir: Path) -> None:
-    if holds_member(data_dir):
-        raise NodeError(f"{node}: {data_dir} holds the data of a member", "move it elsewhere first")
+    inside = data_dir / "member"
+    with os_errors(ProviderError, f"{inside}: cannot be read"):
+        if inside.is_dir() and any(inside.iterdir()):
+            raise NodeError(f"{node}: {data_dir} holds the data of a member", "move it elsewhere first")
 
 
-class LocalRestores:
-    """`LocalProvider` mixin that restores snapshots."""
-
-    directory: Path
-    _cluster: LocalCluster
-
-    def describe_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
-    ) -> str:
-        local = self._cluster.node(node)
-        argv = [*restore_tool(self._cluster.binary_for(node)), "snapshot", "restore", snapshot]
-        argv += restore_flags(node, initial_cluster, token)
-        return shlex.join([*argv, "--data-dir", str(local.data_dir)])
-
-    def restore_node(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        """Restore a snapshot into a temporary directory, rename it into place, and return a result message.
-
-        The node's start settings get the new token. Data that was already restored with the same token is
-        left unchanged.
-
-        Raises:
-            NodeError: if the node is running or holds other data, or if the restore tool fails.
-            ProviderError: if the tool is not installed or the files cannot be written.
-        """
-        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
-            spec = self._cluster.refresh()
-            local = self._cluster.node(node)
-            local.check_stopped()
-            if (local.spec.token or spec.token) == token and holds_member(local.data_dir):
-                return f"{node}: was restored before"
-            check_no_member(node, local.data_dir)
-            binary = self._cluster.binary_for(node)
-            new = replace(
-                local.spec,
-                token=token,
-                # List only this member, so that the node cannot start if it loses its data.
-                initial_cluster=initial_cluster_flag({node: initial_cluster[node]}),
-                initial_state="existing",
-                etcd_version=binary.version,
-                next_version="",
-            )
-            # Save the token first. If data exists together with this token, the restore is known to be
-            # complete.
-            self._cluster.save(spec.changed(new))
-            flags = restore_flags(node, initial_cluster, token)
-            tool = self._restore(local, [snapshot, *flags], binary, bump)
-        return f"{node}: restored from {snapshot} with {tool}"
-
-    def _restore(self, node: LocalNode, args: Sequence[str], binary: Binary, bump: int) -> str:
-        command = restore_tool(binary)
-        # The data directory may be a symlink to another disk.
-        place = node.data_dir.resolve()
-        for stale in place.parent.glob(f".restore-{node.name}-*"):
-            # Left over from a killed restore. We hold the lock, so no other restore is running.
-            shutil.rmtree(stale, ignore_errors=True)
-        try:
-            with tempfile.TemporaryDirectory(prefix=f".restore-{node.name}-", dir=place.parent) as work:
-                data_dir = Path(work) / "data"
-                argv = [*command, "snapshot", "restore", *args, "--data-dir", str(data_dir)]
-                if bump and restore_supports_flag(command, "--bump-revision"):
-                    argv += ["--bump-revision", str(bump), "--mark-compacted"]
-                _run(node.name, argv, restore_timeout(args[0]))
-                if place.is_dir():
-                    place.rmdir()
-                data_dir.rename(place)
-        except OSError as error:
-            raise ProviderError(f"{node.name}: {error.filename}: {error.strerror}") from None
-        return f"{Path(command[0]).name} {binary.version}"
-
-
-def restore_tool(binary: Binary) -> list[str]:
+def restore_tool(binary: Binary) -> Path:
     """Return the restore tool that matches an etcd binary: ``etcdutl`` since 3.5, else ``etcdctl``.
 
     Raises ProviderError if the tool is not in the same directory as etcd.
@@ -275,35 +335,4 @@ def restore_tool(binary: Binary) -> list[str]:
     tool = Path(binary.path).with_name(name)
     if not (tool.is_file() and os.access(tool, os.X_OK)):
         raise ProviderError(f"{tool}: there is no {name} beside etcd {binary.version}")
-    return [str(tool)]
-
-
-def restore_supports_flag(command: list[str], flag: str) -> bool:
-    """Return whether the tool's ``snapshot restore`` command supports a flag."""
-    argv = [*command, "snapshot", "restore", "--help"]
-    result = subprocess.run(
-        argv,
-        capture_output=True,
-        text=True,
-        errors="replace",
-        check=False,
-        timeout=10,
-        env=tool_environment(),
-    )
-    return flag in result.stdout
-
-
-def _run(node: str, argv: list[str], timeout: float) -> None:
-    try:
-        result = subprocess.run(
-            argv, capture_output=True, text=True, errors="replace", check=False, timeout=timeout,
-            env=tool_environment(), stdin=subprocess.DEVNULL,
-        )  # fmt: skip
-    except subprocess.TimeoutExpired:
-        raise NodeError(f"{node}: {argv[0]} did not finish the restore within {timeout:g} s") from None
-    if result.returncode:
-        output = (result.stderr or result.stdout).strip().splitlines()
-        # The error is on the last line, after the log output.
-        raise NodeError(
-            f"{node}: {Path(argv[0]).name}: {sanitize(output[-1] if output else 'no reason given', 200)}"
-        )
+    return tool

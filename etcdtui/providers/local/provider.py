@@ -7,7 +7,7 @@ import shlex
 import signal
 import subprocess
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from functools import partial
@@ -36,15 +36,15 @@ from etcdtui.providers.local.cluster import (
     may_join_later,
 )
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
-from etcdtui.providers.local.data_dir import LocalRestores
+from etcdtui.providers.local.data_dir import LocalArchive
 from etcdtui.providers.local.node import LocalNode, send, wait_for_exit
 from etcdtui.providers.local.node_config import read_config
 from etcdtui.providers.local.node_lock import NodeLock, who_locked
 from etcdtui.providers.local.ports import accepts, port_of
 from etcdtui.providers.local.provisioning import LocalProvisioning
 from etcdtui.providers.local.reconfigure import LocalSettings
-from etcdtui.providers.local.recovery import LocalRecovery
 from etcdtui.providers.node_config import NodeConfig
+from etcdtui.providers.operation import Operation
 
 
 class LocalLogs:
@@ -123,10 +123,7 @@ class LocalReleases:
             self._cluster.command(node), self.directory / CLUSTER_FILE, check_flags=has_options
         )
 
-    def describe_v2_check(self, node: str) -> str:
-        return v2store.describe(str(self._cluster.node(node).data_dir))
-
-    def check_v2_store(self, node: str) -> str:
+    def plan_v2_check(self, node: str) -> Operation:
         data = self._cluster.node(node).data_dir
         # Only etcdutl 3.5 has this command, so use it regardless of the node's version.
         binaries_3_5 = [
@@ -134,28 +131,36 @@ class LocalReleases:
         ]
         tool = str(Path(binaries_3_5[-1]).with_name("etcdutl")) if binaries_3_5 else ""
         argv = ["sh", "-c", v2store.SCRIPT, "sh", tool, str(data), str(data / "member" / "wal")]
-        result = subprocess.run(
-            argv, capture_output=True, text=True, errors="replace", check=False, timeout=v2store.TIMEOUT
-        )
-        return v2store.judge(node, result.returncode, result.stdout)
 
-    def describe_switch(self, node: str, version: str) -> str:
+        def perform() -> str:
+            result = subprocess.run(
+                argv, capture_output=True, text=True, errors="replace", check=False, timeout=v2store.TIMEOUT
+            )
+            return v2store.judge(node, result.returncode, result.stdout)
+
+        return Operation(f"run `etcdutl check v2store` on a copy of {data}", perform, (shlex.join(argv),))
+
+    def describe_v2_check(self, node: str) -> str:  # transitional
+        return self.plan_v2_check(node).summary
+
+    def check_v2_store(self, node: str) -> str:  # transitional
+        return self.plan_v2_check(node).run().text
+
+    def describe_switch(self, node: str, version: str) -> str:  # transitional
+        return self.plan_switch(node, version).summary
+
+    def switch_release(self, node: str, version: str) -> str:  # transitional
+        return self.plan_switch(node, version).run().text
+
+    def plan_switch(self, node: str, version: str) -> Operation:
+        """Set the etcd version for the node's future starts."""
         self._cluster.node(node)
-        where = self._installed().get(version)
-        return f"set etcd_path of {node} in {self.directory / CLUSTER_FILE} to {where.path if where else '?'}"
-
-    def describe_start_with(self, node: str, version: str) -> str:
-        where = self._installed().get(version)
-        return shlex.join(self._cluster.command(node, where.path if where else ""))
-
-    def switch_release(self, node: str, version: str) -> str:
-        """Set the etcd version for the node's future starts and return a result message.
-
-        Raises:
-            NodeError: if that version cannot run on the node's data.
-            ProviderError: if that version is not installed.
-        """
         binaries = self._installed()
+        path = binaries[version].path if version in binaries else f"etcd {version}"
+        summary = f"set etcd_path of {node} in {self.directory / CLUSTER_FILE} to {path}"
+        return Operation(summary, partial(self._switch, node, version, binaries))
+
+    def _switch(self, node: str, version: str, binaries: Mapping[str, Binary]) -> str:
         if version not in binaries:
             installed = ", ".join(binaries) or "none"
             raise ProviderError(f"no etcd {version} on this machine", f"put it on PATH; found: {installed}")
@@ -194,7 +199,7 @@ def _port_used_by_other_process(node: LocalNode) -> bool:
     return not wait_until(lambda: node.process() or not accepts(port), _PORT_RELEASE_TIMEOUT, 0.05)
 
 
-class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, LocalRestores, LocalReleases):
+class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalArchive, LocalReleases):
     """A cluster of local etcd processes in one directory, shared with other consoles on this machine.
 
     Args:
@@ -307,16 +312,24 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
             raise fatal[0]
         self.notes += tuple(map(str, errors.values()))
 
+    def plan_start(self, node: str, version: str = "") -> Operation:
+        """Start etcd without waiting for it to become healthy.
+
+        Only the summary has the command line, because earlier steps of a plan can change it.
+        """
+        self._cluster.refresh()
+        binary = self._installed().get(version) if version else None
+        argv = self._cluster.command(node, binary.path if binary else "")
+        return Operation(shlex.join(argv), partial(self.start_node, node))
+
     def describe_start(self, node: str) -> str:
-        return shlex.join(self._cluster.command(node))
+        return self.plan_start(node).summary
+
+    def describe_start_with(self, node: str, version: str) -> str:  # transitional
+        return self.plan_start(node, version).summary
 
     def start_node(self, node: str) -> str:
-        """Start etcd without waiting for it to become healthy, and return a result message.
-
-        Raises:
-            NodeError: if etcd cannot be started or exits immediately. The message includes the reason.
-            ProviderError: if no etcd is installed.
-        """
+        """Raises NodeError if etcd cannot be started or exits immediately, or ProviderError without etcd."""
         local = self._cluster.node(node)
         before = local.process()
         if before is not None and local.ending() and not wait_for_exit([before], STOP_TIMEOUT):
@@ -359,25 +372,25 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalRecovery, 
 
     # -- stop and kill ---------------------------------------------------------------------
 
+    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
+        return Operation(self._describe("TERM", node), partial(self.stop_node, node, timeout))
+
     def describe_stop(self, node: str) -> str:
-        return self._describe("TERM", node)
+        return self.plan_stop(node).summary
 
     def stop_node(self, node: str, timeout: float) -> str:
-        """Send SIGTERM, wait for etcd to exit, and return a result message.
-
-        Raises NodeError if etcd is still running after `timeout` seconds.
-        """
+        """Send SIGTERM and wait for etcd to exit. Raises NodeError if it runs after `timeout` seconds."""
         return self._end(node, "stopped", timeout)
 
-    def describe_kill(self, node: str) -> str:
-        return self._describe("KILL", node)
+    def plan_kill(self, node: str) -> Operation:
+        """Send SIGKILL and wait for etcd to exit. That can fail, for example if its disk hangs."""
+        return Operation(self._describe("KILL", node), partial(self._end, node, "killed", KILL_WAIT))
 
-    def kill_node(self, node: str) -> str:
-        """Send SIGKILL, wait for etcd to exit, and return a result message.
+    def describe_kill(self, node: str) -> str:  # transitional
+        return self.plan_kill(node).summary
 
-        Raises NodeError if the process does not exit, for example because its disk hangs.
-        """
-        return self._end(node, "killed", KILL_WAIT)
+    def kill_node(self, node: str) -> str:  # transitional
+        return self.plan_kill(node).run().text
 
     def _describe(self, name: str, node: str) -> str:
         process = self._cluster.node(node).process()

@@ -4,17 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import UTC, datetime
+from functools import partial
 from itertools import count as numbers
 from pathlib import Path
 
 from etcdtui.errors import NodeError, ProviderError, file_errors
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.notes import StepResult
+from etcdtui.providers.archive import ASIDE
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, ClusterSpec, NodeSpec, locked
-from etcdtui.providers.local.data_dir import ASIDE, check_no_member, move_away
+from etcdtui.providers.local.data_dir import ARCHIVES, LocalData, check_no_member
 from etcdtui.providers.local.ports import free_ports, port_of
+from etcdtui.providers.operation import Operation
 
 
 class LocalProvisioning:
@@ -61,19 +64,15 @@ class LocalProvisioning:
         # Skip names with leftover files. That data may still be needed, so it is neither reused nor moved.
         return not any((self.directory / f"{name}{ending}").exists() for ending in ("", ".log"))
 
-    def describe_prepare(self, node: NewNode) -> str:
-        return (
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
+        """Add the node to ``cluster.json``, with the settings to join the cluster."""
+        summary = (
             f"add {node.name} to {self.directory / CLUSTER_FILE}: client {node.client_url}, "
             f"peer {node.peer_url}, --initial-cluster-state existing"
         )
+        return Operation(summary, partial(self._prepare, node, initial_cluster))
 
-    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        """Add the node to ``cluster.json`` with settings to join the cluster, and return a result message.
-
-        Raises:
-            NodeError: if the node is running or its data directory holds member data.
-            ProviderError: if ``cluster.json`` cannot be written.
-        """
+    def _prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
         with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             old = spec.node(node.name)
@@ -88,10 +87,11 @@ class LocalProvisioning:
             self._adopted -= {node.name}
         return f"{node.name}: prepared to join as {node.peer_url}"
 
-    def describe_require_data(self, node: str) -> str:
-        return f"set --initial-cluster of {node} in {self.directory / CLUSTER_FILE} to itself alone"
+    def plan_require_data(self, node: str) -> Operation:
+        summary = f"set --initial-cluster of {node} in {self.directory / CLUSTER_FILE} to itself alone"
+        return Operation(summary, partial(self._require_data, node))
 
-    def require_data(self, node: str) -> str:
+    def _require_data(self, node: str) -> str:
         with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             own = self._cluster.node(node).spec
@@ -99,20 +99,17 @@ class LocalProvisioning:
             self._cluster.save(spec.changed(alone))
         return f"{node}: does not start without its data"
 
-    def describe_decommission(self, node: str) -> str:
-        local = self._cluster.node(node)
-        return (
-            f"mv {local.data_dir} {local.log} {self.directory / ASIDE}/{node}-<time>; "
-            f"remove {node} from {self.directory / CLUSTER_FILE}"
-        )
+    def plan_decommission(self, node: str, stamp: str = "") -> Operation:
+        """Archive the data and log of a stopped node, and remove the node from ``cluster.json``."""
+        data = LocalData(self._cluster, node)
+        archive = data.archive_of(ASIDE, stamp)
+        target = archive.path if stamp else f"a new directory in {self.directory / ARCHIVES}"
+        summary = f"move {data.data_dir} and its log to {target}; remove {node} from {CLUSTER_FILE}"
+        commands = [data.move_out_command(archive)] if stamp else []
+        return data.operation(summary, partial(self._decommission, data, stamp), *commands)
 
-    def decommission_node(self, node: str) -> str:
-        """Archive the data and log of a stopped node and remove the node from ``cluster.json``.
-
-        Raises:
-            NodeError: if the node is running or is the last node.
-            ProviderError: if the files cannot be moved or written.
-        """
+    def _decommission(self, data: LocalData, stamp: str) -> StepResult | str:
+        node = data.node
         with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
             spec = self._cluster.refresh()
             if spec.node(node) is None:
@@ -121,43 +118,29 @@ class LocalProvisioning:
                 raise NodeError(f"{node}: is the last node of {spec.name}", f"move {self.directory} aside")
             local = self._cluster.node(node)
             local.check_stopped()
-            archive = self._archive(node, local.data_dir, local.log, local.run_file)
+            with file_errors(ProviderError, "cannot be archived"):
+                archive = data.set_aside(stamp, local.log, local.run_file).archive
             self._cluster.save(replace(spec, nodes=tuple(n for n in spec.nodes if n.name != node)))
-        return f"{node}: decommissioned" + (
-            f"; its data and log are in {archive}" if archive else "; it had no data"
-        )
+        where = f"its data and log are in {archive}" if archive else "it had no data"
+        return StepResult(f"{node}: decommissioned; {where}", archive=archive)
 
-    def describe_archive_old_data(self, node: str) -> str:
-        return f"mv {self._cluster.node(node).data_dir} {self.directory / ASIDE}/{node}-<time>"
+    def describe_prepare(self, node: NewNode) -> str:  # transitional
+        return self.plan_prepare(node, {}).summary
 
-    def archive_old_data(self, node: str) -> str:
-        """Move a stopped node's data into a timestamped archive and return a message with its path.
+    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:  # transitional
+        return self.plan_prepare(node, initial_cluster).run().text
 
-        Raises:
-            NodeError: if the node is running or does not exist.
-            ProviderError: if the data cannot be moved.
-        """
-        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
-            spec = self._cluster.refresh()
-            local = self._cluster.node(node)
-            local.check_stopped()
-            archive = self._archive(node, local.data_dir)
-            if local.spec.etcd_version:
-                self._cluster.save(spec.changed(spec.emptied(local.spec)))
-        return f"{node}: its data is in {archive}" if archive else f"{node}: has no data directory"
+    def describe_require_data(self, node: str) -> str:  # transitional
+        return self.plan_require_data(node).summary
 
-    def _archive(self, node: str, *files: Path) -> Path | None:
-        """Archive the files that exist. Return the archive's path, or None if no file exists."""
-        existing = [path for path in files if path.exists()]
-        if not existing:
-            return None
-        stamp = datetime.now(UTC).strftime("%Y%m%dT%H%M%S.%fZ")
-        archive = self.directory / ASIDE / f"{node}-{stamp}"
-        with file_errors(ProviderError, f"cannot be moved to {archive}"):
-            archive.mkdir(mode=0o700, parents=True)
-            for path in existing:
-                move_away(path, archive / path.name)
-        return archive
+    def require_data(self, node: str) -> str:  # transitional
+        return self.plan_require_data(node).run().text
+
+    def describe_decommission(self, node: str) -> str:  # transitional
+        return self.plan_decommission(node).summary
+
+    def decommission_node(self, node: str) -> str:  # transitional
+        return self.plan_decommission(node).run().text
 
 
 def _joining(node: NewNode, initial_cluster: Mapping[str, str], old: NodeSpec | None) -> NodeSpec:

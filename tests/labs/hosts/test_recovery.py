@@ -13,6 +13,8 @@ import pytest
 from etcdtui.errors import GuardRefused
 from etcdtui.model.bootstrap import Tls
 from etcdtui.ops.engine.plan import Outcome
+from etcdtui.providers.archive import Restore
+from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.bare import bare, console, plan_for, tarball
 from tests.labs.hosts.clusters import DATA, MANIFEST_FILE, LabCluster
@@ -147,7 +149,9 @@ def test_binaries_of_a_static_pod_are_found_in_its_image(hosts: Lab, tmp_path: P
         seen.done("snapshot-save", directory=str(tmp_path / "saved"))
         (file,) = (tmp_path / "saved").glob("*.db")
         plan = seen.session.prepare("restore", None, {"snapshot": str(file)})
-        assert "-7/etcd" in next(s for s in plan.steps if s.verb == "node.restore").call
+        assert "-7/etcd" in " ".join(
+            s.call for s in plan.steps if s.verb in ("restore.stage", "node.restore")
+        )
 
 
 BY_A_SHELL = """
@@ -315,11 +319,16 @@ def test_snapshot_is_restored_with_a_host_powered_off(
                 machine.run("sh", "-c", "systemctl stop brought; rm -r /var/lib/brought/*/member")
             for step in plan.steps:
                 if step.verb == "node.restore":
-                    put_file, *commands = step.call.partition(": ")[2].split("; ")
-                    machine = hosts[step.args["node"]]
-                    assert put_file.endswith(f"sftp put {file}")
+                    provider, args, machine = session.provider, step.args, hosts[step.args["node"]]
+                    assert isinstance(provider, SshProvider)
+                    data = provider.hosts()[args["node"]].data_dir.locate()
+                    members = provider._by_member(args["initial_cluster"])
+                    restore = Restore(str(file), members, args["token"], args["bump"])
                     shutil.copy(file, machine.root / "root")
-                    machine.run("sh", "-ec", "cd /root; " + "; ".join(commands))
+                    upload = data.snapshot_path(str(file))
+                    machine.run("install", "-D", f"/root/{file.name}", upload)
+                    for command in data.plan_restore(restore).commands:
+                        machine.run("sh", "-ec", command)
             for machine in machines:
                 machine.run("systemctl", "start", "--no-block", "brought")
             ready(session, 3)

@@ -22,7 +22,6 @@ from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.providers import sole_member
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.local.data_dir import restore_supports_flag, restore_tool
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import etcdctl, node, wait_until
@@ -275,7 +274,8 @@ def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, versi
         done(do(session, "recover-quorum", "n3", override=NAME))
         assert ready(session, 1).cluster_id == old
         # The revision is bumped, so watchers that saw a later revision still receive new events.
-        jumps = restore_supports_flag(restore_tool(provider._cluster.binary_for("n3")), "--bump-revision")
+        data = provider._data("n3")
+        jumps = bool(data.bump_flags(data.find_tool().path, REVISION_BUMP))
         assert (session.state().answers[0].revision > REVISION_BUMP) == jumps
         result = do(session, "scale", voters=3)
         assert "3 members hold the same data" in done(result).message

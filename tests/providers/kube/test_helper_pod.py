@@ -1,22 +1,18 @@
-"""Tests data locations, the helper pod's manifest, and its scripts in a real shell, without Kubernetes."""
+"""Tests data locations and the helper pod's manifest, without Kubernetes."""
 
 from __future__ import annotations
 
-import subprocess
-from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
 from etcdtui.errors import NotOffered
-from etcdtui.providers.kube.statefulset import data_dir
 from etcdtui.providers.kube.statefulset.helper_pod import failure_reason, helper_pod, is_running, pvc_of
 from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL, matches
 from etcdtui.providers.kube.statefulset.spec import read_set
 from etcdtui.providers.kube.statefulset.volumes import DataPlace, place_of
 from tests.support.kube import MANIFESTS
-from tests.support.timeouts import scaled_timeout
 
 FILE = "name: etcd-1\ndata-dir: /var/lib/etcd/data\n"
 
@@ -97,66 +93,3 @@ def test_helper_pod_failure_reason_is_reported() -> None:
     )
     message = 'exec: "sh": executable file not found in $PATH'
     assert message in failure_reason(seen({"terminated": {"reason": "StartError", "message": message}}))
-
-
-# -- the scripts -------------------------------------------------------------------------------
-
-
-def sh(script: str, *words: str | Path) -> tuple[int, str]:
-    argv = ["sh", "-c", script, "sh", *map(str, words)]
-    done = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=scaled_timeout(20))
-    return done.returncode, done.stdout
-
-
-def a_member(data: Path, text: str) -> None:
-    (data / "member").mkdir(parents=True)
-    (data / "member" / "db").write_text(text)
-
-
-def held(data: Path) -> str:
-    return (data / "member" / "db").read_text()
-
-
-@pytest.mark.parametrize("fence", ["fence", ""])
-def test_archive_and_unarchive_scripts_are_idempotent(tmp_path: Path, fence: str) -> None:
-    data, archive_id = tmp_path / "data", tmp_path / "data.shelf-x"
-    a_member(data, "old")
-    assert sh(data_dir._READ_NOTE, archive_id)[0] == data_dir.NOTHING
-    for _ in range(2):
-        assert sh(data_dir._PREPARE_ARCHIVE, data, archive_id)[0] == 0
-        (archive_id / data_dir.NOTE).write_text("before\n")
-        assert sh(data_dir._ARCHIVE, data, archive_id, fence) == (0, "")
-        assert held(archive_id) == "old"
-        assert (data / "member").is_file() == bool(fence)
-    for _ in range(2):
-        assert sh(data_dir._READ_NOTE, archive_id) == (0, "before\n")
-        assert sh(data_dir._UNARCHIVE, data, archive_id)[0] == 0
-        assert held(data) == "old" and not (archive_id / "member").exists()
-    sh(data_dir._DELETE_NOTE, archive_id)
-    assert not archive_id.exists()
-
-
-def test_existing_data_is_never_overwritten(tmp_path: Path) -> None:
-    data, archive_id, part = tmp_path / "data", tmp_path / "shelf", tmp_path / "part"
-    a_member(data, "new")
-    a_member(archive_id, "old")
-    a_member(part, "restored")
-    assert sh(data_dir._PREPARE_ARCHIVE, data, archive_id)[0] == data_dir.OTHER
-    assert sh(data_dir._UNARCHIVE, data, archive_id)[0] == data_dir.OTHER
-    assert sh(data_dir._MOVE_RESTORED, data, part, "token")[0] == data_dir.OTHER
-    assert (held(data), held(archive_id)) == ("new", "old")
-
-
-@pytest.mark.parametrize("before", ["absent", "empty", "fenced"])
-def test_restored_data_is_moved_in_and_recognized_by_its_token(tmp_path: Path, before: str) -> None:
-    data, part = tmp_path / "data", tmp_path / "data.part"
-    if before != "absent":
-        data.mkdir()
-    if before == "fenced":
-        (data / "member").touch()
-    a_member(part, "half")
-    assert sh(data_dir._CHECK_TARGET, data, part) == (0, "") and not part.exists()
-    a_member(part, "restored")
-    assert sh(data_dir._MOVE_RESTORED, data, part, "token-1")[0] == 0
-    assert held(data) == "restored" and not part.exists()
-    assert sh(data_dir._CHECK_TARGET, data, part) == (data_dir.OTHER, "token-1")

@@ -54,7 +54,7 @@ def test_data_survives_stop_kill_and_restart(tmp_path: Path, version: str) -> No
         assert provider.stop_node("n1", 10).startswith("n1: stopped")
         assert (node(provider, "n1").run_state, node(provider, "n1").detail) == (RunState.STOPPED, "stopped")
         assert provider.stop_node("n1", 10) == "n1: is not running"
-        assert provider.kill_node("n2").startswith("n2: killed")
+        assert provider.plan_kill("n2").run().text.startswith("n2: killed")
         assert (node(provider, "n2").run_state, node(provider, "n2").detail) == (
             RunState.STOPPED,
             "killed with SIGKILL",
@@ -104,7 +104,7 @@ def test_killed_node_starts_again_at_once(tmp_path: Path) -> None:
     with demo(tmp_path, 3) as provider:
         wait_healthy(provider)
         for _ in range(3):
-            provider.kill_node("n3")
+            provider.plan_kill("n3").run()
             assert "started" in provider.start_node("n3")
 
 
@@ -114,8 +114,8 @@ def test_commands_shown_are_the_commands_used(tmp_path: Path) -> None:
         pid = node(provider, "n1").pid
         assert shlex.split(provider.describe_start("n1")) == psutil.Process(pid).cmdline()
         assert provider.describe_stop("n1") == f"kill -TERM {pid}  (etcd n1)"
-        assert provider.describe_kill("n1") == f"kill -KILL {pid}  (etcd n1)"
-        provider.kill_node("n1")
+        assert provider.plan_kill("n1").summary == f"kill -KILL {pid}  (etcd n1)"
+        provider.plan_kill("n1").run()
         assert provider.describe_stop("n1") == "nothing: n1 is not running"
         with pytest.raises(NodeError, match=r"n9: there is no such node \(the nodes are n1\)"):
             provider.stop_node("n9", 1)
@@ -127,7 +127,7 @@ def test_second_open_adopts_and_leaves_running(tmp_path: Path) -> None:
         assert pids(second) == pids(provider)
         assert second.started_here == ()
         # A node that was running at open time stays adopted, even after the second provider restarts it.
-        second.kill_node("n2")
+        second.plan_kill("n2").run()
         second.start_node("n2")
         assert second.started_here == ()
         second.close(stop=True)
@@ -141,7 +141,7 @@ def test_second_open_adopts_and_leaves_running(tmp_path: Path) -> None:
 def test_second_open_stops_only_the_nodes_it_started(tmp_path: Path) -> None:
     with demo(tmp_path) as provider:
         wait_healthy(provider)  # wait for data, because an empty node is not restarted
-        provider.kill_node("n2")
+        provider.plan_kill("n2").run()
         second = open_demo(tmp_path)
         assert second.started_here == ("n2",)
         assert second.shutdown() == ("n2",)
@@ -185,13 +185,13 @@ def test_attach_starts_nothing(tmp_path: Path) -> None:
 def test_reused_pid_is_not_mistaken_for_the_node(tmp_path: Path) -> None:
     stranger = subprocess.Popen(["sleep", "60"])
     with stranger, demo(tmp_path, 1) as provider:
-        provider.kill_node("n1")
+        provider.plan_kill("n1").run()
         run = json.loads((tmp_path / "n1.run.json").read_text())
         run.update(pid=stranger.pid, ended_by="", exit_code=None)
         (tmp_path / "n1.run.json").write_text(json.dumps(run))
         for looking in (provider, attach_demo(tmp_path)):
             assert node(looking, "n1").pid is None
-            assert looking.kill_node("n1") == "n1: is not running"
+            assert looking.plan_kill("n1").run().text == "n1: is not running"
         assert stranger.poll() is None
         assert provider.start_node("n1").startswith("n1: started")
         stranger.kill()
@@ -307,7 +307,7 @@ def test_launch_is_undone_when_a_node_cannot_start(tmp_path: Path) -> None:
         (tmp_path / "n2").unlink()
         provider.launch()
         assert len(pids(provider)) == 3
-        provider.kill_node("n3")
+        provider.plan_kill("n3").run()
         (tmp_path / "n3").rename(tmp_path / "aside")
         (tmp_path / "n3").write_text("in the way")
         adopting = open_demo(tmp_path)

@@ -46,7 +46,7 @@ def join(provider: LocalProvider, place: NewNode) -> None:
     """Add the member and then start its node, as a plan would."""
     before = members(provider)
     change_members(partial(etcdctl, provider), "add", place.name, f"--peer-urls={place.peer_url}")
-    provider.prepare_node(place, {**before, place.name: place.peer_url})
+    provider.plan_prepare(place, {**before, place.name: place.peer_url}).run()
     provider.start_node(place.name)
     wait_until(lambda: healthy(place.client_url), f"{place.name} healthy")
 
@@ -59,26 +59,26 @@ def test_node_is_added_and_decommissioned(tmp_path: Path, version: str) -> None:
         etcdctl(provider, "put", "color", "blue")
         (place,) = provider.propose_nodes(1)
         assert place.name == "n2"
-        assert provider.describe_prepare(place).startswith(f"add n2 to {tmp_path}/cluster.json")
+        assert provider.plan_prepare(place, {}).summary.startswith(f"add n2 to {tmp_path}/cluster.json")
         join(provider, place)
         assert provider.started_here == ("n1", "n2")
         assert node(provider, "n2").etcd_version.startswith(version)
         assert len(provider.seeds()) == 2
 
         with pytest.raises(NodeError, match=r"n2: etcd is running \(pid \d+\)"):
-            provider.decommission_node("n2")
+            provider.plan_decommission("n2").run()
         with pytest.raises(NodeError, match=r"n2: etcd is running \(pid \d+\)"):
-            provider.archive_old_data("n2")
+            provider.plan_archive_old_data("n2").run()
         gone = identity(provider, "n2")
         change_members(partial(etcdctl, provider), "remove", gone)
         provider.stop_node("n2", 10)
-        message = provider.decommission_node("n2")
+        message = provider.plan_decommission("n2").run().text
         place_of_data = Path(message.split(" are in ")[1])
         assert place_of_data.parent == tmp_path / "aside"
         assert (place_of_data / "n2" / "member").is_dir()
         assert (place_of_data / "n2.log").read_text()
         assert provider.node_names() == ("n1",)
-        assert provider.decommission_node("n2") == "n2: is no longer in cluster.json"
+        assert provider.plan_decommission("n2").run().text == "n2: is no longer in cluster.json"
         assert not (tmp_path / "n2").exists()
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
         (again,) = provider.propose_nodes(1)
@@ -93,18 +93,24 @@ def test_failed_node_rejoins_after_its_data_is_archived(tmp_path: Path) -> None:
         spec = provider.nodes()[2]
         place = NewNode("n3", spec.peer_urls[0], spec.client_urls[0])
         lost = identity(provider, "n3")
-        provider.kill_node("n3")
+        provider.plan_kill("n3").run()
         change_members(partial(etcdctl, provider), "remove", lost)
         with pytest.raises(NodeError, match=r"n3: .* holds the data of a member"):
-            provider.prepare_node(place, {**members(provider), "n3": place.peer_url})
-        assert provider.describe_archive_old_data("n3") == f"mv {tmp_path}/n3 {tmp_path}/aside/n3-<time>"
-        assert provider.archive_old_data("n3").startswith(f"n3: its data is in {tmp_path}/aside/n3-")
-        assert provider.archive_old_data("n3") == "n3: has no data directory"
+            provider.plan_prepare(place, {**members(provider), "n3": place.peer_url}).run()
+        operation = provider.plan_archive_old_data("n3", "now")
+        assert operation.summary == f"move {tmp_path}/n3/member to {tmp_path}/aside/n3-now/n3/"
+        assert operation.run().archive == f"{tmp_path}/aside/n3-now"
+        assert provider.plan_archive_old_data("n3").run().text == "n3: holds no data"
         join(provider, place)
         assert set(members(provider)) == {"n1", "n2", "n3"}
         # Repeating the step, as after a console crash, is a no-op.
-        assert "prepared before and is running" in provider.prepare_node(
-            place, {"n1": members(provider)["n1"], "n2": members(provider)["n2"], "n3": place.peer_url}
+        assert (
+            "prepared before and is running"
+            in provider.plan_prepare(
+                place, {"n1": members(provider)["n1"], "n2": members(provider)["n2"], "n3": place.peer_url}
+            )
+            .run()
+            .text
         )
 
 
@@ -144,7 +150,7 @@ def test_proposed_nodes_get_unused_ports_and_names(tmp_path: Path) -> None:
     urls = [url for place in (*first, *second) for url in (place.peer_url, place.client_url)]
     mine = [url for n in provider.nodes() for url in (*n.peer_urls, *n.client_urls)]
     assert len({port_of(url) for url in urls + mine}) == 14
-    provider.prepare_node(first[0], {"n4": first[0].peer_url})
+    provider.plan_prepare(first[0], {"n4": first[0].peer_url}).run()
     assert [place.name for place in provider.propose_nodes(2)] == ["n5", "n6"]
     (tmp_path / "n5").mkdir()
     assert [place.name for place in provider.propose_nodes(2)] == ["n6", "n7"]
@@ -154,20 +160,20 @@ def test_prepared_node_is_visible_to_other_consoles(tmp_path: Path) -> None:
     provider = open_demo(tmp_path, nodes=1, launch=False)
     other = attach_demo(tmp_path)
     (place,) = provider.propose_nodes(1)
-    provider.prepare_node(place, {"n1": "http://127.0.0.1:1,http://127.0.0.2:1", "n2": place.peer_url})
+    provider.plan_prepare(place, {"n1": "http://127.0.0.1:1,http://127.0.0.2:1", "n2": place.peer_url}).run()
     command = other.describe_start("n2") if other.nodes()[1] else ""
     assert "--initial-cluster-state existing" in command
     assert f"n1=http://127.0.0.1:1,n1=http://127.0.0.2:1,n2={place.peer_url}" in command
     with pytest.raises(NodeError, match=r"n1: is the last node of demo"):
-        provider.decommission_node("n2")
-        provider.decommission_node("n1")
+        provider.plan_decommission("n2").run()
+        provider.plan_decommission("n1").run()
 
 
 def test_launch_skips_a_prepared_node_that_has_not_joined(tmp_path: Path) -> None:
     """The member may not exist yet. etcd would exit and make the whole launch fail."""
     provider = open_demo(tmp_path, nodes=1, options=QUICK, binary=etcd(), launch=False)
     (place,) = provider.propose_nodes(1)
-    provider.prepare_node(place, {"n1": provider.nodes()[0].peer_urls[0], "n2": place.peer_url})
+    provider.plan_prepare(place, {"n1": provider.nodes()[0].peer_urls[0], "n2": place.peer_url}).run()
     with demo(tmp_path, None) as again:
         assert [n.run_state for n in again.nodes()] == [RunState.RUNNING, RunState.STOPPED]
         assert again.started_here == ("n1",)
@@ -184,8 +190,8 @@ def test_cluster_file_omits_optional_node_fields(tmp_path: Path) -> None:
 
 def test_archive_failure_is_reported_and_keeps_the_data(tmp_path: Path) -> None:
     provider = open_demo(tmp_path, nodes=2, launch=False)
-    (tmp_path / "n2").mkdir()
+    (tmp_path / "n2/member/wal").mkdir(parents=True)
     (tmp_path / "aside").write_text("in the way")
     with pytest.raises(ProviderError, match=r"aside: .*cannot be moved|cannot be moved to"):
-        provider.archive_old_data("n2")
-    assert (tmp_path / "n2").is_dir()
+        provider.plan_archive_old_data("n2").run()
+    assert (tmp_path / "n2/member/wal").is_dir()

@@ -44,10 +44,13 @@ def test_restart_and_restore_keep_the_etcd_version(tmp_path: Path) -> None:
         assert {n.etcd_version for n in again.nodes()} == {old}
         again.shutdown(everything=True)
         for name in members:
-            LocalProvider(tmp_path / "c").archive(name, "before")
+            LocalProvider(tmp_path / "c").plan_archive(name, "before").run()
         for name in members:
-            message = LocalProvider(tmp_path / "c").restore_node(
-                name, str(tmp_path / "saved.db"), members, "anew"
+            message = (
+                LocalProvider(tmp_path / "c")
+                .plan_restore(name, str(tmp_path / "saved.db"), members, "anew")
+                .run()
+                .text
             )
             assert message.endswith(f"with etcdutl {old}")
         for name in members:
@@ -135,7 +138,7 @@ def test_switch_to_a_version_that_cannot_read_the_data_is_refused(
         wait_healthy(provider)
         provider.stop_node("n1", 10)
         with pytest.raises(NodeError, match=words):
-            provider.switch_release("n1", release(other))
+            provider.plan_switch("n1", release(other)).run()
         # An explicit binary is only an upgrade candidate. The existing node keeps its version.
         given = LocalProvider(tmp_path, binary=etcd(other))
         given.start_node("n1")

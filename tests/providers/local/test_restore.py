@@ -43,27 +43,34 @@ def test_three_nodes_are_restored_into_a_new_cluster(tmp_path: Path, version: st
         etcdctl(provider, "put", "color", "red")
         members = {n.name: n.peer_urls[0] for n in provider.nodes()}
         with pytest.raises(NodeError, match=r"n1: etcd is running \(pid \d+\)"):
-            provider.restore_node("n1", file, members, "anew-1")
+            provider.plan_restore("n1", file, members, "anew-1").run()
         for name in members:
             provider.stop_node(name, 10)
         with pytest.raises(NodeError, match=r"n1: .* holds the data of a member \(move it elsewhere first"):
-            provider.restore_node("n1", file, members, "anew-1")
+            provider.plan_restore("n1", file, members, "anew-1").run()
         for name in members:
-            provider.archive_old_data(name)
+            provider.plan_archive_old_data(name).run()
             tool = "etcdctl" if version == "3.4" else "etcdutl"
-            by_hand = shlex.split(provider.describe_restore(name, file, members, "anew-1"))
-            assert by_hand[0].endswith(f"/{tool}")
-            subprocess.run(by_hand, check=True, capture_output=True)
-            shutil.rmtree(by_hand[-1])
-            assert f"with {tool} {version}" in provider.restore_node(name, file, members, "anew-1", bump=1000)
-            assert provider.restore_node(name, file, members, "anew-1") == f"{name}: was restored before"
+            reviewed = provider.plan_restore(name, file, members, "anew-1", bump=1000)
+            assert shlex.split(reviewed.commands[1])[0].endswith(f"/{tool}")
+            for command in reviewed.commands:
+                subprocess.run(["sh", "-c", command], check=True, capture_output=True)
+            shutil.rmtree(tmp_path / "c" / name / "member")
+            assert (
+                f"with {tool} {version}"
+                in provider.plan_restore(name, file, members, "anew-1", bump=1000).run().text
+            )
+            assert (
+                provider.plan_restore(name, file, members, "anew-1").run().text
+                == f"{name}: was already restored"
+            )
         assert "--initial-cluster-token anew-1" in provider.describe_start("n1")
         for name in members:
             provider.start_node(name)
         wait_healthy(provider)
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
         assert len(list((tmp_path / "c" / "aside").iterdir())) == 3
-        assert not list((tmp_path / "c").glob(".restore-*"))
+        assert not list((tmp_path / "c").glob("*etcdtui-part"))
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
@@ -73,15 +80,15 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
         etcdctl(provider, "put", "color", "blue")
         _read_from(provider, "n1")
         for name in ("n3", "n2", "n1"):
-            provider.kill_node(name)
+            provider.plan_kill(name).run()
         result = provider.check_force_new("n1", "a")
         assert result.undoable and result.founds is None
-        provider.archive("n1", "a")
+        provider.plan_archive("n1", "a").run()
         archived = tmp_path / "aside/n1-a/n1"
         before = _content(archived)
-        assert provider.copy_archived("n1", "a").endswith("holds its data as the only member")
+        assert provider.plan_copy("n1", "a").run().text.endswith("holds its data as the only member")
         assert _content(archived) == before
-        assert provider.copy_archived("n1", "a").endswith("holds its data as the only member")
+        assert provider.plan_copy("n1", "a").run().text.endswith("holds its data as the only member")
         assert not list((tmp_path / "n1").glob("etcdtui-*"))
         provider.start_node("n1")
         url = node(provider, "n1").client_urls[0]
@@ -93,7 +100,7 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
             assert found_key.value == b"blue"
         finally:
             api.close()
-        provider.archive_old_data("n2")
+        provider.plan_archive_old_data("n2").run()
         with pytest.raises(NodeError, match=r"n2: .*/n2 holds no data"):
             provider.check_force_new("n2", "a")
 
@@ -112,13 +119,13 @@ def test_recovery_knows_members_that_are_only_in_the_wal(tmp_path: Path, version
         etcdctl(provider, "put", "color", "blue")
         if added:
             etcdctl(provider, "member", "add", "late", "--learner", "--peer-urls=http://127.0.0.1:1")
-        provider.kill_node("n1")
+        provider.plan_kill("n1").run()
         assert read_file(tmp_path / "n1/member/snap/db").members == int(added)
         result = provider.check_force_new("n1", "a")
         # A restore with the old cluster ID would not reject the added member, which could overwrite its data.
         assert bool(result.tool and result.founds is None) != added
-        provider.archive("n1", "a")
-        provider.copy_archived("n1", "a")
+        provider.plan_archive("n1", "a").run()
+        provider.plan_copy("n1", "a").run()
         provider.start_node("n1")
         wait_healthy(provider)
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
@@ -153,13 +160,13 @@ def test_damaged_snapshot_is_reported_and_leaves_no_data(tmp_path: Path) -> None
     file.write_bytes(b"no snapshot at all" * 100)
     with demo(tmp_path / "c", 1, launch=False) as provider:
         with pytest.raises(NodeError, match=r"n1: etcd(ut|ct)l: .*"):
-            provider.restore_node("n1", str(file), {"n1": node(provider, "n1").peer_urls[0]}, "anew-1")
+            provider.plan_restore("n1", str(file), {"n1": node(provider, "n1").peer_urls[0]}, "anew-1").run()
         assert not (tmp_path / "c" / "n1").exists()
         with pytest.raises(NodeError, match=r"n1: etcd(ut|ct)l: .*no such file"):
-            provider.restore_node(
+            provider.plan_restore(
                 "n1", str(tmp_path / "none.db"), {"n1": node(provider, "n1").peer_urls[0]}, "anew-1"
-            )
-        assert not list((tmp_path / "c").glob(".restore-*"))
+            ).run()
+        assert not list((tmp_path / "c").glob("*etcdtui-part"))
 
 
 def test_missing_restore_tool_is_reported(tmp_path: Path) -> None:
@@ -168,7 +175,7 @@ def test_missing_restore_tool_is_reported(tmp_path: Path) -> None:
     open_demo(tmp_path / "c", nodes=1, launch=False)
     provider = LocalProvider(tmp_path / "c", binary=alone)
     with pytest.raises(ProviderError, match=rf"there is no etcd\w+ beside etcd {release()}"):
-        provider.restore_node("n1", "x.db", {"n1": "http://127.0.0.1:1"}, "t")
+        provider.plan_restore("n1", "x.db", {"n1": "http://127.0.0.1:1"}, "t").run()
 
 
 def test_installed_versions_are_listed_oldest_first(tmp_path: Path) -> None:
@@ -179,11 +186,11 @@ def test_installed_versions_are_listed_oldest_first(tmp_path: Path) -> None:
     assert versions.index(version_of(old)) < versions.index(version_of(new))
     assert provider.node_release("n1") == version_of(old)
     with pytest.raises(ProviderError, match=r"no etcd 9\.9\.9 on this machine \(put it on PATH; found: "):
-        provider.switch_release("n1", "9.9.9")
-    provider.switch_release("n1", version_of(new))
+        provider.plan_switch("n1", "9.9.9").run()
+    provider.plan_switch("n1", version_of(new)).run()
     assert json.loads((tmp_path / "cluster.json").read_text())["nodes"][0]["etcd_path"]
     assert provider.nodes()[0].etcd_version == version_of(new)
-    assert provider.switch_release("n1", version_of(old)).startswith("n1: starts with etcd 3.4")
+    assert provider.plan_switch("n1", version_of(old)).run().text.startswith("n1: starts with etcd 3.4")
 
 
 def test_restart_from_another_console_keeps_the_version(tmp_path: Path) -> None:

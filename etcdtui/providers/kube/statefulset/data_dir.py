@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
+import contextlib
 import hashlib
 import shlex
-from collections.abc import Iterator, Mapping, Sequence
-from functools import partial
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cached_property, partial
 from pathlib import Path
+from typing import Any
 
-from etcdtui.errors import NodeError, NotOffered, ProviderError, os_errors
+from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.cluster import RunState
-from etcdtui.model.events import Severity
 from etcdtui.model.findings.environment import restorable
 from etcdtui.model.health import Finding
 from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
-from etcdtui.model.membership import initial_cluster_flag, member_id, restore_flags
+from etcdtui.model.membership import member_id
+from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.temporary import Place
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.text import si_bytes
+from etcdtui.providers.archive import SYNCED, NodeData, Output, Restore, RestoreTool
 from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, download, inspect, measure
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
@@ -28,73 +31,38 @@ from etcdtui.providers.kube.statefulset.helper_pod import (
     SCRATCH,
     Helper,
     HelperPods,
+    name_of,
 )
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
 from etcdtui.providers.kube.statefulset.scripts import MEMBER_ID, REMOVAL_LOG
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state, run_of
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.orchestrated import CheckedOperation, checked
 from etcdtui.providers.sole_member import COMMIT, commit_arguments
 
-NOTE = "as-it-started"
-"""File in the archive that holds a copy of the pod's configuration file. Empty if the pod has none."""
-OTHER, NOTHING = 21, 22
-"""Exit codes of the scripts below: the target already holds other data; there is no data."""
 _STATE = "initial-cluster-state"
-_SYNC = """
-# Flushes a rename to disk. Syncs only this file system if possible, because others may be busy or hang.
-synced() { sync -f -- "$1" 2>/dev/null || sync; }
-"""
-_FENCE = """
 # Keeps an empty node from bootstrapping a new cluster: etcd does not start if `member` is a file.
-fence() { mkdir -p -- "$1" && chmod 700 -- "$1" && [ -d "$1/member" ] || : >"$1/member"; }
-"""
-_SCRIPT_FILES = f"""
+_FENCE = 'mkdir -p -- "$data" && chmod 700 -- "$data" && [ -d "$data/member" ] || : >"$data/member"'
 # Bitnami's scripts keep facts about the member in these files, so the files move with its data.
-move() {{ [ ! -f "$1/$3" ] || mv -f -- "$1/$3" "$2/$3"; }}
-move_script_files() {{
-    move "$1" "$2" {MEMBER_ID}; move "$1" "$2" new_member_envs; move "$3" "$4" {REMOVAL_LOG}
+_SCRIPT_FILES = f"""
+move_file() {{ [ ! -f "$1/$3" ] || mv -f -- "$1/$3" "$2/$3"; }}
+move_files() {{
+    move_file "$1" "$2" {MEMBER_ID}; move_file "$1" "$2" new_member_envs; move_file "$3" "$4" {REMOVAL_LOG}
+    synced -f -- "$other"
 }}
 """
-_PREPARE_ARCHIVE = f"""
-set -e; data=$1 archive=$2
-if [ -d "$data/member" ] && [ -e "$archive/member" ]; then exit {OTHER}; fi
-mkdir -p -- "$archive"
-if [ -e "$archive/{NOTE}" ]; then echo noted; fi
-"""
-_ARCHIVE = f"""
-set -e; data=$1 archive=$2
-{_FENCE}{_SYNC}{_SCRIPT_FILES}
-if [ -d "$data/member" ]; then mv -- "$data/member" "$archive/member"; fi
-if [ "$3" = fence ]; then fence "$data"; fi
-move_script_files "$data" "$archive" "$data/.." "$archive"
-synced "$archive"
-if [ ! -d "$archive/member" ]; then exit {NOTHING}; fi
-"""
-_READ_NOTE = f'[ -e "$1/{NOTE}" ] || exit {NOTHING}; cat -- "$1/{NOTE}"'
-_UNARCHIVE = f"""
-set -e; data=$1 archive=$2
-{_SYNC}{_SCRIPT_FILES}
-if [ -d "$archive/member" ]; then
-    if [ -d "$data/member" ]; then exit {OTHER}; fi
-    if [ ! -d "$data" ]; then
-        mkdir -p -- "$data"; chmod 700 -- "$data"; chown "$(stat -c %u:%g "$archive/member")" "$data" || :
-    fi
-    rm -f -- "$data/member"; mv -- "$archive/member" "$data/member"
-fi
-move_script_files "$archive" "$data" "$archive" "$data/.."
-synced "$archive"
-# A node that had no data still must not bootstrap a cluster.
-[ -d "$data/member" ] || exit {NOTHING}
-"""
-_DELETE_NOTE = f'rm -f -- "$1/{NOTE}"; rmdir -- "$1" 2>/dev/null || :'
 FILE = f"{SCRATCH}/snapshot.db"
 APPLIED = f"{SCRATCH}/applied"
 """Scratch copy of a member's data directory, in which the WAL is replayed."""
 _COPY = 'set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/member"'
 TOKEN = "etcdtui-token"  # noqa: S105  # a file name, not a secret
 """Marker file that holds the cluster token and proves that the restore of a data directory finished."""
-_BLOCK_SIZE = 1 << 16
+_COMPLETE_RESTORED = f"""\
+printf %s "$3" >"$other/member/{TOKEN}"
+mkdir -p -m 700 -- "$data"; chown "$(stat -c %u:%g "$other")" "$data" 2>/dev/null || :
+{{}}synced -f -- "$other\""""
 _REQUIRED_COMMANDS = (
     "cat", "chmod", "chown", "cp", "dd", "head", "mkdir", "mv", "rm", "rmdir", "sha256sum", "stat", "sync",
     "wc",
@@ -102,30 +70,121 @@ _REQUIRED_COMMANDS = (
 _CHECK_COMMANDS = (
     'for each in "$@"; do command -v "$each" >/dev/null || { echo "there is no $each" >&2; exit 1; }; done'
 )
-_CHECK_TARGET = f"""
-if [ -d "$1/member" ]; then cat -- "$1/member/{TOKEN}" 2>/dev/null; exit {OTHER}; fi
-rm -rf -- "$2"
-"""
 _REPLACE = f"""
-set -e
-{_SYNC}
-cp -p -- "$2" "$2.part"; cat -- "$1" >"$2.part"; synced "$2.part"; mv -- "$2.part" "$2"; synced "$2"
+set -e{SYNCED}cp -p -- "$2" "$2.part"; cat -- "$1" >"$2.part"; synced -f -- "$2.part"
+mv -- "$2.part" "$2"; synced -f -- "$2"
 """
-_MOVE_RESTORED = f"""
-set -e; data=$1 part=$2
-{_SYNC}
-printf %s "$3" >"$part/member/{TOKEN}"
-synced "$part"
-if [ -d "$data" ]; then
-    chown "$(stat -c %u:%g "$part")" "$data" 2>/dev/null || :
-    if [ -d "$data/member" ]; then exit {OTHER}; fi
-    rm -f -- "$data/member"; mv -- "$part/member" "$data/member"; rm -rf -- "$part"
-else
-    mv -- "$part" "$data"
-fi
-[ -z "$4" ] || echo "$4" >"$data/{MEMBER_ID}"
-synced "$data"
-"""
+
+
+class PodData(NodeData):
+    """The data of a stopped pod, reached through its helper pod.
+
+    The note in an archive is a copy of the pod's configuration file. It is empty if the pod has none.
+    """
+
+    note_name = "as-it-started"
+    knows_tool = False
+    after_unarchive = _SCRIPT_FILES + 'move_files "$other" "$data" "$other" "$data/.."'
+
+    def __init__(
+        self, client: KubeProviderBase, pods: HelperPods, scaling: Scaling, node: str, peer_urls: str = ""
+    ) -> None:
+        self._client, self._pods, self._scaling, self._peer_urls = client, pods, scaling, peer_urls
+        self.node = self.member_name = node
+        place = pods.place(node)
+        self.data_dir, self.is_mount = place.data_dir, place.data_dir == place.mount
+        self.prefix = f"in {pods.describe(node)}: "
+        fence = "" if client.state().etcd.own_file else _FENCE
+        self.after_archive = f'{fence}{_SCRIPT_FILES}move_files "$data" "$other" "$data/.." "$other"'
+
+    @cached_property
+    def _helper(self) -> Helper:
+        """The helper pod. It can only be created for a stopped node."""
+        return self._pods.create(self.node, self._peer_urls)
+
+    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"", *, etcd: bool = False) -> Output:
+        timeout, blocks = max(timeout, HELPER_DATABASE_TIMEOUT), [stdin] if stdin else []
+        result = self._pods.run(
+            self._helper, argv, etcd=etcd, timeout=timeout, stdin=blocks, allow=range(256)
+        )
+        return Output(result.code, result.out, result.err)
+
+    def call_tool(self, argv: Sequence[str], timeout: float) -> Output:
+        return self.call(argv, timeout, etcd=True)
+
+    def line(self, argv: Sequence[str]) -> str:
+        return f"exec in pod {name_of(self.node)}: {shlex.join(argv)}"
+
+    @contextlib.contextmanager
+    def stopped(self, what: str) -> Iterator[None]:
+        del what
+        helper = self._helper
+        yield
+        # A restore is the last use of the helper pod.
+        if self._peer_urls:
+            self._client.delete_helpers(helper.pod, wait=False)
+
+    def find_tool(self) -> RestoreTool:
+        return self._pods.find_tool(self._helper)
+
+    def snapshot_path(self, snapshot: str) -> str:
+        del snapshot
+        return FILE
+
+    def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
+        self._pods.upload(self._helper, Path(snapshot), FILE)
+        restore()
+
+    def before_move_in(self, restore: Restore) -> str:
+        member = member_id(restore.members[self.node].split(","), restore.token)
+        is_needed = self._client.state().etcd.joins_itself
+        return _COMPLETE_RESTORED.format(f'echo {member:x} >"$data/{MEMBER_ID}"; ' if is_needed else "")
+
+    def stored_token(self) -> str:
+        return self.run(self.script(f'cat -- "$data/member/{TOKEN}" 2>/dev/null || :', self.part)).out.strip()
+
+    # -- the pod's configuration file ---------------------------------------------------
+
+    def make_note(self) -> bytes:
+        return (self._read_file() or "").encode()
+
+    def parse_note(self, note: str, path: str) -> Mapping[str, Any]:
+        del path
+        return {"file": note} if note.strip() else {}
+
+    def block_bootstrap(self) -> None:
+        self._change({_STATE: "existing"})
+
+    def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
+        if text := settings.get("file"):
+            self._client.refresh_all()
+            # A node that had no data to archive must still be prevented from bootstrapping a new cluster.
+            self._write_file(text if has_data else changed_file(self.node, text, {_STATE: "existing"}))
+
+    def configure_restored(self, initial_cluster: str, token: str) -> None:
+        cluster = {"initial-cluster": initial_cluster, "initial-cluster-token": token, _STATE: "existing"}
+        self._change({"name": self.node, **cluster})
+
+    def _read_file(self) -> str | None:
+        """Return the pod's file from the ConfigMap; None if pods have no such files. Raises ProviderError."""
+        state = self._client.refresh_all()
+        etcd = state.etcd
+        if not etcd.own_file:
+            return None
+        text = state.config.get(etcd.config_file.format(pod=self.node))
+        if text is None:
+            raise NodeError(f"{self.node}: ConfigMap {etcd.config_map} has no file for it, or cannot be read")
+        return text
+
+    def _change(self, changes: dict[str, str]) -> None:
+        if (text := self._read_file()) is not None:
+            self._write_file(changed_file(self.node, text, changes))
+
+    def _write_file(self, text: str) -> None:
+        state = self._client.state()
+        key = state.etcd.config_file.format(pod=self.node)
+        if state.config.get(key) != text:
+            self._scaling.write_file(key, text)
 
 
 class DataDir:
@@ -139,90 +198,60 @@ class DataDir:
         self._crashed: dict[str, StoredData] = {}
         """The data of crashed pods, by `run_of`."""
 
-    def describe_archive(self, node: str, archive_id: str) -> str:
-        place = self._pods.place(node)
-        moved = f"mv {place.data_dir}/member {place.beside(f'shelf-{archive_id}')}/"
-        edit = f"; set {_STATE} to existing in its ConfigMap" if self._client.state().etcd.own_file else ""
-        return f"{self._pods.describe(node)}; {moved}{edit}"
+    def _data(self, node: str, peer_urls: str = "") -> PodData:
+        return PodData(self._client, self._pods, self._scaling, node, peer_urls)
 
-    def archive(self, node: str, archive_id: str) -> str:
-        """Archive a stopped node's data on the same PVC and return a message with the archive path.
+    def plan_archive(self, node: str, archive_id: str) -> Operation:
+        return self._data(node).plan_archive(archive_id)
 
-        Raises NodeError if the node is running or the archive already holds other data.
-        """
-        helper = self._pods.create(node)
-        data, archive = helper.place.data_dir, helper.place.beside(f"shelf-{archive_id}")
-        prepared = self._pods.script(helper, _PREPARE_ARCHIVE, data, archive, allow=(OTHER,))
-        if prepared.code == OTHER:
-            raise NodeError(f"{node}: {archive} holds data already, and {data} holds other data")
-        text = self.file_of(node)
-        if "noted" not in prepared.out:
-            note = (text or "").encode()
-            self._pods.put(helper, [note] if note else [], len(note), f"{archive}/{NOTE}")
-        if text is not None:
-            # Do this before moving the data, so that the empty node cannot bootstrap a new cluster.
-            self.rewrite(node, text, {_STATE: "existing"})
-        fence = "fence" if text is None else ""
-        moved = self._pods.script(helper, _ARCHIVE, data, archive, fence, allow=(NOTHING,))
-        return f"{node}: holds no data" if moved.code == NOTHING else f"{node}: data archived in {archive}"
+    def plan_unarchive(self, node: str, archive_id: str) -> Operation:
+        return self._data(node).plan_unarchive(archive_id)
 
-    def describe_unarchive(self, node: str, archive_id: str) -> str:
-        place, pod = self._pods.place(node), self._pods.describe(node)
-        return f"in {pod}: mv {place.beside(f'shelf-{archive_id}')}/member {place.data_dir}/"
+    def plan_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0,
+        staged: bool = False,
+    ) -> Operation:  # fmt: skip
+        restore = Restore(snapshot, initial_cluster, token, bump)
+        return self._data(node, initial_cluster[node]).plan_restore(restore, staged=staged)
 
-    def unarchive(self, node: str, archive_id: str) -> str:
-        """Move the archived data back, restore the node's configuration file, and return a result message.
+    def describe_archive(self, node: str, archive_id: str) -> str:  # transitional
+        return self.plan_archive(node, archive_id).summary
 
-        Raises NodeError if the node is running or already holds other data.
-        """
-        helper = self._pods.create(node)
-        data, archive = helper.place.data_dir, helper.place.beside(f"shelf-{archive_id}")
-        note = self._pods.script(helper, _READ_NOTE, archive, allow=(NOTHING,))
-        if note.code == NOTHING:
-            return f"{node}: no archived data in {archive}"
-        back = self._pods.script(helper, _UNARCHIVE, data, archive, allow=(OTHER, NOTHING))
-        if back.code == OTHER:
-            raise NodeError(f"{node}: {data} holds the data of a member", "archive it first")
-        if note.out.strip():
-            self._client.refresh_all()
-            # A node that had no data to archive must still be prevented from bootstrapping a new cluster.
-            lost = back.code == NOTHING
-            self.write_file_of(node, changed_file(node, note.out, {_STATE: "existing"}) if lost else note.out)
-        self._pods.script(helper, _DELETE_NOTE, archive)
-        return f"{node}: held no data" if back.code == NOTHING else f"{node}: data restored to {data}"
+    def archive(self, node: str, archive_id: str) -> str:  # transitional
+        return self.plan_archive(node, archive_id).run().text
 
-    # -- the pod's configuration file ---------------------------------------------------
+    def describe_unarchive(self, node: str, archive_id: str) -> str:  # transitional
+        return self.plan_unarchive(node, archive_id).summary
 
-    def file_of(self, node: str) -> str | None:
-        """Return a pod's configuration file from the ConfigMap, or None if there are no per-pod files.
+    def unarchive(self, node: str, archive_id: str) -> str:  # transitional
+        return self.plan_unarchive(node, archive_id).run().text
 
-        Raises ProviderError if the file cannot be read.
-        """
-        state = self._client.refresh_all()
-        etcd = state.etcd
-        if not etcd.own_file:
-            return None
-        text = state.config.get(etcd.config_file.format(pod=node))
-        if text is None:
-            raise NodeError(f"{node}: ConfigMap {etcd.config_map} has no file for it, or cannot be read")
-        return text
+    def describe_restore(  # transitional
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
+    ) -> str:
+        return self.plan_restore(node, snapshot, initial_cluster, token).summary
 
-    def rewrite(self, node: str, text: str, changes: dict[str, str]) -> None:
-        """Change settings in a pod's configuration file, if they differ. Raises ProviderError on failure."""
-        if (new := changed_file(node, text, changes)) != text:
-            self.write_file_of(node, new)
+    def restore_node(  # transitional
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
+    ) -> str:
+        return self.plan_restore(node, snapshot, initial_cluster, token, bump=bump).run().text
 
-    def write_file_of(self, node: str, text: str) -> None:
-        """Write a pod's configuration file to the ConfigMap. Raises ProviderError on failure."""
-        state = self._client.state()
-        key = state.etcd.config_file.format(pod=node)
-        if state.config.get(key) != text:
-            self._scaling.write_file(key, text)
+    def describe_dry_run(self) -> str:  # transitional
+        return checked(self.plan_dry_run()).summary
+
+    def dry_run(self) -> str:  # transitional
+        return self.plan_dry_run().run().text
+
+    def describe_read_database(self, node: str) -> str:  # transitional
+        return self.plan_read_database(node, lambda _size, _chunks: "").summary
+
+    def read_database(self, node: str) -> tuple[int, Iterator[bytes]]:  # transitional
+        return self._read_database(node)
 
     # -- dry run ------------------------------------------------------------------------
 
-    def describe_dry_run(self) -> str:
-        """Describe `dry_run`. Raises ProviderError if a restore is known to be impossible."""
+    def _require_restorable(self) -> None:
+        """Raise ProviderError if a restore is known to be impossible."""
         etcd = self._client.state().etcd
         if etcd.scripted and etcd.initial_size is None:
             raise NotOffered(
@@ -230,32 +259,35 @@ class DataDir:
                 "restore manually, following the image's documentation",
             )
         self._scaling.require_changeable()
-        self._lifecycle.describe_stop_all()
-        call = self._pods.describe(etcd.pod(etcd.start))
+        checked(self._lifecycle.plan_stop_all())
+        self._pods.place(etcd.pod(etcd.start))
         if not self._pods.has_shell():
             raise self._pods.no_shell_error()
-        return f"{call}, with empty directories; etcdutl version"
 
     def restore_findings(self) -> tuple[Finding, ...]:
         """Return a finding on whether snapshots can be restored. Does not start a helper pod."""
         try:
-            self.describe_dry_run()
+            self._require_restorable()
         except ProviderError as error:
             return (restorable(str(error)),)
         return (restorable(),)
 
-    def dry_run(self) -> str:
-        """Start a helper pod without a PVC, check that it has the required commands, and delete it.
+    def plan_dry_run(self) -> Operation:
+        """Start a helper pod without a PVC, check that it has the required commands, and delete it."""
 
-        Raises ProviderError if the pod cannot be created, does not start, or lacks a command.
-        """
-        helper = self._pods.create_trial()
-        try:
-            self._pods.script(helper, _CHECK_COMMANDS, *_REQUIRED_COMMANDS)
-            tool = self._tool(helper)
-        finally:
-            self._client.delete_helpers(helper.pod, wait=False)
-        return f"a helper pod starts, with {tool[1]}"
+        def perform() -> str:
+            helper = self._pods.create_trial()
+            try:
+                self._pods.script(helper, _CHECK_COMMANDS, *_REQUIRED_COMMANDS)
+                tool = self._pods.find_tool(helper)
+            finally:
+                self._client.delete_helpers(helper.pod, wait=False)
+            return f"a helper pod starts, with {tool.label}"
+
+        summary = (
+            f"start a helper pod without volumes ({self._pods.images()}), look for its tools, and delete it"
+        )
+        return CheckedOperation(summary, perform, check=self._require_restorable)
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
         """Return the free space on a running pod's volume; see `ManagesNodes`.
@@ -292,100 +324,6 @@ class DataDir:
             and "availableBytes" in volume
         ]
         return min(free, default=None)
-
-    # -- restoring ----------------------------------------------------------------------
-
-    def describe_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
-    ) -> str:
-        flags = [*restore_flags(node, initial_cluster, token), "--data-dir", self._pods.place(node).data_dir]
-        command = f"etcdutl snapshot restore {FILE} {shlex.join(flags)}"
-        edit = (
-            "; set initial-cluster and its token in its ConfigMap"
-            if self._client.state().etcd.own_file
-            else ""
-        )
-        if member := self._stored_member_id(initial_cluster[node], token):
-            edit += f"; echo {member} > {MEMBER_ID}"
-        return f"in {self._pods.describe(node)}: {snapshot} > {FILE}; {command}{edit}"
-
-    def restore_node(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        """Upload a snapshot, restore it next to the data directory, and move it into place.
-
-        If the pod has a configuration file in the ConfigMap, its token and initial cluster are updated.
-        Repeating the call with the same token leaves the data unchanged. Returns a result message.
-
-        Raises NodeError if the node is running or holds member data, or if the restore fails.
-        """
-        helper = self._pods.create(node, initial_cluster[node])
-        data, part = helper.place.data_dir, helper.place.beside("etcdtui-part")
-        target = self._pods.script(helper, _CHECK_TARGET, data, part, allow=(OTHER,))
-        if target.code == OTHER:
-            if target.out.strip() != token:
-                raise NodeError(f"{node}: {data} holds the data of a member", "archive it first")
-            self._client.delete_helpers(helper.pod, wait=False)
-            return f"{node}: already restored"
-        text = self.file_of(node)
-        if text is not None:
-            # List only this member, so that the node cannot start if it loses its data.
-            own = initial_cluster_flag({node: initial_cluster[node]})
-            changes = {"name": node, "initial-cluster": own, "initial-cluster-token": token}
-            self.rewrite(node, text, {**changes, "initial-cluster-state": "existing"})
-        self._upload(helper, Path(snapshot))
-        tool, version = self._tool(helper)
-        argv = [
-            tool, "snapshot", "restore", FILE, "--data-dir", part,
-            *restore_flags(node, initial_cluster, token),
-        ]  # fmt: skip
-        if bump and self._supports_flag(helper, tool, "--bump-revision"):
-            argv += ["--bump-revision", str(bump), "--mark-compacted"]
-        self._pods.run(helper, argv, etcd=True, timeout=HELPER_DATABASE_TIMEOUT)
-        member = self._stored_member_id(initial_cluster[node], token)
-        if self._pods.script(helper, _MOVE_RESTORED, data, part, token, member, allow=(OTHER,)).code == OTHER:
-            raise NodeError(f"{node}: {data} holds the data of a member", "archive it first")
-        self._client.delete_helpers(helper.pod, wait=False)
-        return f"{node}: restored from {snapshot} with {version}"
-
-    def _stored_member_id(self, peer_urls: str, token: str) -> str:
-        """Return the content of `MEMBER_ID` for a restored member; empty if the image has no use for it."""
-        return f"{member_id(peer_urls.split(','), token):x}" if self._client.state().etcd.joins_itself else ""
-
-    def _upload(self, helper: Helper, path: Path, target: str = FILE) -> None:
-        """Upload a file unless the pod has a copy with the same SHA-256. Raises ProviderError."""
-        with os_errors(ProviderError, path):
-            size, expected = path.stat().st_size, _digest_of(path)
-            if self._digest(helper, target) != expected:
-                self._client.events.report(
-                    Severity.OK, f"{helper.node}: copying {path.name}, {si_bytes(size)}"
-                )
-                self._pods.put(helper, _blocks(path), size, target)
-        if self._digest(helper, target) != expected:
-            raise NodeError(f"{helper.node}: {path.name} was corrupted during the upload", "try again")
-
-    def _digest(self, helper: Helper, path: str) -> str:
-        """Return the SHA-256 of a file in the pod, in hex; empty if it does not exist."""
-        text = '[ ! -e "$1" ] || sha256sum -- "$1"'
-        return self._pods.script(helper, text, path).out.partition(" ")[0].lstrip("\\")
-
-    def _tool(self, helper: Helper) -> tuple[str, str]:
-        """Return the tool to use (``etcdutl``, else ``etcdctl``) and its version. Raises ProviderError."""
-        for tool in ("etcdutl", "etcdctl"):
-            try:
-                output = self._pods.run(helper, [tool, "version"], etcd=True).out
-            except NodeError:
-                continue
-            version = output.partition("\n")[0].rpartition(" ")[2]
-            return tool, f"{tool} {sanitize(version, 40)}"
-        image = sanitize(self._client.state().etcd.image, 120)
-        raise NodeError(f"{helper.node}: neither etcdutl nor etcdctl in {image}")
-
-    def _supports_flag(self, helper: Helper, tool: str, flag: str) -> bool:
-        result = self._pods.run(
-            helper, [tool, "snapshot", "restore", "--help"], etcd=True, timeout=HELPER_COMMAND_TIMEOUT
-        )
-        return flag in result.out + result.err
 
     # -- data of a stopped node ---------------------------------------------------------
 
@@ -436,7 +374,7 @@ class DataDir:
     def _run_scratch(self, helper: Helper, directory: Path, flags: Sequence[str]) -> str:
         self._pods.script(helper, 'rm -rf -- "$1"; mkdir -p -- "$1/member/snap" "$1/member/wal"', APPLIED)
         for path in directory.glob("member/*/*"):
-            self._upload(helper, path, f"{APPLIED}/{path.relative_to(directory)}")
+            self._pods.upload(helper, path, f"{APPLIED}/{path.relative_to(directory)}")
         # The two containers can have different users. Only this pod sees the directory.
         self._pods.script(helper, 'chmod -R a+rwX -- "$1"', APPLIED)
         argv = ["etcd", *flags]
@@ -453,11 +391,17 @@ class DataDir:
     def _inspect(self, helper: Helper) -> StoredData:
         return inspect(helper.node, self._files(helper))
 
-    def describe_read_database(self, node: str) -> str:
+    def plan_read_database(
+        self, node: str, save: Callable[[int, Iterator[bytes]], StepResult | str]
+    ) -> Operation:
+        """Pass the size and the contents of a stopped node's database to `save`."""
         data = self._pods.place(node).data_dir
-        return f"in {self._pods.describe(node)}: replay the WAL in a copy of {data}; cat member/snap/db"
+        summary = (
+            f"in {self._pods.describe(node)}: replay the WAL in a copy of {data}, and download the database"
+        )
+        return Operation(summary, lambda: save(*self._read_database(node)))
 
-    def read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
+    def _read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
         helper = self._pods.create(node)
         path = f"{helper.place.data_dir}/member/snap/db"
         if (data := self._inspect(helper)).replayed:
@@ -477,19 +421,8 @@ class DataDir:
             digest.update(piece)
             received += len(piece)
             yield piece
-        if received != size or digest.hexdigest() != self._digest(helper, path):
+        if received != size or digest.hexdigest() != self._pods.digest(helper, path):
             raise NodeError(
                 f"{helper.node}: {path} was corrupted in transfer ({si_bytes(received)} received)",
                 "try again",
             )
-
-
-def _blocks(path: Path) -> Iterator[bytes]:
-    with path.open("rb") as stream:
-        while block := stream.read(_BLOCK_SIZE):
-            yield block
-
-
-def _digest_of(path: Path) -> str:
-    with path.open("rb") as stream:
-        return hashlib.file_digest(stream, "sha256").hexdigest()

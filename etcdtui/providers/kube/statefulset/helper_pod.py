@@ -7,21 +7,23 @@ import json
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from pathlib import PurePosixPath
+from pathlib import Path, PurePosixPath
 from typing import Any
 from urllib.parse import urlsplit
 
-from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.errors import NodeError, NotOffered, ProviderError, os_errors
 from etcdtui.etcd.errors import exit_reason
 from etcdtui.etcd.etcdctl import EtcdctlResult
 from etcdtui.model.cluster import RunState
+from etcdtui.model.events import Severity
 from etcdtui.model.settings.temporary import Place, temporary_flags
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.archive import RestoreTool
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import (
-    COMMAND_NOT_FOUND,
     STATUS,
     STDOUT,
+    CommandNotFound,
     chunks,
     execute,
     exit_code,
@@ -33,7 +35,6 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
     KubeProviderBase,
-    short_call,
 )
 from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL, command_of, container_of
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
@@ -215,6 +216,7 @@ HELPER_COMMAND_TIMEOUT = 60.0
 """Timeout in seconds for a quick command."""
 HELPER_DATABASE_TIMEOUT = 3600.0
 """Timeout in seconds for copying, hashing or restoring a database."""
+_BLOCK_SIZE = 1 << 16
 SHELL_CODE = 42
 """Exit code of the test command that detects a shell."""
 
@@ -238,15 +240,12 @@ class HelperPods:
     # -- descriptions for the review ---------------------------------------------------------
 
     def describe(self, node: str) -> str:
-        """Describe the API call that creates a node's helper pod.
+        pvcs = ", ".join(self._client.state().etcd.pvc_names(node))
+        return f"helper pod {name_of(node)} (PVC {pvcs}; {self.images()})"
 
-        Raises NotOffered if the node's data is not on a PVC.
-        """
-        etcd = self._client.state().etcd
-        self.place(node)
-        images = ", ".join(filter(None, (etcd.image, self._client.profile.helper_image)))
-        body = f"(PVC {', '.join(etcd.pvc_names(node))}; image {images})"
-        return short_call("POST", f"{self._client.reader().core}/pods/{name_of(node)}", body)
+    def images(self) -> str:
+        images = self._client.state().etcd.image, self._client.profile.helper_image
+        return f"image {', '.join(filter(None, images))}"
 
     def place(self, node: str, data: JsonView | None = None) -> DataPlace:
         """Return the location of a node's data. Raises ProviderError."""
@@ -276,10 +275,10 @@ class HelperPods:
                     HELPER_COMMAND_TIMEOUT,
                 )
                 self._shells[image] = result.code == SHELL_CODE
-            except ProviderError as error:
-                # Other errors prove nothing: the container may just have exited, for example in a crash loop.
-                if COMMAND_NOT_FOUND in error.message:
-                    self._shells[image] = False
+            except CommandNotFound:
+                self._shells[image] = False
+            except ProviderError:
+                pass  # This proves nothing: the container may just have exited, for example in a crash loop.
         return self._shells.get(image, True)
 
     def no_shell_error(self) -> NotOffered:
@@ -365,7 +364,7 @@ class HelperPods:
             if pod is not None and is_running(pod):
                 return
             why = failure_reason(pod) if pod is not None else ""
-            if "executable file not found" in why or "no such file or directory" in why:
+            if "executable file not found" in why or "no such file or directory" in why:  # text of runc
                 self._client.delete_helpers(name)
                 if self._client.profile.helper_image:
                     raise NodeError(f"{node}: {sanitize(why)}")
@@ -438,15 +437,45 @@ class HelperPods:
             reason = sanitize(exit_reason(output.splitlines()) or "etcd exited", 200)
             raise NodeError(f"{helper.node}: cannot replay the WAL into the database: {reason}")
 
-    def script(self, helper: Helper, text: str, *args: str, allow: Sequence[int] = ()) -> EtcdctlResult:
+    def script(self, helper: Helper, text: str, *args: str) -> EtcdctlResult:
         """Run a shell script with positional parameters. Raises the same errors as `run`."""
-        return self.run(helper, ["sh", "-c", text, "sh", *args], timeout=HELPER_DATABASE_TIMEOUT, allow=allow)
+        return self.run(helper, ["sh", "-c", text, "sh", *args], timeout=HELPER_DATABASE_TIMEOUT)
 
     def put(self, helper: Helper, content: Iterable[bytes], size: int, path: str) -> None:
         """Write a file of `size` bytes. Raises the same errors as `run`."""
         text = 'umask 022; head -c "$1" >"$2.part" && [ "$(wc -c <"$2.part")" -eq "$1" ] && mv "$2.part" "$2"'
         argv = ["sh", "-c", text, "sh", str(size), path]
         self.run(helper, argv, timeout=HELPER_DATABASE_TIMEOUT, stdin=content)
+
+    def upload(self, helper: Helper, path: Path, target: str) -> None:
+        """Upload a file unless the pod has a copy with the same SHA-256. Raises ProviderError."""
+        with os_errors(ProviderError, path), path.open("rb") as file:
+            size, expected = path.stat().st_size, hashlib.file_digest(file, "sha256").hexdigest()
+            if self.digest(helper, target) != expected:
+                self._client.events.report(
+                    Severity.OK, f"{helper.node}: copying {path.name}, {si_bytes(size)}"
+                )
+                file.seek(0)
+                self.put(helper, iter(lambda: file.read(_BLOCK_SIZE), b""), size, target)
+        if self.digest(helper, target) != expected:
+            raise NodeError(f"{helper.node}: {path.name} was corrupted during the upload", "try again")
+
+    def digest(self, helper: Helper, path: str) -> str:
+        """Return the SHA-256 of a file in the pod, in hex; empty if it does not exist."""
+        text = '[ ! -e "$1" ] || sha256sum -- "$1"'
+        return self.script(helper, text, path).out.partition(" ")[0].lstrip("\\")
+
+    def find_tool(self, helper: Helper) -> RestoreTool:
+        """Return ``etcdutl``, else ``etcdctl``. Raises ProviderError."""
+        for tool in ("etcdutl", "etcdctl"):
+            try:
+                output = self.run(helper, [tool, "version"], etcd=True).out
+            except NodeError:
+                continue
+            version = output.partition("\n")[0].rpartition(" ")[2]
+            return RestoreTool(tool, f"{tool} {sanitize(version, 40)}")
+        image = sanitize(self._client.state().etcd.image, 120)
+        raise NodeError(f"{helper.node}: neither etcdutl nor etcdctl in {image}")
 
     def stream(self, helper: Helper, argv: Sequence[str]) -> Iterator[bytes]:
         """Yield the output of a command as it arrives. Raises the same errors as `run`."""

@@ -2,59 +2,57 @@
 
 from __future__ import annotations
 
+import contextlib
+import hashlib
 import json
+import os
 import posixpath
-import shlex
-from collections.abc import Callable, Mapping
+import time
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import cached_property
 from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import NodeError, NotOffered
+from etcdtui.model.facts import MemberSettings
 from etcdtui.model.formats import newer
-from etcdtui.model.membership import hardening_changes, initial_cluster_flag, restore_flags
+from etcdtui.model.membership import hardening_changes
+from etcdtui.model.notes import StepResult, task
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
+from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
-from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, inspect, measure, restore_timeout
-from etcdtui.providers.ssh.connection.shell import TAKE, checked
+from etcdtui.providers.archive import NOTHING, Archive, Output, Restore, RestoreTool
+from etcdtui.providers.data_dir import Disk, ShellFiles, StoredData, inspect, measure
+from etcdtui.providers.node_config import settings_or_unknown
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.sole_member import RecoverableData, RecoveryTools
+from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect import ServiceManager
-from etcdtui.providers.ssh.host.files import MOVE_TIMEOUT, Files, sha256, stamp
+from etcdtui.providers.ssh.host.files import Files, sha256
 from etcdtui.providers.ssh.host.host import RECORDS
 from etcdtui.providers.ssh.host.mounts import require_mounted
-from etcdtui.providers.ssh.host.settings import change_settings, owner, read
-from etcdtui.providers.ssh.host.tools import FIND_TOOL, tool_arguments
+from etcdtui.providers.ssh.host.node_config import read_config
+from etcdtui.providers.ssh.host.probe import ProbeResult
+from etcdtui.providers.ssh.host.settings import Source, change_settings, owner, read
+from etcdtui.providers.ssh.host.tools import FIND_TOOL, find_tools, tool_arguments
 from etcdtui.providers.ssh.host.writer import WRITER
+from etcdtui.suggestions import Command
 
-NOTE = "node.json"
-"""File stored next to archived data. It records the node's initial-cluster settings."""
 MEMBERSHIP_SETTINGS = ("initial-cluster", "initial-cluster-state", "initial-cluster-token")
-# Only `member` is moved. The data directory and its owner stay, because it may be a mount point or a symlink
-# to another disk.
-_PLACE = """
-set -e; data=$(readlink -m -- "$1"); up=$(dirname "$data") place=$data.$2
-if [ -d "$data" ] && [ "$(stat -c %d -- "$data")" != "$(stat -c %d -- "$up")" ]; then place=$data/$2; fi
-[ ! -e "$1.$2/member" ] || place=$1.$2 # earlier versions put it next to the symlink
+DEFAULT_TOKEN = "etcd-cluster"  # noqa: S105  # etcd's default --initial-cluster-token
+_LOCATION_TTL = 3.0
+"""Seconds for which the location of the data is cached. A plan asks for it several times."""
+# Prints the real path, whether it is a mount point, and the archives that older versions put next to a link.
+_LOCATE = r"""
+set -e; data=$(readlink -m -- "$1"); up=$(dirname "$data") mount=''
+if [ -d "$data" ] && [ "$(stat -c %d -- "$data")" != "$(stat -c %d -- "$up")" ]; then mount=1; fi
+printf '%s\0' "$data" "$mount"
+for old in "$1".shelf-*; do
+    [ -e "$old/member" ] || continue
+    [ -z "$mount" ] && [ "$old" -ef "$data${old#"$1"}" ] || printf '%s\0' "$old"
+done
 """
-_ASIDE = (
-    _PLACE
-    + """
-if [ -e "$data/member" ]; then
-    if [ -e "$place/member" ]; then
-        echo "$place/member is there already, and $data holds other data" >&2; exit 1
-    fi
-    mkdir -p -m 700 -- "$place"; mv -nT -- "$data/member" "$place/member"
-fi
-if [ -e "$place/member" ]; then echo "$place"; fi
-"""
-)
-_BACK = (
-    _PLACE
-    + """
-[ -e "$place/member" ] || exit 0
-if [ -e "$data/member" ]; then echo "$data holds a member's data: move it elsewhere first" >&2; exit 1; fi
-mkdir -p -m 700 -- "$data"; mv -nT -- "$place/member" "$data/member"; echo "$data"
-"""
-)
 _ROOM = """
 set -e
 if [ -e "$1/member" ]; then echo "$1 holds a member's data: move it elsewhere first" >&2; exit 1; fi
@@ -62,42 +60,131 @@ if [ -e "$1/member" ]; then echo "$1 holds a member's data: move it elsewhere fi
 mkdir -p -m 755 -- "$(dirname "$1")"; mkdir -m 700 -- "$1"
 [ -z "$2" ] || chown "$2" -- "$1"
 """
-_NOTE = (
-    _PLACE
-    + """
-if [ -e "$data/member" ] && [ -e "$place/member" ]; then
-    echo "$place/member is there already, and $data holds other data" >&2; exit 1
-fi
-mkdir -p -m 700 -- "$place"
-[ ! -e "$place/$3" ] || exit 0
-take "$place/$3.part" "$4"; sync -- "$place/$3.part"; mv -- "$place/$3.part" "$place/$3"
-"""
-)
+# Symlinks are resolved, because the path of etcd is the real one only while it runs.
 _TOOL = (
     FIND_TOOL
     + """
 if [ -z "$tool" ]; then echo "${why:-there is no etcdutl to restore with}" >&2; exit 1; fi
+real=$(readlink -f -- "$tool") && [ "${real##*/}" = "${tool##*/}" ] && tool=$real
+echo "$tool"
 """
 )
-_PART = r"""
-data=$(readlink -m -- "$1"); up=$(dirname "$data") part=$data.etcdtui-part
-if [ "$(stat -c %d -- "$data")" != "$(stat -c %d -- "$up")" ]; then part=$data/etcdtui-part; fi
-"""
-# The script first deletes the output of any interrupted restore. A file named after the token marks success.
-_STAGE = r"""
-rm -rf -- "$part"; token=$2 file=$3 bump=$4; shift 4
-if [ "$bump" != 0 ] && "$tool" snapshot restore --help 2>&1 | grep -q -- --bump-revision; then
-    set -- "$@" --bump-revision "$bump" --mark-compacted
-fi
-"$tool" snapshot restore "$file" --data-dir "$part" "$@" >&2 || { rm -rf -- "$part"; exit 1; }
-echo "$tool" > "$part/$token" && echo "$part"
-"""
-_USE_STAGED = r"""
-set -e
-[ -d "$data" ] && [ -s "$part/$2" ] && [ -d "$part/member" ] && [ -O "$part" ] && [ ! -L "$part" ] || exit 0
-chown -R --reference="$data" -- "$part/member"; mv -nT -- "$part/member" "$data/member"
-cat -- "$part/$2"; rm -rf -- "$part"
-"""
+_HAND_OVER = f"""\
+[ -d "$data" ] && [ -O "$other" ] || exit {NOTHING}
+chown -R --reference="$data" -- "$other/member\""""
+
+
+class HostData(RecoverableData):
+    """The data of a host. Its note has the initial-cluster settings."""
+
+    def __init__(self, directory: DataDir, configured: str, location: Sequence[str]) -> None:
+        self._directory, self._configured = directory, configured
+        self._host, self._files = directory.host, directory.files
+        self.node, self.member_name = self._host.name, self._host.member_name
+        self.prefix = f"{self._host.connection.hop.label}: "
+        self.data_dir, mount, *self._old_archives = location
+        self.is_mount = bool(mount)
+        self._probe: ProbeResult | None = None
+
+    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> Output:
+        result = self._files.call(argv, stdin=stdin, timeout=timeout)
+        return Output(result.code, result.text, result.err)
+
+    def line(self, argv: Sequence[str]) -> str:
+        return self._files.command(argv).line
+
+    @contextlib.contextmanager
+    def stopped(self, what: str) -> Iterator[None]:
+        self._probe = self._host.require_stopped(what)
+        if (path := self._directory.path()) != self._configured:
+            raise NodeError(f"{self.node}: its data directory has changed to {sanitize(path)}")
+        yield
+
+    def archive_of(self, kind: str, archive_id: str) -> Archive:
+        old = f"{self._configured}.{kind}-{archive_id}"
+        return Archive(old, old) if old in self._old_archives else super().archive_of(kind, archive_id)
+
+    # -- restores ------------------------------------------------------------------------------------
+
+    def find_tool(self) -> RestoreTool:
+        self._directory.path()
+        tool = self.run(["sh", "-c", _TOOL, "sh", *tool_arguments(self._host)]).out.strip()
+        return RestoreTool(tool, tool)
+
+    def tool_command(self, tool: str, *args: str) -> list[str]:
+        return ["env", "ETCDCTL_API=3", *super().tool_command(tool, *args)]
+
+    def snapshot_path(self, snapshot: str) -> str:
+        return posixpath.join(self._directory.home, _upload_name(snapshot))
+
+    def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
+        directory, local = self._directory, Path(snapshot)
+        if not directory.holds_member():
+            directory.create(self._configured, owner(self._files, read(self._host)))
+        upload = self._files.upload(local, _upload_name(snapshot), sha256(local))
+        restore()
+        self._host.shell.run(["rm", "-f", "--", upload])
+        staged = self.files_in(self.part)
+        directory.staged = staged.list(), inspect(self.node, staged)
+
+    def before_move_in(self, restore: Restore) -> str:
+        del restore
+        return _HAND_OVER
+
+    # -- start settings ------------------------------------------------------------------------------
+
+    @cached_property
+    def _source(self) -> Source:
+        """The settings before the operation."""
+        return read(self._host, self._probe)
+
+    def make_note(self) -> bytes:
+        return json.dumps({key: self._source.settings.get(key) for key in MEMBERSHIP_SETTINGS}).encode()
+
+    def parse_note(self, note: str, path: str) -> Mapping[str, Any]:
+        try:
+            values = dict(read_json(note))
+            if why := newer(values):
+                raise NodeError(f"{self.node}: {path}: {why}", "upgrade etcdtui")
+            return {key: values[key] for key in MEMBERSHIP_SETTINGS}
+        except (ValueError, KeyError, TypeError):
+            raise NodeError(f"{self.node}: {path}: damaged", "move the data back manually") from None
+
+    def block_bootstrap(self) -> None:
+        changes = hardening_changes(self._source.settings)
+        if changes or FORCE_NEW_CLUSTER in self._source.manifest_text:
+            change_settings(self._files, self._source, changes)
+
+    def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
+        del has_data
+        if any(self._source.settings.get(key) != value for key, value in settings.items()):
+            change_settings(self._files, self._source, settings)
+
+    def configure_restored(self, initial_cluster: str, token: str) -> None:
+        values = initial_cluster, "existing", token
+        change_settings(self._files, self._source, dict(zip(MEMBERSHIP_SETTINGS, values, strict=True)))
+
+    def stored_token(self) -> str:
+        return self._source.settings.get("initial-cluster-token") or DEFAULT_TOKEN
+
+    # -- recovery ------------------------------------------------------------------------------------
+
+    def files_in(self, path: str) -> ShellFiles:
+        return ShellFiles(path, lambda argv: self._files.run(argv).out)
+
+    def recovery_tools(self, path: str) -> RecoveryTools:
+        return find_tools(self._files, path)
+
+    def member_settings(self) -> MemberSettings:
+        return settings_or_unknown(lambda: read_config(self._host))
+
+    def set_token(self, token: str) -> None:
+        change_settings(self._files, self._source, {"initial-cluster-token": token})
+
+
+def _upload_name(snapshot: str) -> str:
+    """Return the path of a snapshot's copy below the login account's home. The file need not exist yet."""
+    return f"{RECORDS}/snapshot-{hashlib.sha256(os.fsencode(snapshot)).hexdigest()[:16]}.db"
 
 
 class DataDir:
@@ -108,14 +195,30 @@ class DataDir:
 
     def __init__(self, files: Files) -> None:
         self.host, self.files = files.host, files
-        self._staged: tuple[Mapping[str, tuple[int, int]], StoredData] | None = None
+        self.staged: tuple[Mapping[str, tuple[int, int]], StoredData] | None = None
         """The files and the description of the staged data, read before the outage."""
+        self._location: tuple[str, float, list[str]] = "", 0.0, []
+
+    def locate(self) -> HostData:
+        """Return the operations on the data, with its real path. Raises ProviderError if that is unknown."""
+        if not self.host.probed:
+            self.host.probe()
+        path, (cached, expires, location) = self._full_path(), self._location
+        if cached != path or time.monotonic() > expires:
+            location = self.files.run(["sh", "-c", _LOCATE, "sh", path]).text.split("\0")[:-1]
+            self._location = path, time.monotonic() + _LOCATION_TTL, location
+        return HostData(self, path, location)
+
+    @cached_property
+    def home(self) -> str:
+        """The home directory of the login account, to which snapshots are uploaded."""
+        return checked(self.host.shell.run(["sh", "-c", "cd && pwd"]), self.host.name).text.strip()
 
     def inspect(self) -> StoredData:
         """Describe the contents of a stopped etcd's data directory. Read-only."""
         files = self.data_files()
-        if (staged := self._staged) is not None and files.list() == staged[0]:
-            self._staged = None
+        if (staged := self.staged) is not None and files.list() == staged[0]:
+            self.staged = None
             return replace(staged[1], path=files.path)
         return inspect(self.host.name, files)
 
@@ -129,155 +232,66 @@ class DataDir:
         path = self._full_path()
         return ShellFiles(path, lambda argv: self.files.run(argv).out, host.etcd.wal_dir)
 
-    def require(self) -> str:
+    def plan_require_data(self) -> Operation:
         """Reduce an added member's initial-cluster to itself, so that it cannot start without its data."""
+        summary = f"set initial-cluster of {self.host.name} to list only itself, unless that needs a restart"
+        return Operation(summary, self._require_data)
+
+    def _require_data(self) -> StepResult:
         host, source = self.host, read(self.host)
         if changes := hardening_changes(source.settings):
             if source.manager is not ServiceManager.SYSTEMD and not source.config_file:
                 # The kubelet restarts etcd if its manifest changes, and a process keeps its command line.
-                return (
-                    f"{host.name}: not changed, because that needs a restart: run `etcdtui harden --restart`"
-                )
+                harden = Command("harden", flags=("--restart",))
+                left = task(f"prevent {host.name} from starting without its data", harden)
+                return StepResult(f"{host.name}: not changed, because that needs a restart", (left,))
             change_settings(self.files, source, changes)
-        return f"{host.name}: does not start without its data"
+        return StepResult(f"{host.name}: does not start without its data")
 
     def restore_disks(self) -> tuple[Disk, ...]:
         """Return the file systems of the data directory and of the home directory, used for the upload."""
-        host = self.host
-        home = checked(host.shell.run(["sh", "-c", "cd && pwd"]), host.name).text.strip()
-        return measure(host.name, lambda argv: self.files.run(argv).out, self._full_path(), home)
+        return measure(self.host.name, lambda argv: self.files.run(argv).out, self._full_path(), self.home)
 
-    @property
-    def _shown(self) -> str:
-        return self.host.etcd.data_dir or "its data directory"
+    def require(self) -> str:  # transitional
+        result = self.plan_require_data().run()
+        return result.text + "".join(f": run {note.command}" for note in result.notes)
 
-    # -- archive -----------------------------------------------------------------------------------
+    def describe_archive(self, name: str) -> str:  # transitional
+        kind, _, archive_id = name.partition("-")
+        data = self.locate()
+        return (data.plan_archive(archive_id) if kind == "shelf" else data.plan_archive_old_data()).summary
 
-    def describe_archive(self, name: str) -> str:
-        return self.host.shell.describe(f"mv {self._shown}/member {self._shown}.{name}/")
+    def archive(self, archive_id: str) -> str:  # transitional
+        return self.locate().plan_archive(archive_id).run().text
 
-    def archive(self, archive_id: str) -> str:
-        """Move the data to ``DATA_DIR.shelf-ID``, and record the node's initial-cluster settings there."""
-        host, name = self.host, f"shelf-{archive_id}"
-        before = read(host, host.require_stopped("archived"))
-        changes = hardening_changes(before.settings)
-        note = json.dumps({key: before.settings.get(key) for key in MEMBERSHIP_SETTINGS}).encode()
-        self._run(TAKE + _NOTE, self.path(), name, NOTE, str(len(note)), stdin=note)
-        if changes or FORCE_NEW_CLUSTER in before.manifest_text:
-            # Do this before moving the data, so that the empty node can neither bootstrap nor join a cluster.
-            change_settings(self.files, before, changes)
-        return self._move(name)
+    def archive_old_data(self) -> str:  # transitional
+        return self.locate().plan_archive_old_data().run().text
 
-    def archive_old_data(self) -> str:
-        """Move the data to ``DATA_DIR.aside-TIME``."""
-        self.host.require_stopped("archived")
-        return self._move(f"aside-{stamp()}")
+    def archive_as(self, name: str) -> str:  # transitional
+        self.path()
+        return self.locate().set_aside(name.removeprefix("aside-")).archive
 
-    def _move(self, name: str) -> str:
-        archive = self.archive_as(name)
-        return (
-            f"{self.host.name}: its data is in {archive}" if archive else f"{self.host.name}: holds no data"
-        )
+    def describe_unarchive(self, archive_id: str) -> str:  # transitional
+        return self.locate().plan_unarchive(archive_id).summary
 
-    def describe_unarchive(self, archive_id: str) -> str:
-        return self.host.shell.describe(f"mv {self._shown}.shelf-{archive_id}/member {self._shown}/")
+    def unarchive(self, archive_id: str) -> str:  # transitional
+        return self.locate().plan_unarchive(archive_id).run().text
 
-    def unarchive(self, archive_id: str) -> str:
-        """Move archived data back, and restore the node's recorded initial-cluster settings."""
-        host, name = self.host, f"shelf-{archive_id}"
-        if not host.probed:
-            host.probe()
-        shelf = self.archive_path(name)
-        if not (text := host.text(f"{shelf}/{NOTE}")):
-            return f"{host.name}: no archived data in {shelf}"
-        host.require_stopped("unarchived")
-        try:
-            note = dict(read_json(text))
-            if why := newer(note):
-                raise NodeError(f"{host.name}: {shelf}/{NOTE}: {why}", "upgrade etcdtui")
-            changes = {key: note[key] for key in MEMBERSHIP_SETTINGS}
-        except (ValueError, KeyError, TypeError):
-            raise NodeError(f"{host.name}: {shelf}/{NOTE}: damaged", "move the data back manually") from None
-        self._run(_BACK, self.path(), name)
-        before = read(host)
-        if any(before.settings.get(key) != value for key, value in changes.items()):
-            change_settings(self.files, before, changes)
-        self._run('rm -f -- "$1/$2"; rmdir --ignore-fail-on-non-empty -- "$1"', shelf, NOTE)
-        return f"{host.name}: its data is back in {self.path()}"
+    def describe_restore(self, snapshot: str, members: Mapping[str, str], token: str) -> str:  # transitional
+        return self.locate().plan_restore(Restore(snapshot, members, token)).summary
 
-    def archive_path(self, name: str) -> str:
-        """Return the path of an archive directory, which may not exist yet."""
-        return self._run(f'{_PLACE}echo "$place"', self.path(), name)
-
-    # -- restore -----------------------------------------------------------------------------------
-
-    def describe_restore(self, snapshot: str, members: Mapping[str, str], token: str) -> str:
-        """Return the shell commands that are equivalent to `restore`, assuming that the data is archived."""
-        host, data = self.host, self.path()
-        find = ["sh", "-c", f'{_TOOL}echo "$tool"', "sh", *tool_arguments(host)]
-        tool = checked(host.shell.run_privileged(find, timeout=MOVE_TIMEOUT), host.name)
-        flags = [*restore_flags(host.member_name, members, token), "--data-dir", data]
-        argv = [tool.text.strip(), "snapshot", "restore", Path(snapshot).name, *flags]
-        owned = f"chown -R --reference={shlex.quote(data)} {shlex.quote(f'{data}/member')}"
-        copy = "copy" if self.host.connection.is_local else "sftp put"
-        return self.host.shell.describe(
-            f"{copy} {shlex.quote(snapshot)}; {shlex.join(argv)}; {owned}; set initial-cluster-token"
-        )
-
-    def restore(
-        self,
-        snapshot: str,
-        members: Mapping[str, str],
-        token: str,
-        bump: int,
-        report: Callable[[str], None],
+    def restore(  # transitional
+        self, snapshot: str, members: Mapping[str, str], token: str, bump: int, _report: object = None
     ) -> str:
-        """Move the result of `stage` into place. Stage the snapshot first if that has not been done.
+        return self.locate().plan_restore(Restore(snapshot, members, token, bump), staged=True).run().text
 
-        `members` maps member names to peer URLs. If the node already has data and is configured with `token`,
-        an earlier attempt completed the restore, and the data is kept.
-        """
-        host = self.host
-        before, data = read(host, host.require_stopped("restored")), self.path()
-        if self.holds_member():
-            if before.settings.get("initial-cluster-token") == token:
-                return f"{host.name}: was already restored"
-            raise NodeError(f"{host.name}: {data} holds the data of a member", "archive it first")
-        changes = {
-            # List only this member, so that it cannot start without its data.
-            "initial-cluster": initial_cluster_flag({host.member_name: members[host.member_name]}),
-            "initial-cluster-state": "existing",
-            "initial-cluster-token": token,
-        }
-        # Write the token first. Data together with this token later proves that the restore completed.
-        change_settings(self.files, before, changes)
-        if not (tool := self._run(_PART + _USE_STAGED, data, token)):
-            self.stage(snapshot, members, token, bump, report)
-            tool = self._run(_PART + _USE_STAGED, data, token)
-        if not tool:
-            raise NodeError(f"{host.name}: the restored data is missing, or belongs to another account")
-        return f"{host.name}: restored from {snapshot} with {tool}"
-
-    def stage(
-        self, snapshot: str, members: Mapping[str, str], token: str, bump: int, report: Callable[[str], None]
+    def stage(  # transitional
+        self, snapshot: str, members: Mapping[str, str], token: str, bump: int, _report: object = None
     ) -> str:
-        """Upload a snapshot and restore it to a temporary directory. etcd may be running."""
-        host, data, digest = self.host, self.path(), sha256(Path(snapshot))
-        if not self.holds_member():
-            self.create(data, owner(self.files, read(host)))
-        path = self.files.upload(Path(snapshot), f"{RECORDS}/snapshot-{digest[:16]}.db", digest, report)
-        flags = restore_flags(host.member_name, members, token)
-        given = (*tool_arguments(host), data, token, path, str(bump), *flags)
-        part = self._run(f"{_TOOL}shift 2{_PART}{_STAGE}", *given, timeout=restore_timeout(snapshot))
-        host.shell.run(["rm", "-f", "--", path])
-        staged = ShellFiles(part, lambda argv: self.files.run(argv).out)
-        self._staged = staged.list(), inspect(host.name, staged)
-        return f"{host.name}: the restored data is ready"
+        return self.locate().plan_stage_restore(Restore(snapshot, members, token, bump)).run().text
 
-    def unstage(self) -> str:
-        """Delete the result of `stage`, if it is still there."""
-        self._run(_PART + 'rm -rf -- "$part"', self.path())
-        return f"{self.host.name}: the temporary directory is deleted"
+    def unstage(self) -> str:  # transitional
+        return self.locate().plan_unstage_restore().run().text
 
     def write_file(self, name: str, content: bytes) -> None:
         """Replace a file in the ``member`` directory."""
@@ -319,13 +333,6 @@ class DataDir:
 
     def holds_member(self) -> bool:
         return bool(self._run('[ ! -e "$1/member" ] || echo yes', self._full_path()))
-
-    def archive_as(self, name: str) -> str:
-        """Move the data into a named archive directory.
-
-        Return its path, or an empty string if there was no data.
-        """
-        return self._run(_ASIDE, self.path(), name)
 
     def _run(self, script: str, *args: str, **options: Any) -> str:
         return self.files.run(["sh", "-c", script, "sh", *args], **options).text.strip()

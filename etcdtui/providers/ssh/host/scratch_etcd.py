@@ -15,7 +15,7 @@ from etcdtui.providers.sole_member import AS_OWNER, TIMEOUT
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import sha256
 from etcdtui.providers.ssh.host.host import RECORDS
-from etcdtui.providers.ssh.host.recovery import find_tools
+from etcdtui.providers.ssh.host.tools import find_tools
 
 # etcd runs as the owner of the member's data, who may not have access to the login account's home.
 _SCRIPT = (
@@ -37,7 +37,7 @@ $as env -i ./alone "$@" 2>&1 </dev/null | tail -n 200 | cut -c 1-2000
 def on_host(host: EtcdHost) -> ScratchEtcd:
     """Return the host's own etcd. Raises NodeError if it has none that can be run safely."""
     data_dir = host.data_dir.data_files().path
-    tools = find_tools(host, data_dir)
+    tools = find_tools(host.files, data_dir)
     return ScratchEtcd(tools.version, partial(_run, host, data_dir, tools.etcd))
 
 

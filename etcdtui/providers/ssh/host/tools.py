@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
+from etcdtui.errors import NodeError
+from etcdtui.model.text import sanitize
+from etcdtui.providers.sole_member import RecoveryTools
 from etcdtui.providers.ssh.connection.shell import SAFELY
+from etcdtui.providers.ssh.host.detect import ServiceManager
+from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.image import FROM_IMAGE, pod_image
 
@@ -61,8 +66,41 @@ Its arguments come from `tool_arguments`.
 """
 
 
+_FIND_TOOLS_SCRIPT = (
+    FIND_TOOL
+    + r"""
+data=$3 started=$4
+# etcd runs as the owner of the data. If that is root, refuse a binary that others can replace, unless systemd
+# starts it anyway. For a static pod, the same path on the host is not the binary in the container.
+if [ "$started" = 1 ] || [ "$(stat -c %u -- "$data/member")" != 0 ] || trusted "$program"; then
+    echo "etcd $program"
+fi
+echo "version $(version "$program")"
+[ -z "$tool" ] || echo "tool $tool"
+[ -z "$why" ] || echo "why $why"
+need=$(du -sk -- "$data/member" | cut -f1) free=$(df -Pk -- "$data" | awk 'NR == 2 { print $4 }')
+echo "copies $(((free - 10240) / (need + need / 10 + 1)))"
+"""
+)
+
+
 def tool_arguments(host: Host) -> tuple[str, str]:
     """Return the host's etcd binary and, for a static pod, its image (else empty)."""
     argv = host.etcd.argv
     program = host.etcd.binary.removesuffix(" (deleted)") or (argv[0] if argv else "") or "etcd"
     return program, pod_image(host)
+
+
+def find_tools(files: Files, path: str) -> RecoveryTools:
+    """Return the binaries that the owner of a data directory can run. Raises NodeError without etcd."""
+    host = files.host
+    started = str(int(host.etcd.manager is ServiceManager.SYSTEMD))
+    output = files.run(["sh", "-c", _FIND_TOOLS_SCRIPT, "sh", *tool_arguments(host), path, started]).text
+    fields = dict(line.split(" ", 1) for line in output.splitlines() if " " in line)
+    tool, reason = fields.get("tool", ""), sanitize(fields.get("why", ""), 300)
+    if "etcd" not in fields or not fields["version"]:
+        raise NodeError(
+            f"{host.name}: no etcd binary is available to replay the WAL{reason and f': {reason}'}",
+            "install the member's etcd version on the host, or restore a snapshot instead",
+        )
+    return RecoveryTools(fields["etcd"], fields["version"], tool, int(fields["copies"]), reason)
