@@ -204,7 +204,7 @@ class CliWizardBackend:
             assert isinstance(provider, Bootstrappable)  # noqa: S101  # the profile has a plan
             steps = provider.bootstrap_steps()
             advice = provider.advice()
-        calls = [(step.title, step.call) for step in steps]
+        calls = [(step.title, step.operation.summary) for step in steps]
         if draft.plan().auth:
             calls += [(step.title, step.call) for step in (auth.root_step(""), auth.enable_step(""))]
         listed = "\n".join(f"{n}. {title}\n   {call}" for n, (title, call) in enumerate(calls, 1))

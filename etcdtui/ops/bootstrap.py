@@ -2,27 +2,41 @@
 
 from __future__ import annotations
 
-import contextvars
 from collections.abc import Sequence
 from dataclasses import replace
 from fnmatch import fnmatchcase
 
+from msgspec import UNSET
+
 from etcdtui.errors import GuardRefused, NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
+from etcdtui.model.notes import StepResult, effect, suggestion
 from etcdtui.model.quorum import is_unknown, quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import auth
+from etcdtui.ops.arguments.base import CheckArgs
+from etcdtui.ops.arguments.bootstrap import (
+    Bootstrapped,
+    CheckForBootstrap,
+    NameTyped,
+    NoOtherCluster,
+    ProviderStep,
+    RunBootstrapStep,
+    ServesNobody,
+)
+from etcdtui.ops.arguments.cluster import ClusterHealthy
+from etcdtui.ops.arguments.nodes import NodesDown
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.executors import Context, Lock, executor, report_progress
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, evaluate, guard
-from etcdtui.ops.engine.plan import Args, Check, Plan, Step
-from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult, verification
+from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
+from etcdtui.ops.statefulset.bootstrap import resized_steps as resized_steps  # transitional
 from etcdtui.providers.base import Authenticated, Provider
 from etcdtui.providers.bootstrap import Bootstrappable, BootstrapStep
-from etcdtui.providers.orchestrated import Orchestrated, orchestrated
+from etcdtui.suggestions import Command
 
-_NO_OTHER_CLUSTER = "no-other-cluster"
 NODE_FAILURE_GRACE = 30.0
 """Time in seconds that a node must stay down before the bootstrap stops waiting for it."""
 HEALTHY_TIMEOUT = 180.0
@@ -37,54 +51,44 @@ def bootstrappable(provider: Provider) -> Bootstrappable:
 
 
 def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
-    own = {"peers": list(provider.peer_urls())}
-    return Step(
-        verb="found.look" if step.read_only else "found.do",
-        args={"piece": step.id},
-        title=step.title,
-        call=step.call,
-        guards=(Check(_NO_OTHER_CLUSTER, own),),
-        verify=Check("founded", {"members": list(provider.member_names())}) if step.starts else None,
+    own = NoOtherCluster(provider.peer_urls())
+    return Step.of(
+        CheckForBootstrap(step.id) if step.read_only else RunBootstrapStep(step.id),
+        step.title,
+        step.operation,
+        guards=(own,),
+        verify=Bootstrapped(provider.member_names()) if step.starts else None,
         verify_timeout=HEALTHY_TIMEOUT,
-        undo=_removal_step(step.undo, own, "serves-nobody") if step.undo is not None else None,
+        undo=_removal_step(step.undo, own, ServesNobody()) if step.undo is not None else None,
         final=step.final,
     )
 
 
-def _refuse_other_clusters(step: Step, state: ClusterState) -> None:
+def _refuse_other_clusters(own: NoOtherCluster, state: ClusterState) -> None:
     """Raise GuardRefused if another cluster or an unknown member is running on the planned nodes."""
-    for check in step.guards:
-        if check.name == _NO_OTHER_CLUSTER and not (verdict := evaluate(check, state)).ok:
-            raise GuardRefused(verdict.reason)
+    if not (verdict := evaluate(own, state)).ok:
+        raise GuardRefused(verdict.reason)
 
 
-def _removal_step(step: BootstrapStep, own: Args, gate: str) -> Step:
-    """Convert a provider's teardown step or bootstrap undo step to a plan step.
-
-    Args:
-        own: arguments for the ``no-other-cluster`` guard.
-        gate: name of the additional guard for the step that stops all members.
-    """
-    return Step(
-        verb="found.do",
-        args={"piece": step.id},
-        title=step.title,
-        call=step.call,
-        guards=(Check(_NO_OTHER_CLUSTER, own), *([Check(gate)] if step.ends else [])),
-        verify=Check("nodes-down") if step.ends else None,
+def _removal_step(step: BootstrapStep, own: NoOtherCluster, gate: CheckArgs) -> Step:
+    """Convert a teardown step or an undo step. `gate` guards the step that stops all members."""
+    return Step.of(
+        RunBootstrapStep(step.id),
+        step.title,
+        step.operation,
+        guards=(own, gate) if step.ends else (own,),
+        verify=NodesDown() if step.ends else None,
         verify_timeout=HEALTHY_TIMEOUT,
     )
 
 
-@guard("name-typed")
-def _name_required(_args: Args, state: ClusterState) -> Answer:
-    """Always refuse, so that the operator has to confirm the irreversible teardown by typing the name."""
+@guard(NameTyped)
+def _name_required(_args: NameTyped, state: ClusterState) -> Answer:
     return Answer(False, f"cannot be undone: type the cluster name, {sanitize(state.name)}, to confirm", True)
 
 
-@guard("serves-nobody")
-def _serves_nobody(_args: Args, state: ClusterState) -> Answer:
-    """Check that the new cluster is not serving clients yet. It can be after an interrupted bootstrap."""
+@guard(ServesNobody)
+def _serves_nobody(_args: ServesNobody, state: ClusterState) -> Answer:
     status, name = quorum_status(state), sanitize(state.name)
     if state.members_known and status.has_quorum:
         remedy = f"resume the bootstrap, or type {name} to remove it"
@@ -98,47 +102,23 @@ def _serves_nobody(_args: Args, state: ClusterState) -> Answer:
     return Answer(True, "no cluster is serving there yet")
 
 
-def resized_steps(provider: Provider, members: int) -> list[Step]:
-    """Return the step that updates the member count in the node settings, if the profile defines them."""
-    call = provider.describe_resize(members) if isinstance(provider, Orchestrated) else ""
-    if not call:
-        return []
-    title = f"update the settings to {plural(members, 'member')}"
-    return [Step("found.resize", {"members": members}, title, call)]
+def _run_step(args: ProviderStep, context: Context) -> StepResult:
+    return bootstrappable(context.provider).plan_step(args.piece).run()
 
 
-@executor("found.resize")
-def _resize(args: Args, context: Context) -> str:
-    """Update the number of members in the settings. Args: ``members``."""
-    return orchestrated(context.provider).resize(args["members"])
+executor(CheckForBootstrap)(_run_step)
+executor(RunBootstrapStep)(_run_step)
 
 
-@executor("found.look", Lock.NONE)
-@executor("found.do")
-def _run_step(args: Args, context: Context) -> str:
-    """Run one of the provider's bootstrap steps. Args: ``piece`` (the step ID)."""
-    provider, here = bootstrappable(context.provider), contextvars.copy_context()
-
-    def report(text: str) -> None:
-        # The provider calls this from its own threads, which do not inherit this thread's progress listener.
-        here.copy().run(report_progress, text)
-
-    return provider.run_step(args["piece"], report)
-
-
-@guard(_NO_OTHER_CLUSTER)
-def _no_other_cluster(args: Args, state: ClusterState) -> Answer:
-    """Check that no cluster other than the planned one is running on the nodes.
-
-    Args: ``peers`` (the planned peer URLs), ``grown`` (URL patterns of members that were added later).
-    """
+@guard(NoOtherCluster)
+def _no_other_cluster(args: NoOtherCluster, state: ClusterState) -> Answer:
     if not state.members_known:
         return Answer(True, "no cluster is running there")
-    known = [*args["peers"], *args.get("grown", ())]
+    known = [*args.peers, *(args.grown or ())]
     unknown = [m for m in state.members if not any(_matches_any(url, known) for url in m.peer_urls)]
     if not unknown:
         return Answer(True, "the running cluster belongs to this plan")
-    if "grown" in args and len(unknown) < len(state.members):
+    if args.grown is not UNSET and len(unknown) < len(state.members):
         return Answer(False, "; ".join(_unmanaged(member, state) for member in unknown))
     names = ", ".join(sanitize(m.name) or f"{m.id:x}" for m in unknown)
     text = f"another cluster is already running there, with unknown members {names}"
@@ -166,33 +146,33 @@ def _matches_any(url: str, patterns: list[str]) -> bool:
     return any(url == pattern or ("*" in pattern and fnmatchcase(url, pattern)) for pattern in patterns)
 
 
-@verification("founded")
-def _bootstrapped(args: Args, state: ClusterState) -> CheckResult:
-    """Check that all planned members are healthy. Args: ``members`` (their names)."""
+@verification(Bootstrapped)
+def _bootstrapped(args: Bootstrapped, state: ClusterState) -> CheckResult:
     down = [n for n in state.nodes if n.run_state is RunState.FAILED or _is_stopped(n, args)]
     if down:
         # A member that exits because its peers are not up yet is restarted within the grace period.
         return CheckResult(False, _reasons(down), lost=True, stable_for=NODE_FAILURE_GRACE)
     starting = [n for n in state.nodes if n.run_state is RunState.STARTING and n.detail]
     members = {member.name for member in state.members}
-    if state.members_known and (missing := [n for n in args["members"] if n not in members]):
+    if state.members_known and (missing := [n for n in args.members if n not in members]):
         return CheckResult(False, f"{', '.join(map(sanitize, missing))} has not joined yet")
-    result = VERIFICATIONS["cluster-healthy"](args, state)
+    result = run_check(ClusterHealthy(), state)
     if result.done or not starting:
         return result
     return CheckResult(False, f"{result.text}; {_reasons(starting)}")
 
 
-def _is_stopped(node: Node, args: Args) -> bool:
+def _is_stopped(node: Node, args: Bootstrapped) -> bool:
     """Return whether a node is stopped and belongs to a planned member, as opposed to being a spare host."""
-    return node.run_state is RunState.STOPPED and node.member_name in args["members"]
+    return node.run_state is RunState.STOPPED and node.member_name in args.members
 
 
 def _reasons(nodes: Sequence[Node]) -> str:
     """Return the service manager's status for the nodes, grouping nodes that have the same status."""
     alike: dict[str, list[Node]] = {}
     for node in nodes:
-        alike.setdefault(node.detail.replace(node.name, ""), []).append(node)
+        # A pod's detail names the pod and its PVC, so pods are compared by their brief status.
+        alike.setdefault(node.brief or node.detail, []).append(node)
     return "; ".join(
         f"{', '.join(sanitize(node.name) for node in same)}: {sanitize(same[0].detail, 300)}"
         for same in alike.values()
@@ -208,19 +188,19 @@ def plan_bootstrap(request: Request) -> Plan:
     """Plan the provider's bootstrap steps. They are idempotent: each skips work that is already done."""
     provider = bootstrappable(request.provider)
     steps = tuple(_bootstrap_step(provider, step) for step in provider.bootstrap_steps())
-    _refuse_other_clusters(steps[0], request.state)
+    _refuse_other_clusters(NoOtherCluster(provider.peer_urls()), request.state)
     if provider.wants_users():
         steps += _users(request)
-    count = len(provider.member_names())
-    title = f"bootstrap {sanitize(request.state.name)}: {plural(count, 'member')}"
-    consequences = (
-        "existing files and data are never overwritten",
-        *provider.advice(),
+    cluster = f"{sanitize(request.state.name)}: {plural(len(provider.member_names()), 'member')}"
+    notes = (
+        effect("existing files and data are never overwritten"),
+        *map(effect, provider.advice()),
+        suggestion("save a first snapshot", Command("snapshot save")),
     )
+    title, closing = f"bootstrap {cluster}", f"Bootstrapped {cluster}"
+    plan = make_plan(request, BOOTSTRAP.id, title, steps, notes, (), closing=closing)
     # Clear the cluster identity. The snapshot may still hold the identity of a previous cluster.
-    return replace(
-        make_plan(request, BOOTSTRAP.id, title, steps, consequences, ()), place="", cluster_id=None
-    )
+    return replace(plan, place="", cluster_id=None)
 
 
 def _users(request: Request) -> tuple[Step, ...]:
@@ -256,23 +236,26 @@ def plan_destroy(request: Request) -> Plan:
     provider, data = bootstrappable(request.provider), str(request.options.get("data") or KEEP)
     if data not in (KEEP, DELETE):
         raise UsageError(f"data: expected {KEEP} or {DELETE}, got {sanitize(data, 40)!r}")
-    own = {"peers": list(provider.peer_urls()), "grown": list(provider.additional_peer_urls())}
+    own = NoOtherCluster(provider.peer_urls(), provider.additional_peer_urls())
     steps = tuple(
-        _removal_step(step, own, "name-typed") for step in provider.teardown_steps(delete=data == DELETE)
+        _removal_step(step, own, NameTyped()) for step in provider.teardown_steps(delete=data == DELETE)
     )
-    _refuse_other_clusters(steps[0], request.state)
+    _refuse_other_clusters(own, request.state)
     name = sanitize(request.state.name)
     fate = "delete" if data == DELETE else "archive"
     later = provider.additional_nodes()
     count = plural(len(provider.member_names()) + len(later), "member")
     too = f"members added later are removed too, their nodes decommissioned: {sanitize(', '.join(later))}"
-    consequences = (
+    effects = (
         f"remove cluster {name} ({count}) and {fate} its data",
         *((too,) if later else ()),
         *_unknown_nodes(request.state),
         "save a snapshot first if you may need the data",
     )
-    return make_plan(request, DESTROY.id, f"tear down {name}", steps, consequences, (), dangerous=True)
+    title, closing = f"tear down {name}", f"Tore down {name}"
+    return make_plan(
+        request, DESTROY.id, title, steps, map(effect, effects), (), dangerous=True, closing=closing
+    )
 
 
 def _unknown_nodes(state: ClusterState) -> tuple[str, ...]:

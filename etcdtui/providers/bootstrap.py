@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Protocol, runtime_checkable
 
@@ -11,9 +11,8 @@ from etcdtui.model.bootstrap import GENERATED_SETTINGS
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings
 from etcdtui.model.text import sanitize
-
-Progress = Callable[[str], None]
-"""Callback for the progress of a step. It may be called often and from any thread."""
+from etcdtui.providers.operation import Operation
+from etcdtui.suggestions import Command
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,9 +20,9 @@ class BootstrapStep:
     """A step of a bootstrap or a teardown, run on all nodes at once if possible."""
 
     id: str
+    """The argument of `Bootstrappable.plan_step`. It is stored in plans."""
     title: str
-    call: str
-    """The exact commands, files or API calls, in one line."""
+    operation: Operation
     read_only: bool = False
     starts: bool = False
     """Whether the step starts the members. The cluster must then become healthy."""
@@ -43,10 +42,14 @@ class PreflightResult:
     """Problems that prevent the bootstrap."""
     advice: tuple[str, ...] = ()
     summary: str = ""
+    is_unchecked: bool = False
+    """Whether the host could not be checked. Then `wrong` has the error, which names the host itself."""
 
     def sentences(self, texts: tuple[str, ...]) -> tuple[str, ...]:
         """Prefix each text with the host name."""
-        return tuple(f"{self.place}: {text}" if self.place else text for text in texts)
+        return tuple(
+            f"{self.place}: {text}" if self.place and not self.is_unchecked else text for text in texts
+        )
 
 
 @runtime_checkable
@@ -69,7 +72,7 @@ class Bootstrappable(Protocol):
         """Return recommendations about the plan for the review."""
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
-        """Return the steps in order. Must not block."""
+        """Return the steps in order. Must not log in to a host."""
 
     def wants_users(self) -> bool:
         """Return whether authentication is enabled once the cluster is healthy."""
@@ -96,12 +99,12 @@ class Bootstrappable(Protocol):
         Raises ProviderError if a node's data cannot be removed.
         """
 
-    def run_step(self, step: str, progress: Progress) -> str:
-        """Run one step and return a result message.
+    def plan_step(self, step: str) -> Operation:
+        """Return the operation of a step by its ID, even if the profile would no longer plan that step.
 
-        Must be idempotent, and must never overwrite data or files that etcdtui did not write.
+        It must be idempotent, and must never overwrite data or files that etcdtui did not write.
 
-        Raises ProviderError with the node name and the cause.
+        Raises ProviderError if the ID is unknown.
         """
 
 
@@ -151,7 +154,8 @@ def check_unchanged(existing: Mapping[str, str], planned: Mapping[str, str]) -> 
         return
     if missing := [name.removesuffix(".yaml") for name in planned if name not in have]:
         text = f"the cluster exists without {', '.join(missing)}; a bootstrap does not add members"
-        raise ProviderError(text, "add them with `etcdtui scale`, or set `members` to the existing number")
+        scale = Command("scale", (str(len(planned)),))
+        raise ProviderError(text, f"add them with {scale}, or set `members` to the existing number")
     for name, text in planned.items():
         if is_bootstrapped(have[name]) and (changed := changes(have[name], load_or_empty(text))):
             member = name.removesuffix(".yaml")

@@ -5,16 +5,17 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import NamedTuple, Protocol, runtime_checkable
 
+from etcdtui.model.notes import Note
 from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.operation import Operation
 
 
 class HostSetup(NamedTuple):
     member: str = ""
     """The name of the new member. Empty if the host keeps the name that it is configured with."""
-    call: str = ""
-    """Describes the installation. Empty if the host has everything."""
-    tasks: tuple[str, ...] = ()
-    """The work that is left to the operator."""
+    operation: Operation | None = None
+    """Installs the missing files and checks the certificates. None if the host has everything."""
+    notes: tuple[Note, ...] = ()
 
 
 @runtime_checkable
@@ -23,9 +24,6 @@ class SetsUpHosts(Protocol):
 
     def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
         """Check a host and its certificates, and change nothing. `taken` has the member names in use."""
-
-    def set_up(self, node: NewNode, ca_key: str) -> str:
-        """Install the missing files, check the certificates, and return a result message."""
 
     def blank_node(self, peer_urls: Collection[str]) -> NewNode | None:
         """Return the host at a member's address if it has no etcd, as after a reinstallation."""

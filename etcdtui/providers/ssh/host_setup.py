@@ -10,14 +10,18 @@ from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls
 from etcdtui.errors import ProviderError
+from etcdtui.model.notes import task
 from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.host_setup import HostSetup
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.endpoint import tls_files
+from etcdtui.providers.ssh.host import installer
 from etcdtui.providers.ssh.host import new_host_install as install
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.host import RETIRED
+from etcdtui.providers.ssh.host.installer import Installer
 from etcdtui.providers.ssh.host.neighbors import find_neighbors
 from etcdtui.providers.ssh.host.new_host_certs import NewHostCerts, Sibling, client_paths
 from etcdtui.providers.ssh.host.new_host_files import adapt_path, kubespray_host
@@ -109,14 +113,34 @@ class Setup:
                 yield Sibling(other, layout, {**layout.paths, **client_paths(client)})
 
     def describe(self) -> HostSetup:
-        parts = [f"useradd -r {self._account}"] if self._account else []
+        is_needed = self._account or self._binaries or self._files
+        operation = self._plan_install() if is_needed else None
+        return HostSetup(self._node.member, operation, tuple(map(task, self._tasks())))
+
+    def _plan_install(self) -> Operation:
+        host, certs, parts, items = self._host, self._certs, [], []
+        if self._account:
+            parts.append(f"create the account {self._account}")
+            items.append(installer.account(self._account))
         if self._binaries:
             parts.append(f"copy {', '.join(self._binaries)} from {self._hosts[0].name}")
-        if self._files:
-            parts.append(f"create {', '.join(self._files)} with the owners and modes of the other hosts")
-        parts += (f"sign with {key}" for key in self._signers)
-        call = self._host.shell.describe("; ".join(parts)) if parts else ""
-        return HostSetup(self._node.member, call, tuple(self._tasks()))
+            items += install.binaries_like(host, self._binaries)
+        if certs and certs.missing:
+            parts.append(f"create {', '.join(certs.missing)} with the owners and modes of the other hosts")
+            parts += (f"sign with {key}" for key in self._signers)
+            for path, theirs in certs.missing.items():
+                items += install.file_like(host, path, certs.siblings[0].host, theirs)
+        script = Installer(items, root=host.files.need_root)
+
+        def perform() -> str:
+            files = certs.create() if certs else {}
+            for path, digest in self._binaries.items():
+                install.upload_binary(host, self._hosts[0], path, digest)
+            result = script.run(host.shell, {path: content.decode() for path, content in files.items()})
+            host.forget_client_tls()
+            return result
+
+        return host.shell.operation("; ".join(parts), perform, script.command(host.shell))
 
     def _tasks(self) -> Iterator[str]:
         if not self._host.available or not self._hosts or not (name := kubespray_host(self._settings)):
@@ -143,15 +167,5 @@ class Setup:
         joins = "".join(f", and to add it to {unit}" for unit in units)
         yield f"run kubespray's cluster.yml to give the API servers the new endpoint{joins}"
 
-    def run(self) -> str:
-        host, certs = self._host, self._certs
-        files = certs.create() if certs else {}
-        if self._account:
-            install.add_account(host, self._account)
-        for path, digest in self._binaries.items():
-            install.copy_binary(host, self._hosts[0], path, digest)
-        if certs:
-            for path, content in files.items():
-                install.write_like(host, path, content.decode(), certs.siblings[0].host, certs.missing[path])
-        host.forget_client_tls()
-        return f"{host.name}: installed {', '.join([*self._binaries, *files]) or 'no files'}"
+    def run(self) -> str:  # transitional
+        return self._plan_install().run().text

@@ -187,7 +187,7 @@ def test_conflicts_and_missing_permissions_apply_nothing(place: Place, tmp_path:
     place.run(*" ".join(kubectl[1:]).rstrip(")").split(), stdin=one.stdout)
     with session_on(place, tmp_path, boot) as session:
         session.fresh(5)
-        assert "nothing was applied" not in session.provider.run_step("check", print)  # type: ignore[attr-defined]
+        assert "nothing was applied" not in session.provider.plan_step("check").run().text  # type: ignore[attr-defined]
     # A missing permission is also detected before anything is written.
     reading, acting = documented_rules()
     few = {"verbs": ["get", "create", "patch"], "resources": ["services", "configmaps"], "apiGroups": [""]}

@@ -82,7 +82,7 @@ def test_teardown_includes_an_added_member_or_is_refused(stage: Stage) -> None:
             for line in plan.consequences
         )
         assert [step.args["piece"].partition(" also ")[2] for step in plan.steps] == ["n3"] * 3
-        assert f"n3: {etcd_config.data_dir(stage.boot, later)}" in plan.steps[1].call
+        assert f"rename {etcd_config.data_dir(stage.boot, later)} with the suffix" in plan.steps[1].call
         # If one host is unreachable, no member is stopped.
         stage.servers[1].stop()
         result = session.execute(plan, override="new")

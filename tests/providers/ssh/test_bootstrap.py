@@ -216,7 +216,7 @@ def test_wrong_tarball_is_refused(stage: Stage) -> None:
         session = stage.session(replace(stage.boot, release=wrong))
         assert isinstance(session.provider, Bootstrappable)
         with pytest.raises(ProviderError, match=words):
-            session.provider.run_step("release", lambda _: None)
+            session.provider.plan_step("release").run()
         session.close()
         assert not list(opt.glob("*"))
     (opt / f"v{VERSION}").mkdir(parents=True)
@@ -224,7 +224,7 @@ def test_wrong_tarball_is_refused(stage: Stage) -> None:
     (opt / f"v{VERSION}/etcd").chmod(0o755)
     session = stage.session(stage.boot)
     assert isinstance(session.provider, Bootstrappable)
-    session.provider.run_step("release", lambda _: None)
+    session.provider.plan_step("release").run()
     session.close()
     assert (
         len(list(opt.glob("*.damaged.*"))) == 1 and str(etcd_binary()) in (opt / "current/etcd").read_text()
@@ -374,7 +374,11 @@ def test_wizard_backend_checks_hosts_and_saves_the_profile(stage: Stage, tmp_pat
         shown = "\n".join(text for _, text in behind.preview(draft))
     finally:
         behind.close()
-    assert not file.exists() and "initial-cluster-state" in shown and "tar -xzf" in shown
+    assert (
+        not file.exists()
+        and "initial-cluster-state" in shown
+        and f"into {stage.boot.install_dir}/v{VERSION}" in shown
+    )
     save(with_profile(file, draft.name, draft.mapping()))
     profile = load(file).profiles["drafted"]
     assert isinstance(profile, SshProfile)
@@ -402,7 +406,7 @@ def test_members_join_through_a_discovery_service(stage: Stage, tmp_path: Path) 
         session = stage.session(boot)
         assert isinstance(session.provider, Bootstrappable)
         with pytest.raises(ProviderError, match="has no cluster with that token"):
-            session.provider.run_step("service", lambda _: None)
+            session.provider.plan_step("service").run()
         # For https, the host's curl makes the request, because it trusts the same CAs as etcd will.
         sealed = stage.session(
             replace(boot, discovery=DiscoveryConfig(Discovery.SERVICE, url="https://127.0.0.1:9/x"))
@@ -410,11 +414,11 @@ def test_members_join_through_a_discovery_service(stage: Stage, tmp_path: Path) 
         assert isinstance(sealed.provider, Bootstrappable)
         if shutil.which("curl"):
             with pytest.raises(ProviderError, match=r"the discovery service https://127\.0\.0\.1:9/x: curl"):
-                sealed.provider.run_step("service", lambda _: None)
+                sealed.provider.plan_step("service").run()
         sealed.close()
         expect(5)
         with pytest.raises(ProviderError, match="expects 5 members, not 3"):
-            session.provider.run_step("service", lambda _: None)
+            session.provider.plan_step("service").run()
         expect(3)
         run_to_its_end(session)
         ready(session, 3)

@@ -15,10 +15,11 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.bootstrap import KubeBootstrap, Tls, problems, sentence
 from etcdtui.model.cluster import Node
 from etcdtui.model.health import Finding
+from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.config_file import load_or_empty
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import plural
 from etcdtui.polling import wait_until
-from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult, Progress, is_bootstrapped
+from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult, is_bootstrapped
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight, steps
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
@@ -30,10 +31,11 @@ from etcdtui.providers.kube.provider import CONNECT_TIMEOUT, KubeProvider
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
-    short_call,
 )
 from etcdtui.providers.kube.statefulset.resources import MANAGER
 from etcdtui.providers.kube.statefulset.state import has_started
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.progress import report_progress
 
 _CLUSTER = "initial-cluster"
 _FIRST_START = (_CLUSTER, "initial-cluster-token")
@@ -138,7 +140,7 @@ class KubeBootstrapProvider(KubeProvider):
     def _failure_reason(self, node: Node) -> str:
         """Return the failure reason, with a hint if etcd cannot write to its volume."""
         reason, user = super()._failure_reason(node), self.boot.run_as_user
-        if user == 0 or "/var/lib/etcd" not in reason or "permission denied" not in reason:
+        if user == 0 or "/var/lib/etcd" not in reason or "permission denied" not in reason:  # text of etcd
             return reason
         return f"{reason} (etcd runs as user {user}: set `run_as_user: 0` where volumes belong to root)"
 
@@ -164,10 +166,11 @@ class KubeBootstrapProvider(KubeProvider):
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
         """Return the steps of a bootstrap. Raises ProviderError."""
-        return tuple(steps.bootstrap_steps(self._live_manifests(), self._store.describe()))
+        return steps.bootstrap_steps(self._installation())
 
-    def _live_manifests(self) -> Manifests:
-        return steps.with_running_image(self._api(), self._manifests())
+    def _installation(self) -> steps.Installation:
+        manifests = steps.with_running_image(self._api(), self._manifests())
+        return steps.Installation(self._api(), manifests, self._store, self.name)
 
     def preflight(self) -> tuple[PreflightResult, ...]:
         """Check the namespace, StorageClass, Kubernetes nodes and leftover PVCs."""
@@ -184,24 +187,25 @@ class KubeBootstrapProvider(KubeProvider):
         self.boot = boot
 
     def teardown_steps(self, *, delete: bool) -> tuple[BootstrapStep, ...]:
-        return tuple(steps.teardown_steps(self._manifests(), self._api(), delete=delete))
+        return tuple(steps.teardown_steps(self._installation(), delete=delete))
 
-    def run_step(self, step: str, progress: Progress) -> str:
-        """Run a step by name, even if the current profile would not plan it. Raises ProviderError."""
-        name, _, uids = step.partition(steps.UID_SEPARATOR)
-        if name not in steps.RUN:
-            raise ProviderError(f"{self.name}: unknown bootstrap step: {sanitize(step, 80)}")
-        installation = steps.Installation(self._api(), self._live_manifests(), self._store, self.name)
-        result = steps.RUN[name](installation, *([uids] if uids else []))
-        if self._reader is not None:
-            self._reader.invalidate()
-        if step != "start":
+    def plan_step(self, step: str) -> Operation:
+        operation = steps.plan_step(self._installation(), step)
+
+        def perform() -> StepResult:
+            result = StepResult.of(operation.perform())
+            if self._reader is not None:
+                self._reader.invalidate()
+            stuck: list[str] = []
+            if step == "start":
+                report_progress("connecting to the pods")
+                with contextlib.suppress(ProviderError):
+                    stuck = self._stuck_pods()
+            for pod in stuck:
+                result = result.then(self.plan_restart(pod).perform())
             return result
-        progress("connecting to the pods")
-        stuck: list[str] = []
-        with contextlib.suppress(ProviderError):
-            stuck = self._stuck_pods()
-        return "; ".join((result, *map(self.restart_node, stuck)))
+
+        return replace(operation, perform=perform)
 
     # -- after scaling ----------------------------------------------------------------------------------
 
@@ -220,19 +224,27 @@ class KubeBootstrapProvider(KubeProvider):
         )
         return "; ".join(filter(None, (own, others)))
 
-    def describe_resize(self, members: int) -> str:
-        made = self._manifests_for_size(members)
-        return short_call(
-            "PATCH", path_of(made.config_map(bootstrapped=True)), f"{_CLUSTER}: {' '.join(made.pods)}"
-        )
+    def describe_resize(self, members: int) -> str:  # transitional
+        return self.plan_resize(members).summary
 
-    def resize(self, members: int) -> str:
+    def resize(self, members: int) -> str:  # transitional
+        return self.plan_resize(members).run().text
+
+    def plan_resize(self, members: int) -> Operation:
+        """The request is not shown, because it depends on the files that the earlier steps leave."""
+        made = self._manifests_for_size(members)
+        name = made.config_map(bootstrapped=True)["metadata"]["name"]
+        summary = (
+            f"set {_CLUSTER} to {', '.join(made.pods)} in the files of ConfigMap {made.namespace}/{name}"
+        )
+        return Operation(summary, lambda: self._resize(made))
+
+    def _resize(self, made: Manifests) -> str:
         """Rewrite the members' config files to match the output of `render` for the new size.
 
         A file counts as manually edited, and is kept, if it differs in more than formatting, initial members
         and token.
         """
-        made = self._manifests_for_size(members)
         config_map = made.config_map(bootstrapped=True)
         path, desired = path_of(config_map), config_map["data"]
         existing = (self._api().find(path) or {}).get("data") or {}
@@ -244,7 +256,7 @@ class KubeBootstrapProvider(KubeProvider):
             if self._reader is not None:
                 self._reader.invalidate()
         kept = f"; kept edited files: {', '.join(sorted(edited))}" if edited else ""
-        return f"{', '.join(changed) or 'no file'} written for {plural(members, 'member')}{kept}"
+        return f"{', '.join(changed) or 'no file'} written for {plural(made.plan.members, 'member')}{kept}"
 
     def _manifests_for_size(self, members: int) -> Manifests:
         made = self._offline_manifests()

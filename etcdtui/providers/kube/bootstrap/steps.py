@@ -23,9 +23,10 @@ from etcdtui.providers.bootstrap import BootstrapStep, check_unchanged, is_boots
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, tls_secrets
-from etcdtui.providers.kube.connection.api import Api, ApiError, Json
-from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, short_call
+from etcdtui.providers.kube.connection.api import Api, ApiError, ApiRequest, Json, lines_of
+from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL
 from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER, container_of
+from etcdtui.providers.operation import Operation
 
 PVC_RELEASE_TIMEOUT = 30.0
 """Timeout in seconds for the controller to release the PVCs before their StatefulSet is deleted."""
@@ -85,8 +86,6 @@ busy kubelet.
 MARK = "etcdtui/bring-up"
 UNFINISHED = "unfinished"
 """Key and value of the annotation that marks objects of an unfinished bootstrap."""
-UNDO = "undo "
-"""Prefix of an undo step's name. The name of the step to undo follows it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,15 +112,28 @@ class Installation:
         self._dry_run(self._objects())
         return summary
 
-    def apply_secrets(self) -> str:
-        return self._apply(tls_secrets(self.manifests, self.store))
+    def plan_secrets(self) -> Operation:
+        """The requests contain private keys, so they are not shown."""
+        summary = f"{self.store.describe()}; apply {_listed(_secret_paths(self.manifests))}"
+        return Operation(summary, lambda: self._apply(tls_secrets(self.manifests, self.store)))
 
-    def apply_objects(self) -> str:
+    def plan_objects(self) -> Operation:
         """Apply all objects except the Secrets and the StatefulSet."""
-        return self._apply(self._objects()[:-1])
+        summary = f"apply {_listed(_object_paths(self.manifests))}; the ConfigMap gets the cluster token"
+        requests = _apply_requests(*self._small_objects())
+        return Operation(summary, lambda: self._apply(self._objects()[:-1]), requests)
 
-    def apply_stateful_set(self) -> str:
-        return self._apply([self.manifests.stateful_set()])
+    def plan_stateful_set(self) -> Operation:
+        plan, manifest = self.manifests.plan, self.manifests.stateful_set()
+        summary = f"apply {_listed([path_of(manifest)])} with {plan.members} replicas of {plan.image}"
+        return Operation(summary, lambda: self._apply([manifest]), _apply_requests(manifest))
+
+    def plan_finalize(self) -> Operation:
+        manifest = self.manifests.config_map(bootstrapped=True)
+        summary = f"set initial-cluster-state to existing in {_listed([path_of(manifest)])}"
+        return Operation(
+            f"{summary}; remove the annotations {MARK}", self.finalize, _apply_requests(manifest)
+        )
 
     def finalize(self) -> str:
         """Set `initial-cluster-state: existing` in the config files and remove the bootstrap annotations."""
@@ -135,9 +147,10 @@ class Installation:
 
     def _objects(self) -> list[Json]:
         """Return all objects except the Secrets, with the StatefulSet last."""
-        made = self.manifests
-        small = [o for o in made.all() if o["kind"] not in ("StatefulSet", "ConfigMap")]
-        return [*small, self._config_map(bootstrapped=False), made.stateful_set()]
+        return [*self._small_objects(), self._config_map(bootstrapped=False), self.manifests.stateful_set()]
+
+    def _small_objects(self) -> list[Json]:
+        return [o for o in self.manifests.all() if o["kind"] not in ("StatefulSet", "ConfigMap")]
 
     def _config_map(self, *, bootstrapped: bool) -> Json:
         """Return the ConfigMap. A config file that is already marked as bootstrapped keeps that mark.
@@ -172,7 +185,7 @@ class Installation:
                     continue
                 self.api.apply(path_of(manifest), _with_mark(manifest, existing), MANAGER, dry_run=True)
             except ApiError as error:
-                if error.status == 400 and "dry run" in error.message:
+                if error.status == 400 and "dry run" in error.message:  # text of Kubernetes
                     # A webhook that does not support dry runs.
                     continue
                 refusal = explain_apply_error(manifest, error, self.profile)
@@ -215,13 +228,14 @@ class Installation:
                 result = self.stop()
                 return f"{result}; {self._remaining_pvcs()}" if self.manifests.plan.storage else result
             self.api.delete(path, existing["metadata"]["uid"])
-            deleted.append("/".join(path.split("/")[-2:]))
-        return f"deleted {', '.join(deleted)}" if deleted else "no objects of an interrupted bootstrap exist"
+            deleted.append(path)
+        return f"deleted {_listed(deleted)}" if deleted else "no objects of an interrupted bootstrap exist"
 
     def _remaining_pvcs(self) -> str:
         made = self.manifests
-        path = f"/api/v1/namespaces/{made.namespace}/persistentvolumeclaims/data-"
-        left = [f"data-{pod}" for pod in made.pods if self.api.find(f"{path}{pod}") is not None]
+        left = [
+            f"data-{pod}" for pod in made.pods if self.api.find(_pvc_path(made, f"data-{pod}")) is not None
+        ]
         if not left:
             return "no PVC is left"
         pvcs = " ".join(left)
@@ -259,23 +273,16 @@ class Installation:
         self._require_ours(existing.values())
         for path, live in existing.items():
             self.api.delete(path, live["metadata"]["uid"])
-        deleted = ["/".join(path.split("/")[-2:]) for path in existing]
-        return f"deleted {', '.join(deleted)}" if deleted else "nothing to delete"
+        return f"deleted {_listed(existing)}" if existing else "nothing to delete"
 
-    def delete_pvcs(self, uids: str = "") -> str:
-        """Delete the planned PVCs. The returned summary also lists the PVCs that were kept.
-
-        Args:
-            uids: comma-separated ``NAME=UID`` pairs.
-        """
+    def delete_pvcs(self, planned: Mapping[str, str]) -> str:
+        """Delete the PVCs that still have these UIDs, by name. The result also lists the other PVCs."""
         self._require_no_set()
         made = self.manifests
-        path = f"/api/v1/namespaces/{made.namespace}/persistentvolumeclaims"
-        planned = dict(pair.split("=", 1) for pair in uids.split(",") if pair)
         existing = {meta["name"]: meta["uid"] for meta in pvcs_of(self.api, made)}
         ours = [name for name, uid in planned.items() if existing.get(name) == uid]
         for name in ours:
-            self.api.delete(f"{path}/{name}", planned[name])
+            self.api.delete(_pvc_path(made, name), planned[name])
         result = f"deleted {plural(len(ours), 'PVC')}" + (f": {', '.join(ours)}" if ours else "")
         if others := " ".join(sorted(set(existing) - set(ours))):
             result += f"; kept, as they may belong to another cluster: {others}"
@@ -317,7 +324,9 @@ def with_running_image(api: Api, made: Manifests) -> Manifests:
 
 def _bootstrapped_again(made: Manifests) -> ProviderError:
     text = f"{made.namespace}/{made.name} was bootstrapped again since this was planned"
-    return ProviderError(text, "dismiss the old plan, and start a new teardown for the new cluster")
+    return ProviderError(
+        text, "dismiss the old plan, and start a new teardown for the new cluster", final=True
+    )
 
 
 def _with_token(manifests: Manifests, existing: Mapping[str, str]) -> Manifests:
@@ -332,6 +341,20 @@ def _with_token(manifests: Manifests, existing: Mapping[str, str]) -> Manifests:
     previous = next((token for token in tokens if is_token_of(token, planned)), "")
     token = previous or unique_token(planned, secrets.randbits(32))
     return Manifests(replace(manifests.plan, token=token), manifests.name, manifests.namespace)
+
+
+def _apply_requests(*manifests: Json) -> tuple[str, ...]:
+    """Return the server-side applies of `Installation._apply`, which adds the bootstrap annotation."""
+    return lines_of(*(ApiRequest("PATCH", path_of(manifest), manifest) for manifest in manifests))
+
+
+def _pvc_path(made: Manifests, name: str) -> str:
+    return f"/api/v1/namespaces/{made.namespace}/persistentvolumeclaims/{name}"
+
+
+def _listed(paths: Iterable[str]) -> str:
+    """Name objects as kubectl does, such as ``services/etcd``."""
+    return ", ".join("/".join(path.split("/")[-2:]) for path in paths)
 
 
 def _object_paths(made: Manifests) -> tuple[str, ...]:
@@ -439,73 +462,87 @@ def _format_fields(fields: Sequence[str], most: int = 3) -> str:
 # -- the steps ---------------------------------------------------------------------------------
 
 
-def _calls(verb: str, made: Manifests, *of: str) -> str:
-    """Describe one API call for each object that the given steps create."""
-    return "; ".join(short_call(verb, path) for step in of for path in CREATED[step](made))
-
-
-def bootstrap_steps(made: Manifests, authority: str) -> Iterator[BootstrapStep]:
-    """Yield the steps of a bootstrap, each with its undo step.
-
-    Args:
-        authority: description of the CA that signs the generated certificates.
-    """
-    description = "namespace, StorageClass, nodes, earlier PVCs; APPLY of all objects with dryRun=All"
-    yield BootstrapStep("check", "check the Kubernetes cluster", description, read_only=True)
-    if made.plan.tls is Tls.GENERATED:
-        call = f"{authority}; {_calls('APPLY', made, 'secrets')}"
-        yield BootstrapStep("secrets", "create certificates", call, undo=_undo("secrets", made))
-    title, call = "apply PodDisruptionBudget, Services and ConfigMap", _calls("APPLY", made, "objects")
-    yield BootstrapStep("objects", title, call, undo=_undo("objects", made))
-    call = f"{_calls('APPLY', made, 'start')} {made.plan.members} replicas, {made.plan.image}"
-    yield BootstrapStep("start", "apply the StatefulSet", call, starts=True, undo=_undo("start", made))
-    call = short_call("APPLY", path_of(made.config_map(bootstrapped=True)), "initial-cluster-state: existing")
-    yield BootstrapStep("settle", "prevent members from bootstrapping a second cluster", call, final=True)
-
-
-_UNDO_TITLES = {
-    "secrets": "delete the Secrets",
-    "objects": "delete PodDisruptionBudget, Services and ConfigMap",
-    "start": "delete the StatefulSet and wait for its pods to terminate",
+_TITLES = {
+    "check": "check the Kubernetes cluster",
+    "secrets": "create certificates",
+    "objects": "apply PodDisruptionBudget, Services and ConfigMap",
+    "start": "apply the StatefulSet",
+    "settle": "prevent members from bootstrapping a second cluster",
+    "undo secrets": "delete the Secrets",
+    "undo objects": "delete PodDisruptionBudget, Services and ConfigMap",
+    "undo start": "delete the StatefulSet and wait for its pods to terminate",
+    "stop": "delete the StatefulSet and wait for its pods to terminate",
+    "files away": "delete the objects that the bootstrap created",
+    "data delete": "delete the PVCs and their data",
 }
+"""By the step name that stored plans use."""
+_UID_SEPARATOR = " of "
+"""Separates a teardown step's name from the UIDs that it deletes, because object names can be reused."""
 
 
-def _undo(step: str, made: Manifests) -> BootstrapStep:
-    call, ends = f"{_calls('DELETE', made, step)}; only with annotation {MARK}: {UNFINISHED}", step == "start"
-    kept = "; PVCs and their data are kept" if ends and made.plan.storage else ""
-    return BootstrapStep(f"{UNDO}{step}", _UNDO_TITLES[step], call + kept, ends=ends)
+def bootstrap_steps(installation: Installation) -> tuple[BootstrapStep, ...]:
+    """Return the steps of a bootstrap, each with its undo step. Raises ProviderError."""
+    secrets = ("secrets",) if installation.manifests.plan.tls is Tls.GENERATED else ()
+    return tuple(_step(installation, name) for name in ("check", *secrets, "objects", "start", "settle"))
 
 
-UID_SEPARATOR = " of "
-"""Separates a teardown step's name from the UIDs that it deletes. UIDs are needed because object names can be
-reused.
-"""
-
-
-def teardown_steps(made: Manifests, api: Api, *, delete: bool) -> Iterator[BootstrapStep]:
+def teardown_steps(installation: Installation, *, delete: bool) -> Iterator[BootstrapStep]:
     """Yield the steps of a teardown. With `delete`, also delete the PVCs. Raises ProviderError."""
+    api, made = installation.api, installation.manifests
     stateful_set = (api.find(path_of(made.stateful_set())) or {}).get("metadata") or {}
-    uid = stateful_set.get("uid", "")
-    title = "delete the StatefulSet and wait for its pods to terminate"
-    yield BootstrapStep(f"stop{UID_SEPARATOR}{uid}", title, _calls("DELETE", made, "start"), ends=True)
-    call = _calls("DELETE", made, "objects", "secrets")
-    yield BootstrapStep("files away", "delete the objects that the bootstrap created", call)
+    yield _step(installation, f"stop{_UID_SEPARATOR}{stateful_set.get('uid', '')}")
+    yield _step(installation, "files away")
     if delete and made.plan.storage:
         pvcs = own_pvcs(api, made, stateful_set.get("creationTimestamp", ""))
-        call = f"DELETE persistentvolumeclaims {', '.join(pvcs) or 'none'}, by UID"
-        step = f"data delete{UID_SEPARATOR}{','.join(f'{name}={pvc_uid}' for name, pvc_uid in pvcs.items())}"
-        yield BootstrapStep(step, "delete the PVCs and their data", call)
+        uids = ",".join(f"{name}={uid}" for name, uid in pvcs.items())
+        yield _step(installation, f"data delete{_UID_SEPARATOR}{uids}")
 
 
-RUN: dict[str, Callable[..., str]] = {
-    "check": Installation.check,
-    "secrets": Installation.apply_secrets,
-    "objects": Installation.apply_objects,
-    "start": Installation.apply_stateful_set,
-    "settle": Installation.finalize,
-    **{f"{UNDO}{step}": partial(Installation.undo, step=step) for step in CREATED},
-    "stop": Installation.stop,
-    "files away": Installation.delete_objects,
-    "data delete": Installation.delete_pvcs,
-}
-"""Maps step names to methods. Any UIDs that follow the step name are passed as an argument."""
+def _step(installation: Installation, step: str) -> BootstrapStep:
+    name = step.partition(_UID_SEPARATOR)[0]
+    return BootstrapStep(
+        step,
+        _TITLES[name],
+        plan_step(installation, step),
+        read_only=name == "check",
+        starts=name == "start",
+        ends=name in ("stop", "undo start"),
+        undo=_step(installation, f"undo {name}") if name in CREATED else None,
+        final=name == "settle",
+    )
+
+
+def plan_step(installation: Installation, step: str) -> Operation:
+    """See `Bootstrappable.plan_step`."""
+    made, (name, _, uids) = installation.manifests, step.partition(_UID_SEPARATOR)
+    match name:
+        case "check":
+            summary = "namespace, StorageClass, nodes, earlier PVCs; a server-side dry run of all objects"
+            return Operation(summary, installation.check)
+        case "secrets":
+            return installation.plan_secrets()
+        case "objects":
+            return installation.plan_objects()
+        case "start":
+            return installation.plan_stateful_set()
+        case "settle":
+            return installation.plan_finalize()
+        case "undo secrets" | "undo objects" | "undo start":
+            undone = name.removeprefix("undo ")
+            kept = "; PVCs and their data are kept" if undone == "start" and made.plan.storage else ""
+            remark = f"; only with annotation {MARK}: {UNFINISHED}{kept}"
+            return _deletion(CREATED[undone](made), partial(installation.undo, undone), remark)
+        case "stop":
+            return _deletion(CREATED["start"](made), partial(installation.stop, uids))
+        case "files away":
+            return _deletion((*_object_paths(made), *_secret_paths(made)), installation.delete_objects)
+        case "data delete":
+            pvcs = dict(pair.split("=", 1) for pair in uids.split(",") if pair)
+            paths = [_pvc_path(made, pvc) for pvc in pvcs]
+            return _deletion(paths, partial(installation.delete_pvcs, pvcs), ", by UID")
+    raise ProviderError(f"{installation.profile}: unknown bootstrap step: {sanitize(step, 80)}")
+
+
+def _deletion(paths: Sequence[str], perform: Callable[[], str], remark: str = "") -> Operation:
+    summary = f"delete {_listed(paths) or 'nothing'}{remark}"
+    return Operation(summary, perform, lines_of(*(ApiRequest("DELETE", path) for path in paths)))

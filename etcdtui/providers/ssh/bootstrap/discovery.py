@@ -17,7 +17,6 @@ from etcdtui.etcd.values import prefix_range
 from etcdtui.model.bootstrap import Discovery, HostsBootstrap, Tls
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.bootstrap import BootstrapStep
 from etcdtui.providers.ssh.connection.connection import ChannelException
 from etcdtui.providers.ssh.connection.shell import checked
 
@@ -126,24 +125,11 @@ REGISTRY = "/_etcd/registry"
 """Prefix of etcd's discovery keys, in both versions of the protocol."""
 
 
-def discovery_steps(boot: HostsBootstrap, cluster: str, first: str) -> list[BootstrapStep]:
-    """Return the steps that must succeed before the members can discover each other.
-
-    Args:
-        first: the host that checks the discovery service on behalf of all members.
-    """
-    discovery = boot.discovery
-    if discovery.by is Discovery.SRV:
-        call = f"query every host's nameservers for: {'; '.join(etcd_config.srv_records(boot))}"
-        return [BootstrapStep("records", "check the DNS records", call, read_only=True)]
-    if discovery.by is Discovery.SERVICE and discovery.url:
-        call = f"GET {discovery.url}/_config/size, from {first}"
-        return [BootstrapStep("service", "check the discovery service", call, read_only=True)]
-    if discovery.by is Discovery.SERVICE:
-        token = discovery.token or etcd_config.token_of(boot, cluster)
-        call = f"put {len(boot.members)} at {REGISTRY}/{token}/_config/size of {discovery.endpoints[0]}"
-        return [BootstrapStep("announce", "register the cluster size with the discovery service", call)]
-    return []
+def discovery_steps(boot: HostsBootstrap) -> tuple[str, ...]:
+    """Return the names of the steps that must succeed before the members can discover each other."""
+    if boot.discovery.by is Discovery.SERVICE:
+        return ("service" if boot.discovery.url else "announce",)
+    return ("records",) if boot.discovery.by is Discovery.SRV else ()
 
 
 def check_records(host: Host, boot: HostsBootstrap) -> str:
@@ -264,7 +250,7 @@ def announce(dial: Dial, boot: HostsBootstrap, cluster: str, note: Callable[[], 
 
     Raises ProviderError if the service is unreachable or a different size is already registered.
     """
-    key, size = f"{_registry_prefix(boot, cluster)}_config/size".encode(), len(boot.members)
+    key, size = size_key(boot, cluster).encode(), len(boot.members)
 
     def register(api: EtcdWriter, url: str) -> str:
         token = sanitize(boot.discovery.token or etcd_config.token_of(boot, cluster))
@@ -287,7 +273,7 @@ def announce(dial: Dial, boot: HostsBootstrap, cluster: str, note: Callable[[], 
 
 def retract(dial: Dial, boot: HostsBootstrap, cluster: str) -> str:
     """Delete the cluster size and all member registrations from the service. Raises ProviderError."""
-    prefix = _registry_prefix(boot, cluster).encode()
+    prefix = registry_prefix(boot, cluster).encode()
 
     def delete(api: EtcdWriter, url: str) -> str:
         keys = [entry.key for entry in api.read_range(*prefix_range(prefix), TIMEOUT).keys]
@@ -298,7 +284,11 @@ def retract(dial: Dial, boot: HostsBootstrap, cluster: str) -> str:
     return _call_service(dial, boot, delete)
 
 
-def _registry_prefix(boot: HostsBootstrap, cluster: str) -> str:
+def size_key(boot: HostsBootstrap, cluster: str) -> str:
+    return f"{registry_prefix(boot, cluster)}_config/size"
+
+
+def registry_prefix(boot: HostsBootstrap, cluster: str) -> str:
     return f"{REGISTRY}/{boot.discovery.token or etcd_config.token_of(boot, cluster)}/"
 
 

@@ -6,6 +6,7 @@ import shlex
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 from pathlib import Path, PurePosixPath
 from typing import Any
 
@@ -13,6 +14,7 @@ from etcdtui.config.remote import SshHost
 from etcdtui.errors import NodeError
 from etcdtui.model.bootstrap import Discovery, HostsBootstrap, MemberPlan, Runner, Source, Tls
 from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.notes import StepResult
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.text import sanitize
@@ -22,14 +24,22 @@ from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.parse import describe, load, trust_anchor
 from etcdtui.providers.certs.store import PkiStore
-from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.ssh.connection.shell import HostCommand, script
+from etcdtui.providers.ssh.host import installer, releases
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.files import _DATA as UNDO_DATA
+from etcdtui.providers.ssh.host.files import _DROP as UNDO
+from etcdtui.providers.ssh.host.files import _FILES as UNDO_FILES
+from etcdtui.providers.ssh.host.files import _LINK as UNDO_LINK
 from etcdtui.providers.ssh.host.files import InstallRecord, Run
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.installer import Installer, Item
 from etcdtui.providers.ssh.host.new_host_files import UNIT
 from etcdtui.providers.ssh.host.releases import link_of, target_of
 from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR
+from etcdtui.providers.ssh.host.writer import WRITER
 
 BOOTSTRAP_PROBE_TIMEOUT = 20.0
 """Timeout in seconds for a probe during a bootstrap, when the previous step may still load the host."""
@@ -71,10 +81,6 @@ def files_of(
         unit = f"{ADMIN_UNIT_DIR}/{unit_name(plan, member)}"
         out.append(HostFile(unit, unit_text(plan, member, cluster), 0o644))
     return tuple(out)
-
-
-def paths_of(plan: HostsBootstrap, member: MemberPlan) -> list[str]:
-    return [file.path for file in files_of(plan, member, "", bootstrapped=False)]
 
 
 def token_in(settings: Mapping[str, Any]) -> str:
@@ -153,26 +159,6 @@ def _writable_dir(data_dir: str) -> str:
     return data_dir if parent in _SHARED_DIRS else parent
 
 
-_DIRECTORIES = r"""
-set -e
-account=$1 data=$2 config=$3 own=$4
-if [ "$own" = yes ] && ! id -u "$account" >/dev/null 2>&1; then
-    useradd --system --user-group --no-create-home --home-dir "$data" --shell /usr/sbin/nologin "$account"
-    echo "made account $account"
-fi
-# Create the data directory here, because the etcd account may not write to its parent.
-if [ ! -d "$data" ]; then
-    folders "$(dirname "$data")"
-    note data "$data"
-    mkdir -p "$data"
-    echo "made $data"
-elif ! noted data "$data" && [ -z "$(ls -A "$data" | head -n 1)" ]; then
-    note held "$data"
-fi
-chmod 700 "$data"
-[ "$own" = no ] || chown "$account:" "$data"
-if [ ! -d "$config" ]; then folders "$config"; echo "made $config"; fi
-"""
 _MOVE_DATA = r"""
 [ -e "$1" ] || { echo "no data there"; exit 0; }
 to=$1.destroyed.$(date -u +%Y%m%dT%H%M%SZ)
@@ -207,53 +193,204 @@ systemctl cat "$1" >/dev/null 2>&1 || exit 0
 systemctl disable --quiet "$1" && systemctl stop "$1"
 """
 _COMMAND_EXISTS = 'command -v -- "$1" >/dev/null'
-UNIT_STOP_TIMEOUT = 120.0
-DELETE_TIMEOUT = 300.0
-"""Long enough to delete an 8 GiB database and its WAL on a slow disk."""
+REMOVAL_TIMEOUT = 300.0
+"""Long enough to stop a unit, or to delete an 8 GiB database and its WAL on a slow disk."""
+
+Tarball = Callable[[], tuple[Path, str] | None]
+"""Returns the local tarball of the release and its SHA-256; None if the hosts download it."""
 
 
 class MemberInstall:
-    """Installs a planned member on its host, and removes it again.
+    """Plans the installation of a member on its host, and its removal.
 
-    All methods are idempotent. They raise a ProviderError that names the host.
+    The operations are idempotent, and raise a ProviderError that names the host.
+
+    Args:
+        name: the name of the host.
+        find_host: returns a host by name, and logs in. Only running an operation calls it.
     """
 
     def __init__(
-        self, host: EtcdHost, boot: HostsBootstrap, member: MemberPlan, cluster: str, token: str = ""
+        self,
+        name: str,
+        find_host: Callable[[str], EtcdHost],
+        boot: HostsBootstrap,
+        member: MemberPlan,
+        cluster: str,
     ) -> None:
-        self.host, self.boot, self.member, self.cluster = host, boot, member, cluster
-        self._token = token
+        self.name, self.boot, self.member, self.cluster = name, boot, member, cluster
+        self._find_host = find_host
         self.data = etcd_config.data_dir(boot, member)
         self.config = etcd_config.config_file(boot, member)
         self.unit = unit_name(boot, member) if boot.runner is Runner.SYSTEMD else ""
-        self.run = command_runner_for(host, boot)
-        path = f"{boot.config_dir.rstrip('/')}/{member.name}.unfinished"
-        self.record = InstallRecord(host, path, self.run)
-        self._unrecorded = InstallRecord(host, "", self.run)
+        self._unit_file = f"{ADMIN_UNIT_DIR}/{self.unit}" if self.unit else ""
+        self._tls_dir = etcd_config.tls_dir(boot, member)
+        self._record = f"{boot.config_dir.rstrip('/')}/{member.name}.unfinished"
+        self._files = files_of(boot, member, cluster, bootstrapped=False)
+        self._certificates = certificate_files(boot, member)
+        self._has_certificates = boot.tls in (Tls.GENERATED, Tls.PROVIDED)
+
+    @cached_property
+    def host(self) -> EtcdHost:
+        return self._find_host(self.name)
+
+    @property
+    def run(self) -> Run:
+        return command_runner_for(self.host, self.boot)
+
+    @property
+    def record(self) -> InstallRecord:
+        return InstallRecord(self.host, self._record, self.run)
+
+    def _operation(
+        self, summary: str, perform: Callable[[], StepResult | str], *commands: Sequence[str]
+    ) -> Operation:
+        where = f"{self.name}, as root" if self.unit else self.name
+        return Operation(f"{where}: {summary}", perform, tuple(map(shlex.join, commands)))
+
+    def _installer(self, *items: Item) -> Installer:
+        return Installer(items, root=bool(self.unit), record=self._record)
 
     # -- create --------------------------------------------------------------------------------------
 
-    def install_release(self, tarball: tuple[Path, str] | None, report: Callable[[str], None]) -> str:
-        boot = self.boot
-        places = target_of(boot), link_of(boot)
-        return self.host.releases.install(boot.release, *places, tarball, self.record, report)
+    def plan_release(self, tarball: Tarball) -> Operation:
+        release, target, link = self.boot.release, target_of(self.boot), link_of(self.boot)
+        return self._operation(
+            f"unpack ~/{releases.TARBALL_DIR}/{releases.tarball_name(release)} into {target}, "
+            f"and point {link} to it",
+            lambda: self.host.releases.install(release, target, link, tarball(), self.record),
+        )
 
-    def create_directories(self) -> str:
-        args = [self.boot.run_as_user, self.data, self.boot.config_dir, "yes" if self.unit else "no"]
-        changes = self.record.script(_DIRECTORIES, *args).splitlines()
-        return f"{self.host.name}: {', '.join(changes) or 'up to date'}"
+    def plan_directories(self) -> Operation:
+        install = self._installer(*self._directory_items())
+        account = f"the account {self.boot.run_as_user}, " if self.unit else ""
+        summary = f"create {account}{self.data} (0700) and {self.boot.config_dir}"
+        return self._operation(summary, lambda: install.run(self.host.shell), install.argv)
 
-    def install_certificates(self, store: PkiStore) -> str:
-        files = certificates(self.boot, self.member, store)
-        is_renewed = self.is_finalized() and self._has_newer_certificates(files)
-        count = 0 if is_renewed else sum([self._write(file, self.record) for file in files])
-        folder = etcd_config.tls_dir(self.boot, self.member)
-        result = f"wrote {count} files into {folder}" if count else "up to date"
-        return f"{self.host.name}: {result}"
+    def plan_certificates(self, store: PkiStore) -> Operation:
+        install = self._installer(*self._file_items(self._certificates))
+        summary = f"write {self._tls_dir}/*.pem (keys {self._permissions(self._certificates[1])})"
+        return self._operation(
+            summary, lambda: install.run(self.host.shell, self._certificate_texts(store)), install.argv
+        )
 
-    def _has_newer_certificates(self, planned: Sequence[HostFile]) -> bool:
+    def plan_files(self, new_token: Callable[[], str]) -> Operation:
+        """Write the configuration file and the unit. A cluster state of `existing` is preserved."""
+        install = self._installer(*self._service_items())
+
+        def perform() -> str:
+            current = self._settings()
+            exists = bootstrap.is_bootstrapped(current)
+            texts = self._changed_texts(current, new_token(), bootstrapped=exists)
+            result = install.run(self.host.shell, texts, unrecorded=[self.config] if exists else [])
+            # Probe again: the settings detected before the configuration existed are outdated.
+            self.host.probe(BOOTSTRAP_PROBE_TIMEOUT, full=True)
+            return result + (" for the next start of its member" if exists and self.config in texts else "")
+
+        written = ", ".join(f"{file.path} ({self._permissions(file)})" for file in self._files)
+        enabled = f", and enable {self.unit}" if self.unit else ""
+        return self._operation(f"write {written}{enabled}", perform, install.argv)
+
+    def plan_start(self) -> Operation:
+        """The command is built from the service that is detected once the files exist."""
+        process = f"{etcd_binary_path(self.boot)} in the background, with {self.config}"
+        return self._operation(f"start {self.unit or process}", lambda: self.host.service.start())
+
+    def plan_finalize(self) -> Operation:
+        """Set the cluster state to `existing`, and delete the record that an undo needs."""
+        install = self._installer(*self._file_items(self._files[:1]), self._close_record())
+
+        def perform() -> str:
+            current = self._settings()
+            texts = self._changed_texts(current, token_in(current), bootstrapped=True)
+            return install.run(self.host.shell, texts, unrecorded=[self.config])
+
+        summary = f"set initial-cluster-state to existing in {self.config}"
+        return self._operation(summary, perform, install.argv)
+
+    def plan_join(
+        self, initial_cluster: Mapping[str, str], token: str, store: PkiStore, tarball: Tarball
+    ) -> Operation:
+        """Install everything that a new member needs on its host to join the cluster.
+
+        Args:
+            initial_cluster: comma-separated peer URLs by member name, including the new member.
+        """
+        host, boot, member = self.host, self.boot, self.member
+        release = None if boot.release.source is Source.INSTALLED else self.plan_release(tarball)
+        certificates = self._file_items(self._certificates) if self._has_certificates else []
+        items = [*self._directory_items(), *certificates, *self._service_items()]
+        # No install record is needed afterwards: decommissioning the host undoes a join.
+        install = self._installer(*items, self._close_record())
+
+        def perform() -> str:
+            if release is not None:
+                release.perform()
+            elif self.run(script(_COMMAND_EXISTS, etcd := etcd_binary_path(boot))).code:
+                raise NodeError(f"{host.name}: {etcd} was not found", "install it as on the other hosts")
+            settings = {**self._planned(token), "initial-cluster": initial_cluster_flag(initial_cluster)}
+            texts = {file.path: file.text for file in self._files}
+            texts[self.config] = with_header(member, self.cluster, settings)
+            install.run(host.shell, texts | self._certificate_texts(store), unrecorded=texts)
+            if not self.unit:
+                service = host_profile(boot, member)
+                host.keep_command(service.command, service.log_file, host.shell.uid)
+            host.refresh(
+                DetectedService(manager=ServiceManager.SYSTEMD, unit=self.unit) if self.unit else None
+            )
+            return f"{host.name}: set up like the other members, to join as {member.name}"
+
+        parts = [f"etcd {boot.release.version} in {target_of(boot)}"] if release else []
+        parts += [f"{self._tls_dir}/*.pem"] if certificates else []
+        parts += (file.path for file in self._files)
+        urls = f"peer {etcd_config.peer_url(boot, member)}, client {etcd_config.client_url(boot, member)}"
+        summary = f"install like the other members: {', '.join(parts)}; named {member.name}, {urls}"
+        return self._operation(summary, perform, install.argv)
+
+    def _directory_items(self) -> list[Item]:
+        user = self.boot.run_as_user if self.unit else ""
+        return [
+            *([installer.account(user, "/usr/sbin/nologin", self.data)] if user else []),
+            installer.data_directory(self.data, user),
+            installer.directory(self.boot.config_dir),
+        ]
+
+    def _file_items(self, files: Sequence[HostFile]) -> list[Item]:
+        return [installer.file(file.path, file.mode, self._owner(file)) for file in files]
+
+    def _service_items(self) -> list[Item]:
+        return [*self._file_items(self._files), *(installer.enable(self.unit) if self.unit else ())]
+
+    def _close_record(self) -> Item:
+        return ("rm", "-f", "--", self._record)
+
+    def _owner(self, file: HostFile) -> str:
+        return f"root:{file.group}" if self.unit else ""
+
+    def _permissions(self, file: HostFile) -> str:
+        return f"{self._owner(file)} {file.mode:04o}".lstrip()
+
+    def _changed_texts(
+        self, current: etcd_config.Settings, token: str, *, bootstrapped: bool
+    ) -> dict[str, str]:
+        """Return the texts by path, without a bootstrapped configuration that matches the plan."""
+        files = files_of(self.boot, self.member, self.cluster, bootstrapped=bootstrapped, token=token)
+        is_same = bootstrap.is_same(current, self._planned(token))
+        return {file.path: file.text for file in files if not (is_same and file.path == self.config)}
+
+    def _certificate_texts(self, store: PkiStore) -> dict[str, str]:
+        """Return the certificates and keys to write, by path. Raises ProviderError if they are unusable."""
+        if not self._has_certificates:
+            return {}
+        boot, member = self.boot, self.member
+        is_generated = boot.tls is Tls.GENERATED
+        by_name = _generate(boot, member, store) if is_generated else provided.texts_of(boot.provided, member)
+        texts = {f"{self._tls_dir}/{name}": text for name, text in by_name.items()}
+        return {} if self.is_finalized() and self._has_newer_certificates(texts) else texts
+
+    def _has_newer_certificates(self, planned: Mapping[str, str]) -> bool:
         """Return whether the host's certificates must stay, because `certs` may have replaced them."""
-        texts = {file.path: file.text.encode() for file in planned}
+        texts = {path: text.encode() for path, text in planned.items()}
         if self.run(["ls", "--", *texts]).code:
             return False
         for path in (path for path in texts if not path.endswith(("-key.pem", "-ca.pem"))):
@@ -268,88 +405,9 @@ class MemberInstall:
                 return False
         return True
 
-    def install_files(self) -> str:
-        """Write the configuration file and the unit. A cluster state of `existing` is preserved."""
-        current = self._settings()
-        exists = bootstrap.is_bootstrapped(current)
-        token = self._token or token_in(current)
-        config, *units = files_of(self.boot, self.member, self.cluster, bootstrapped=exists, token=token)
-        wrote = []
-        if not bootstrap.is_same(current, self._planned(token)) and self._write(
-            config, self._unrecorded if exists else self.record
-        ):
-            wrote.append(f"{config.path}{' for the next start of its member' if exists else ''}")
-        wrote += [unit.path for unit in units if self._write(unit, self.record)]
-        self._enable()
-        # Probe again: the settings detected before the configuration existed are outdated.
-        self.host.probe(BOOTSTRAP_PROBE_TIMEOUT, full=True)
-        return f"{self.host.name}: " + (f"wrote {', '.join(wrote)}" if wrote else "up to date")
-
     def is_finalized(self) -> bool:
         """Return whether the configuration file sets the cluster state to `existing`."""
         return bootstrap.is_bootstrapped(self._settings())
-
-    def finalize(self) -> str:
-        """Set the cluster state to `existing` in the configuration.
-
-        The bootstrap cannot be undone after this.
-        """
-        current = self._settings()
-        token = token_in(current)
-        config = files_of(self.boot, self.member, self.cluster, bootstrapped=True, token=token)[0]
-        written = not bootstrap.is_same(current, self._planned(token)) and self._write(
-            config, self._unrecorded
-        )
-        self.record.close()
-        return f"{self.host.name}: {config.path} " + (
-            "has the cluster state `existing`" if written else "is up to date"
-        )
-
-    def join(
-        self, initial_cluster: Mapping[str, str], store: PkiStore, tarball: tuple[Path, str] | None
-    ) -> str:
-        """Install everything that a new member needs on its host to join the cluster.
-
-        Args:
-            initial_cluster: comma-separated peer URLs by member name, including the new member.
-            tarball: see `install_release`.
-        """
-        host, boot = self.host, self.boot
-        if boot.release.source is Source.INSTALLED:
-            etcd = etcd_binary_path(boot)
-            if self.run(["sh", "-c", _COMMAND_EXISTS, "sh", etcd]).code:
-                raise NodeError(f"{host.name}: {etcd} was not found", "install it as on the other hosts")
-        else:
-            places = target_of(boot), link_of(boot)
-            host.releases.install(boot.release, *places, tarball, self._unrecorded, lambda _: None)
-        self.create_directories()
-        if boot.tls in (Tls.GENERATED, Tls.PROVIDED):
-            self.install_certificates(store)
-        settings = {**self._planned(self._token), "initial-cluster": initial_cluster_flag(initial_cluster)}
-        config, *units = files_of(boot, self.member, self.cluster, bootstrapped=True)
-        config = replace(config, text=with_header(self.member, self.cluster, settings))
-        for file in (config, *units):
-            self._write(file, self._unrecorded)
-        if self.unit:
-            self._enable()
-            host.forget(DetectedService(manager=ServiceManager.SYSTEMD, unit=self.unit))
-        else:
-            service = host_profile(boot, self.member)
-            host.keep_command(service.command, service.log_file, host.shell.uid)
-            host.forget()
-        # No install record is needed: decommissioning the host undoes a join.
-        self.record.close()
-        host.probe(full=True)
-        return f"{host.name}: set up like the other members, to join as {self.member.name}"
-
-    def _write(self, file: HostFile, record: InstallRecord) -> bool:
-        owner = f"root:{file.group}" if self.unit else ""
-        return record.write(file.path, file.text, file.mode, owner)
-
-    def _enable(self) -> None:
-        if self.unit:
-            checked(self.run(["systemctl", "daemon-reload"], timeout=60), self.host.name)
-            checked(self.run(["systemctl", "enable", "--quiet", self.unit], timeout=60), self.host.name)
 
     def _planned(self, token: str) -> etcd_config.Settings:
         return etcd_config.host_settings(self.boot, self.member, self.cluster, bootstrapped=True, token=token)
@@ -373,34 +431,54 @@ class MemberInstall:
 
     # -- undo, using the install record -----------------------------------------------------------------
 
-    def undo_release(self) -> str:
-        """Point the `current` symlink back to the previous version."""
-        return self.record.undo_link(link_of(self.boot), target_of(self.boot))
+    def plan_undo_release(self) -> Operation:
+        link = link_of(self.boot)
+        return self._undo(
+            f"point {link} to its previous target, or delete it", UNDO_LINK, link, target_of(self.boot)
+        )
 
-    def undo_directories(self) -> str:
-        """Archive the data, or delete an empty directory."""
-        if any(self.record.has(f"{kind} {self.data}") for kind in ("data", "held")):
-            # Stop the member first, so that its data is never moved while it runs, in any undo order.
-            self.undo_start()
-        return self.record.undo_data(self.data)
+    def plan_undo_directories(self) -> Operation:
+        summary = f"rename {self.data} with the suffix .undone and the time, or delete it if it is empty"
+        undo = self._undo(summary, UNDO_DATA, self.data)
 
-    def undo_certificates(self) -> str:
-        return self.record.undo_files("", certificate_paths(self.boot, self.member))
+        def perform() -> StepResult | str:
+            if any(self.record.has(f"{kind} {self.data}") for kind in ("data", "held")):
+                # Stop the member first, so that its data is never moved while it runs, in any undo order.
+                self.plan_undo_start().perform()
+            return undo.perform()
 
-    def undo_files(self) -> str:
-        """Delete the configuration file and the unit."""
-        unit = f"{ADMIN_UNIT_DIR}/{self.unit}" if self.unit else ""
-        return self.record.undo_files(unit, paths_of(self.boot, self.member))
+        return replace(undo, perform=perform)
 
-    def undo_start(self) -> str:
+    def plan_undo_certificates(self) -> Operation:
+        paths = [file.path for file in self._certificates]
+        return self._undo(f"delete {self._tls_dir}/*.pem", WRITER + UNDO_FILES, "", *paths)
+
+    def plan_undo_files(self) -> Operation:
+        paths = [file.path for file in self._files]
+        return self._undo(f"delete {' and '.join(paths)}", WRITER + UNDO_FILES, self._unit_file, *paths)
+
+    def plan_undo_start(self) -> Operation:
         """Stop the member, but only if this bootstrap created its configuration file."""
-        if not self.record.has(f"file {self.config}"):
-            return f"{self.host.name}: this bootstrap started no member on this host"
-        return self.stop()
+        stop, skipped = self.plan_stop(), f"{self.name}: this bootstrap started no member on this host"
+        return replace(
+            stop, perform=lambda: stop.perform() if self.record.has(f"file {self.config}") else skipped
+        )
+
+    def _undo(self, summary: str, text: str, *args: str) -> Operation:
+        return self._removal(summary, script(UNDO + text, self._record, *args), "nothing was created")
+
+    def _removal(self, summary: str, argv: Sequence[str], otherwise: str = "") -> Operation:
+        """Return an operation whose result is the output of a command, or `otherwise` if there is none."""
+
+        def perform() -> str:
+            lines = HostCommand(self.host.shell, argv, bool(self.unit), REMOVAL_TIMEOUT).run().splitlines()
+            return f"{self.name}: {', '.join(lines) or otherwise}"
+
+        return self._operation(summary, perform, argv)
 
     # -- teardown --------------------------------------------------------------------------------------
 
-    def require_own(self, token: str, *, data: bool = False) -> str:
+    def require_own(self, token: str, *, data: bool = False) -> None:
         """Raise NodeError unless the configuration file on the host was written for this cluster.
 
         Args:
@@ -419,6 +497,7 @@ class MemberInstall:
             raise NodeError(
                 f"{self.host.name}: {self.cluster} was bootstrapped or restored since this was planned",
                 "create a new plan",
+                final=True,
             )
         if data and not text and not self.run(["test", "-e", f"{self.data}/member"]).code:
             raise NodeError(
@@ -426,71 +505,50 @@ class MemberInstall:
                 "so its cluster is unknown",
                 "remove the directory manually if it is no longer needed",
             )
-        return self.host.name
 
-    def stop(self) -> str:
+    def plan_stop(self) -> Operation:
         """Stop the member and disable its start at boot."""
-        if not self.unit:
-            return self.host.service.stop(STOP_TIMEOUT)
-        checked(self.run(["sh", "-c", _DISABLE, "sh", self.unit], timeout=UNIT_STOP_TIMEOUT), self.host.name)
-        return f"{self.host.name}: {self.unit} stopped and disabled"
+        if self.unit:
+            argv = script(_DISABLE, self.unit)
+            return self._removal(f"disable and stop {self.unit}", argv, f"{self.unit} stopped and disabled")
+        summary = f"send SIGTERM to the etcd process in {self.data}.pid"
+        return self._operation(summary, lambda: self.host.service.stop(STOP_TIMEOUT))
 
-    def remove_data(self, *, delete: bool) -> str:
-        """Archive the data directory, or delete it."""
-        return remove_data(self.host, self.data, self.run, delete=delete)
+    def plan_remove_data(self, *, delete: bool) -> Operation:
+        return self._removal(*data_removal(self.data, delete=delete))
 
-    def remove_files(self) -> str:
+    def plan_remove_files(self) -> Operation:
         """Delete the unit, configuration and certificates that etcdtui wrote."""
-        args = [
-            f"{ADMIN_UNIT_DIR}/{self.unit}" if self.unit else "",
-            self.config,
-            etcd_config.tls_dir(self.boot, self.member),
-            self.record.path,
-            "" if self.unit else f"{self.data}.pid",
-        ]
-        result = checked(self.run(["sh", "-c", _REMOVE_FILES, "sh", *args], timeout=60), self.host.name)
-        return f"{self.host.name}: {', '.join(result.text.splitlines()) or 'no files written by etcdtui'}"
+        pid_file = "" if self.unit else f"{self.data}.pid"
+        argv = script(_REMOVE_FILES, self._unit_file, self.config, self._tls_dir, self._record, pid_file)
+        paths = ", ".join(file.path for file in self._files)
+        summary = f"delete {paths} and {self._tls_dir}, if etcdtui wrote them"
+        return self._removal(summary, argv, "no files written by etcdtui")
 
 
 def command_runner_for(host: Host, boot: HostsBootstrap) -> Run:
     return host.shell.sudo if boot.runner is Runner.SYSTEMD else host.shell.run
 
 
-def remove_data(host: Host, path: str, run: Run, *, delete: bool) -> str:
-    """Archive a data directory by renaming it, or delete it. Raises NodeError."""
-    script = _DELETE_DATA if delete else _MOVE_DATA
-    result = checked(run(["sh", "-c", script, "sh", path], timeout=DELETE_TIMEOUT), host.name)
-    return f"{host.name}: {result.text.strip()}"
+def data_removal(path: str, *, delete: bool) -> tuple[str, list[str]]:
+    """Return the summary and the command that archive a data directory by renaming it, or delete it."""
+    if delete:
+        return f"delete {path}", script(_DELETE_DATA, path)
+    return f"rename {path} with the suffix .destroyed and the time", script(_MOVE_DATA, path)
 
 
 # -- certificates ------------------------------------------------------------------------------
 
 
-def certificates(plan: HostsBootstrap, member: MemberPlan, store: PkiStore) -> tuple[HostFile, ...]:
-    """Return a member's certificates and keys, either generated or provided by the operator.
-
-    Raises ProviderError if a provided file cannot be read or the CA cannot be used.
-    """
-    contents = (
-        _generate(plan, member, store)
-        if plan.tls is Tls.GENERATED
-        else provided.texts_of(plan.provided, member)
-    )
-    folder, key = etcd_config.tls_dir(plan, member), key_mode(plan)
+def certificate_files(plan: HostsBootstrap, member: MemberPlan) -> tuple[HostFile, ...]:
+    """Return a member's certificates, keys and CA files without their text, which is created later."""
+    # Only root and the account that runs etcd may read a private key.
+    modes = {"": 0o644, "-key": 0o640 if plan.runner is Runner.SYSTEMD else 0o600, "-ca": 0o644}
     return tuple(
-        HostFile(f"{folder}/{name}", text, key if name.endswith("-key.pem") else 0o644, plan.run_as_user)
-        for name, text in contents.items()
+        HostFile(f"{etcd_config.tls_dir(plan, member)}/{kind}{ending}.pem", "", mode, plan.run_as_user)
+        for kind in ("server", "peer")
+        for ending, mode in modes.items()
     )
-
-
-def key_mode(plan: HostsBootstrap) -> int:
-    """Return the file mode of private keys: readable only by root and the account that runs etcd."""
-    return 0o640 if plan.runner is Runner.SYSTEMD else 0o600
-
-
-def certificate_paths(plan: HostsBootstrap, member: MemberPlan) -> tuple[str, ...]:
-    names = [f"{kind}{end}.pem" for kind in ("server", "peer") for end in ("", "-key", "-ca")]
-    return tuple(f"{etcd_config.tls_dir(plan, member)}/{name}" for name in names)
 
 
 def _generate(plan: HostsBootstrap, member: MemberPlan, store: PkiStore) -> dict[str, str]:

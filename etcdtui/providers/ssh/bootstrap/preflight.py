@@ -26,6 +26,7 @@ from etcdtui.providers.ssh.host import releases
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.mounts import require_mounted
 from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR
+from etcdtui.suggestions import Command
 
 MAX_CLOCK_SKEW = 1.0
 """Maximum allowed clock difference between hosts, in seconds."""
@@ -345,7 +346,7 @@ def check_existing_member(report: HostReport, planned: Settings, token: str) -> 
         return ()
     remedy = "restore its settings in the profile"
     if not bootstrapped:
-        remedy += ", or undo the bootstrap first (`etcdtui plans`)"
+        remedy += f", or undo the bootstrap first ({Command('plans')})"
     return (f"the existing member was set up with {changed}, which a bootstrap cannot change; {remedy}",)
 
 
@@ -367,12 +368,13 @@ RECONNECT_TIMEOUT = 10.0
 
 
 def preflight_hosts(
-    pairs: Sequence[tuple[Host, MemberPlan]], boot: HostsBootstrap, cluster: str
+    pairs: Sequence[tuple[Host, MemberPlan]], boot: HostsBootstrap, cluster: str, *, check_ports: bool = True
 ) -> tuple[PreflightResult, ...]:
     """Check all hosts in parallel. If a host cannot be checked, its result contains the error.
 
     Args:
         cluster: the profile name.
+        check_ports: whether a port that is in use on any address of a host is a problem.
     """
 
     def one(pair: tuple[Host, MemberPlan]) -> HostReport | EtcdtuiError:
@@ -380,12 +382,12 @@ def preflight_hosts(
         before = host.connection.reconnects
         try:
             try:
-                return _probe(host, member, boot)
+                return _probe(host, member, boot, check_ports)
             except (ProviderError, OutcomeUnknown):
                 # The probe changes nothing, so it is safe to retry after a lost connection.
                 if not host.connection.wait_for_reconnect(before, RECONNECT_TIMEOUT):
                     raise
-                return _probe(host, member, boot)
+                return _probe(host, member, boot, check_ports)
         except EtcdtuiError as error:
             return error
 
@@ -402,7 +404,7 @@ def preflight_hosts(
             )
     for host, report in reports.items():
         if isinstance(report, EtcdtuiError):
-            results[host] = PreflightResult(host, (report.message.removeprefix(f"{host}: "),))
+            results[host] = PreflightResult(host, (report.message,), is_unchecked=True)
     order = [*reports, *([""] if "" in results else [])]
     return tuple(results[host] for host in order)
 
@@ -423,7 +425,7 @@ def _with_member_checks(
     return replace(result, wrong=(*result.wrong, *wrong), advice=(*result.advice, *advice))
 
 
-def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap) -> HostReport:
+def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap, check_ports: bool) -> HostReport:
     """Run the preflight script with the same privileges as the bootstrap."""
     run = files.command_runner_for(host, boot)
     unit = f"{ADMIN_UNIT_DIR}/{files.unit_name(boot, member)}" if boot.runner is Runner.SYSTEMD else ""
@@ -433,7 +435,7 @@ def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap) -> HostReport:
         " ".join(words)
         for words in (_required_directories(boot), _required_tools(boot), _member_hostnames(boot))
     ]
-    ports = [str(member.client_port), str(member.peer_port)]
+    ports = [str(member.client_port), str(member.peer_port)] if check_ports else []
     # Log in first, so that the login time does not distort the clock measurement.
     checked(run(["true"]), host.name)
     require_mounted(host, etcd_config.data_dir(boot, member))

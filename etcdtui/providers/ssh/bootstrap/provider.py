@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import contextlib
 import secrets
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -21,29 +21,33 @@ from etcdtui.model.bootstrap import (
     Discovery,
     HostsBootstrap,
     MemberPlan,
-    Runner,
     Source,
     Tls,
     problems,
     sentence,
 )
+from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Prompter
-from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult, Progress
+from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import utc_now
 from etcdtui.providers.certs.store import PkiStore
+from etcdtui.providers.host_setup import HostSetup
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.bootstrap import files, steps
 from etcdtui.providers.ssh.bootstrap.discovery import (
     announce,
     check_records,
     check_service,
     discovery_steps,
+    registry_prefix,
     retract,
+    size_key,
 )
-from etcdtui.providers.ssh.bootstrap.files import MemberInstall
+from etcdtui.providers.ssh.bootstrap.files import BOOTSTRAP_PROBE_TIMEOUT, MemberInstall
 from etcdtui.providers.ssh.bootstrap.preflight import preflight_hosts
 from etcdtui.providers.ssh.connection.hop import parse_host
 from etcdtui.providers.ssh.host import releases
@@ -53,6 +57,7 @@ from etcdtui.providers.ssh.host.provisioning import is_remembered
 from etcdtui.providers.ssh.host.requirements import port_faults
 from etcdtui.providers.ssh.host.settings import member_name
 from etcdtui.providers.ssh.provider import SshProvider
+from etcdtui.suggestions import Command
 
 
 class SshBootstrapProvider(SshProvider):
@@ -134,34 +139,41 @@ class SshBootstrapProvider(SshProvider):
 
     # -- additional hosts ------------------------------------------------------------------------------
 
-    def describe_prepare(self, node: NewNode) -> str:
-        """Describe how a node will be prepared. Runs the preflight checks if the host is new."""
+    def check_prepare(self, node: NewNode) -> None:
+        """Run the preflight checks if the host is new."""
         host = self._host(node.name)
         if not self._is_new(host):
-            return super().describe_prepare(node)
-        member = self._plan_for(node)
-        description = self._describe_join(member, self._provisioning.sibling(host))
-        results = preflight_hosts([(host, member)], self.boot, self.name)
+            return super().check_prepare(node)
         # The preflight treats a port as taken if it is in use on any address of the host. `port_faults`
         # checks the node's own URLs instead.
-        wrong = [text for result in results for text in result.wrong if not text.startswith("port")]
+        results = preflight_hosts([(host, self._plan_for(node))], self.boot, self.name, check_ports=False)
+        wrong = [text for result in results for text in result.wrong]
         if wrong := [*wrong, *port_faults(host, (node.peer_url, node.client_url))]:
             hint = "fix this first; the membership has not changed"
             raise NodeError(f"{host.name}: {'; '.join(wrong)}", hint)
-        return host.shell.describe(description, root=self.boot.runner is Runner.SYSTEMD)
+        return None
 
-    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
+    def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
+        """Return only the warnings about provided certificates. `plan_prepare` installs everything."""
+        del ca_key, taken
+        if self.boot.tls is not Tls.PROVIDED or not self._is_new(self._host(node.name)):
+            return HostSetup()
+        problems = provided.host_problems(self.boot, self._plan_for(node), utc_now())
+        return HostSetup(notes=tuple(warning(problem.text) for problem in problems))
+
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
         """Prepare a node. A host outside the member table is set up like the bootstrapped hosts."""
         host = self._host(node.name)
-        if not host.probed or host.available:
-            host.refresh()
+        if host.name not in self._members and (not host.probed or host.available):
+            host.probe(full=True)
         if not self._is_new(host):
-            return super().prepare_node(node, initial_cluster)
-        self._check_release(self._provisioning.sibling(host))
-        member, members = self._plan_for(node), dict(initial_cluster)
-        members[member.name] = members.pop(node.name)
-        token = files.token_in(self._provisioning.sibling(host).etcd.settings)
-        return self._install(host, member, token).join(members, self._store, self._tarball(lambda _: None))
+            return super().plan_prepare(node, initial_cluster)
+        member, sibling = self._plan_for(node), self._provisioning.sibling(host)
+        self._check_release(sibling)
+        members = {name: urls for name, urls in initial_cluster.items() if name != node.name}
+        members[member.name] = initial_cluster.get(node.name, node.peer_url)
+        install = MemberInstall(host.name, self._host, self.boot, member, self.name)
+        return install.plan_join(members, files.token_in(sibling.etcd.settings), self._store, self._tarball)
 
     def _is_new(self, host: EtcdHost) -> bool:
         """Return whether a host is not in the member table and was never set up."""
@@ -175,25 +187,6 @@ class SshBootstrapProvider(SshProvider):
         ports = client.port or CLIENT_PORT, peer.port or PEER_PORT
         return MemberPlan(node.name, name, peer.hostname or "", *ports)
 
-    def _describe_join(self, member: MemberPlan, sibling: EtcdHost) -> str:
-        """Describe the files to install on a new host. Raises ProviderError for unusable certificates."""
-        boot = self.boot
-        self._check_release(sibling)
-        parts = []
-        if boot.release.source is not Source.INSTALLED:
-            parts.append(f"install etcd {boot.release.version} into {releases.target_of(boot)}")
-        if boot.tls is Tls.PROVIDED:
-            files.certificates(boot, member, self._store)
-            problems = provided.host_problems(boot, member, utc_now())
-            if wrong := [problem.text for problem in problems if problem.is_fatal]:
-                raise NodeError(f"{member.host}: {'; '.join(wrong)}")
-            parts += (f"warning: {problem.text}" for problem in problems)
-        if boot.tls in (Tls.PROVIDED, Tls.GENERATED):
-            parts.append(f"{etcd_config.tls_dir(boot, member)}/*.pem")
-        parts += files.paths_of(boot, member)
-        urls = f"peer {etcd_config.peer_url(boot, member)}, client {etcd_config.client_url(boot, member)}"
-        return f"like the other members: {', '.join(parts)}; named {member.name}, {urls}"
-
     def _check_release(self, sibling: EtcdHost) -> None:
         """Raise NodeError if the members run a different etcd version than the profile specifies."""
         planned = self.boot.release.version
@@ -205,13 +198,13 @@ class SshBootstrapProvider(SshProvider):
                 "set that version under `bootstrap: release` in the profile",
             )
 
-    def _tarball(self, progress: Progress) -> tuple[Path, str] | None:
+    def _tarball(self) -> tuple[Path, str] | None:
         if self.boot.release.source not in (Source.TARBALL, Source.URL):
             return None
-        return releases.local_tarball(self.boot.release, self._downloads, progress)
+        return releases.local_tarball(self.boot.release, self._downloads)
 
-    def _install(self, host: EtcdHost, member: MemberPlan, token: str = "") -> MemberInstall:
-        return MemberInstall(host, self.boot, member, self.name, token)
+    def _installs(self) -> list[MemberInstall]:
+        return [MemberInstall(name, self._host, self.boot, m, self.name) for name, m in self._members.items()]
 
     # -- Bootstrappable ----------------------------------------------------------------------------------
 
@@ -242,29 +235,30 @@ class SshBootstrapProvider(SshProvider):
         return tuple(out)
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
-        boot, describe_all = self.boot, self._describe_all_hosts
-        probe = "ports, data directory, architecture, clock, disk space, 100 synced writes; leaves no files"
-        out = [BootstrapStep("check", f"check {', '.join(self._members)}", probe, read_only=True)]
-        if boot.release.source is not Source.INSTALLED:
-            out.append(BootstrapStep("release", f"install etcd {boot.release.version}", steps.release(boot)))
-        out.append(steps.host_step("places", describe_all))
-        if boot.tls in (Tls.GENERATED, Tls.PROVIDED):
-            owner = f"root:{boot.run_as_user} " if boot.runner is Runner.SYSTEMD else ""
-            keys = f"{owner}{files.key_mode(boot):04o}"
-            call = describe_all(lambda boot, m: f"{etcd_config.tls_dir(boot, m)}/*.pem (keys {keys})")
-            generated = boot.tls is Tls.GENERATED
-            title = f"write the {'generated' if generated else 'provided'} certificates"
-            out.append(
-                BootstrapStep("tls", title, f"{self._store.describe()}; {call}" if generated else call)
+        boot = self.boot
+        titles = {
+            **steps.TITLES,
+            "check": f"check {', '.join(self._members)}",
+            "release": f"install etcd {boot.release.version}",
+            "tls": f"write the {'generated' if boot.tls is Tls.GENERATED else 'provided'} certificates",
+        }
+
+        def step(name: str) -> BootstrapStep:
+            return BootstrapStep(
+                name,
+                titles[name],
+                self.plan_step(name),
+                read_only=name in ("check", "records", "service"),
+                starts=name == "start",
+                ends=name == "undo start",
+                undo=step(f"undo {name}") if f"undo {name}" in titles else None,
+                final=name == "settle",
             )
-        config = steps.host_step("files", describe_all)
-        out.append(replace(config, call=f"{config.call}; `etcdtui render {self.name}` prints them"))
-        out += discovery_steps(boot, self.name, next(iter(self._members)))
-        out += [
-            steps.host_step("start", describe_all, starts=True),
-            steps.host_step("settle", describe_all, final=True),
-        ]
-        return tuple(steps.with_undo(step, describe_all) for step in out)
+
+        release = () if boot.release.source is Source.INSTALLED else ("release",)
+        tls = ("tls",) if boot.tls in (Tls.GENERATED, Tls.PROVIDED) else ()
+        names = ("check", *release, "places", *tls, "files", *discovery_steps(boot), "start", "settle")
+        return tuple(map(step, names))
 
     def preflight(self) -> tuple[PreflightResult, ...]:
         """Check ports, data directory, architecture, clock, disk and certificates on all hosts."""
@@ -291,80 +285,77 @@ class SshBootstrapProvider(SshProvider):
             # The token stays empty if the host is unreachable. Each teardown step checks the hosts again
             # before it removes anything.
             with contextlib.suppress(ProviderError):
-                token = self._first_install().token()
-        own = steps.teardown(self._describe_all_hosts, token, delete=delete)
-        return steps.with_additional_hosts(own, self._additional_hosts(), self.describe_stop)
+                token = self._installs()[0].token()
+        additional = self._additional_hosts()
+        return tuple(
+            BootstrapStep(
+                steps.teardown_id(name, token, additional),
+                steps.TITLES[name],
+                self._plan_teardown(name, token, additional),
+                ends=name == "stop",
+            )
+            for name in ("stop", "data delete" if delete else "data aside", "files away")
+        )
 
-    def _describe_all_hosts(self, describe: steps.Describe) -> str:
-        return "; ".join(f"{name}: {describe(self.boot, member)}" for name, member in self._members.items())
-
-    def run_step(self, step: str, progress: Progress) -> str:
-        """Run a step by name, even if the profile has changed and would no longer produce that step.
-
-        Raises ProviderError with the name of the host that failed.
-        """
+    def plan_step(self, step: str) -> Operation:
         name, token, also = steps.split(step)
-        additional = [self._host(host) for host in also]
-        self._require_own(additional)
-        if name in steps.STEPS:
-            return self._run_on_members(steps.STEPS[name].do, token=self._token() if name == "files" else "")
-        undone = name.removeprefix(steps.UNDO)
-        if undone != name and undone in steps.UNDO_STEPS:
-            return self._run_on_members(steps.UNDO_STEPS[undone].do)
+        installs = self._installs()
+        if plan := steps.ON_MEMBERS.get(name):
+            return steps.together([plan(install) for install in installs])
+        if plan := steps.UNDO_ON_MEMBERS.get(name):
+            return steps.together([plan(install) for install in installs], remark=steps.UNDO_SCOPE)
         match name:
             case "check":
-                return self._check()
+                summary = "ports, data directory, architecture, clock, disk space, 100 synced writes"
+                return Operation(f"{summary}; leaves no files", self._check)
             case "release":
-                tarball = self._tarball(progress)
-                return self._run_on_members(lambda install: install.install_release(tarball, progress))
-            case "tls":
-                return self._install_certificates()
-            case "records" | "service" | "announce":
-                return self._discovery(name)
-            case "undo announce":
-                return self._retract()
-            case "stop":
-                # Check all hosts before stopping any, because a partial stop could cost the quorum.
-                self._run_on_members(lambda install: install.require_own(token))
-                return self._run_on_members(MemberInstall.stop, additional)
-            case "data aside" | "data delete":
-                delete = name == "data delete"
-                self._run_on_members(lambda install: install.require_own(token, data=True))
-                also_remove = partial(steps.remove_additional_data, delete=delete)
-                return self._run_on_members(
-                    lambda install: install.remove_data(delete=delete), additional, also_remove
+                tarball, source = cache(self._tarball), steps.release_source(self.boot.release)
+                return steps.together(
+                    [install.plan_release(tarball) for install in installs], tarball, source
                 )
-            case "files away":
-                self._run_on_members(lambda install: install.require_own(token))
-                decommission = partial(steps.decommission, boot=self.boot, cluster=self.name)
-                return self._run_on_members(MemberInstall.remove_files, additional, decommission)
+            case "tls":
+                return self._plan_certificates()
+            case "files":
+                new_token, remark = cache(self._token), f"`etcdtui render {self.name}` prints them"
+                return steps.together(
+                    [install.plan_files(new_token) for install in installs], new_token, remark
+                )
+            case "records" | "service" | "announce":
+                return self._plan_discovery(name)
+            case "undo announce":
+                return Operation(
+                    f"delete the keys below {registry_prefix(self.boot, self.name)}", self._retract
+                )
+            case "stop" | "data aside" | "data delete" | "files away":
+                additional = [self._host(host) for host in also]
+                self._require_own(additional)
+                return self._plan_teardown(name, token, additional)
         raise ProviderError(f"{self.name}: unknown bootstrap step: {sanitize(step, 80)}")
+
+    def _plan_teardown(self, name: str, token: str, additional: Sequence[EtcdHost]) -> Operation:
+        installs, remaining = self._installs(), [host for host in additional if not host.available]
+        if name == "stop":
+            parts = [install.plan_stop() for install in installs]
+            parts += (host.service.plan_stop() for host in remaining)
+        elif name == "files away":
+            parts = [install.plan_remove_files() for install in installs]
+            parts += (steps.plan_decommission(host, self.boot, self.name) for host in remaining)
+        else:
+            delete = name == "data delete"
+            parts = [install.plan_remove_data(delete=delete) for install in installs]
+            parts += (steps.plan_remove_additional_data(host, delete=delete) for host in remaining)
+        # Check all hosts before changing any, because a partial stop could cost the quorum.
+        data = name in ("data aside", "data delete")
+        checks = [partial(install.require_own, token, data=data) for install in installs]
+        return steps.together(parts, lambda: steps.run_on_all(checks))
 
     def _require_own(self, additional: Sequence[EtcdHost]) -> None:
         """Raise NodeError if an additional host has joined another cluster since the plan was created."""
-        steps.run_on_all([partial(steps.probe, host) for host in additional])
+        steps.run_on_all(partial(host.probe, BOOTSTRAP_PROBE_TIMEOUT, full=True) for host in additional)
         own = self._additional_hosts()
         if strangers := [host.name for host in additional if host not in own and not host.available]:
             text = f"{', '.join(strangers)}: etcd now belongs to another cluster"
-            raise NodeError(text, "nothing of that cluster was removed; create a new plan")
-
-    def _run_on_members(
-        self,
-        work: Callable[[MemberInstall], str],
-        additional: Sequence[EtcdHost] = (),
-        also: Callable[[EtcdHost], str] = steps.stop,
-        token: str = "",
-    ) -> str:
-        """Run `work` for every member in the member table, and `also` on every additional host."""
-        jobs = [
-            partial(work, self._install(self._host(name), member, token))
-            for name, member in self._members.items()
-        ]
-
-        def unless_done(host: EtcdHost) -> str:
-            return f"{host.name}: decommissioned already" if host.available else also(host)
-
-        return steps.run_on_all([*jobs, *(partial(unless_done, host) for host in additional)])
+            raise NodeError(text, "nothing of that cluster was removed; create a new plan", final=True)
 
     def _token(self) -> str:
         """Return the cluster token that this bootstrap already wrote to a host, or a new token.
@@ -374,18 +365,13 @@ class SshBootstrapProvider(SshProvider):
         """
         if self.boot.token:
             return self.boot.token
-        begun: list[str] = []
-
-        def read(install: MemberInstall) -> str:
-            begun.extend(filter(None, [install.token()]))
-            return ""
-
-        self._run_on_members(read)
-        if len(set(begun)) > 1:
-            tokens = sanitize(", ".join(sorted(set(begun))))
+        begun = sorted(set(steps.run_on_all(install.token for install in self._installs())) - {""})
+        if len(begun) > 1:
+            tokens = sanitize(", ".join(begun))
             raise ProviderError(
                 f"{self.name}: the hosts have configuration files from different bootstraps: {tokens}",
-                "undo the interrupted bootstrap first (`etcdtui plans`)",
+                "undo the interrupted bootstrap first",
+                command=Command("plans"),
             )
         planned = etcd_config.token_of(self.boot, self.name)
         return begun[0] if begun else etcd_config.unique_token(planned, secrets.randbits(32))
@@ -398,35 +384,46 @@ class SshBootstrapProvider(SshProvider):
         advice = [text for result in results for text in result.sentences(result.advice)]
         return "; ".join([*summary, *(f"advice: {text}" for text in advice)])
 
-    def _install_certificates(self) -> str:
-        result = self._run_on_members(lambda install: install.install_certificates(self._store))
+    def _plan_certificates(self) -> Operation:
+        store = self._store
+        on_hosts = steps.together([install.plan_certificates(store) for install in self._installs()])
         if self.boot.tls is not Tls.GENERATED:
-            return result
-        self._store.client()
-        return f"{result}; client certificate for this machine: {', '.join(map(str, self._store.bundle))}"
+            return on_hosts
+
+        def perform() -> StepResult:
+            result = StepResult.of(on_hosts.perform())
+            store.client()
+            return result.then(f"client certificate for this machine: {', '.join(map(str, store.bundle))}")
+
+        return Operation(f"{store.describe()}; {on_hosts.summary}", perform, on_hosts.commands)
 
     # -- discovery -----------------------------------------------------------------------------------------
 
-    def _first_install(self) -> MemberInstall:
-        name, member = next(iter(self._members.items()))
-        return self._install(self._host(name), member)
+    def _plan_discovery(self, step: str) -> Operation:
+        """Check DNS, check the service or register the members, unless the cluster already exists."""
+        boot, installs = self.boot, self._installs()
+        first = installs[0]
 
-    def _discovery(self, step: str) -> str:
-        """Run a discovery step: check DNS, check the service or register the members.
+        def perform() -> str:
+            if first.is_finalized():
+                return "the cluster has been bootstrapped already"
+            if step == "records":
+                return "; ".join(steps.run_on_all(partial(check_records, i.host, boot) for i in installs))
+            if step == "service":
+                return check_service(first.host, boot)
+            return announce(self.dial, boot, self.name, lambda: first.record.add("announced"))
 
-        Skipped if the cluster already exists.
-        """
-        first = self._first_install()
-        if first.is_finalized():
-            return "the cluster has been bootstrapped already"
         if step == "records":
-            return self._run_on_members(lambda install: check_records(install.host, self.boot))
-        if step == "service":
-            return check_service(first.host, self.boot)
-        return announce(self.dial, self.boot, self.name, lambda: first.record.add("announced"))
+            summary = f"query every host's nameservers for: {'; '.join(etcd_config.srv_records(boot))}"
+        elif step == "service":
+            summary = f"GET {boot.discovery.url}/_config/size, from {first.name}"
+        else:
+            service = ", ".join(boot.discovery.endpoints[:1])
+            summary = f"put {len(boot.members)} at {size_key(boot, self.name)} of {service}"
+        return Operation(summary, perform)
 
     def _retract(self) -> str:
-        record = self._first_install().record
+        record = self._installs()[0].record
         if not record.has("announced"):
             return "this bootstrap registered nothing with the discovery service"
         result = retract(self.dial, self.boot, self.name)

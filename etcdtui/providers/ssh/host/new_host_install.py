@@ -1,31 +1,29 @@
-"""Creates accounts, directories, binaries and files on an additional host, modeled on a sibling host."""
+"""Finds the accounts, directories, binaries and files that an additional host needs to match a sibling."""
 
 from __future__ import annotations
 
 import re
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import takewhile
 from pathlib import Path, PurePosixPath
 
 from etcdtui.errors import NodeError, os_errors
 from etcdtui.model.text import sanitize
 from etcdtui.providers.progress import report_progress
+from etcdtui.providers.ssh.connection.shell import checked, script
+from etcdtui.providers.ssh.host import installer
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import sha256
+from etcdtui.providers.ssh.host.installer import Installer, Item
 from etcdtui.providers.ssh.host.packages import PACKAGE_OF
+from etcdtui.providers.ssh.host.releases import TARBALL_DIR
 from etcdtui.providers.ssh.host.tools import PROGRAM
 
 COPY_TIMEOUT = 600.0
 MAX_BINARY_BYTES = 500_000_000
 _ACCOUNT = r"[a-z_][\w.-]*"
 _BINARY = re.compile(r"(/usr(/local)?/s?bin|/opt(/\w[\w.-]*)*)/etcd")
-_ADD_ACCOUNT = r"""
-PATH=$PATH:/usr/sbin:/sbin
-group() { getent group "$1" >/dev/null || groupadd -r "$1"; }
-id "$1" >/dev/null 2>&1 || { group "$1"; useradd -r -M -g "$1" -s /sbin/nologin "$1"; }
-[ -z "$2" ] || group "$2"
-"""
 _ORIGIN = r"""
 package=$(package_of "$1")
 case $package in
@@ -33,12 +31,6 @@ apt-get*) dpkg-query -W -f 'apt-get install ${Package}=${Version}' "${package#* 
 dnf* | yum* | zypper*) echo "${package% *} install $(rpm -q "${package#* }")";;
 "") is_etcd "$1" && [ "$(readlink -f -- "$1")" = "$1" ] && echo plain;;
 esac
-"""
-_INSTALL = r"""
-umask 022; trap 'rm -f -- "$1" "$2.part"' EXIT
-mkdir -p -- "${2%/*}"; cp -- "$1" "$2.part"; chmod 755 "$2.part"
-sync "$2.part" 2>/dev/null || sync
-mv -nT -- "$2.part" "$2"
 """
 PACKAGE_HINT = "if the package has started an unused etcd, stop it and move member/ out of its data directory"
 
@@ -51,30 +43,29 @@ def lacks_account(host: EtcdHost, user: str) -> bool:
     return bool(re.fullmatch(_ACCOUNT, user)) and host.shell.run(["id", user]).code != 0
 
 
-def add_account(host: EtcdHost, owner: str) -> None:
-    """Create the system account and the group in ``USER[:GROUP]`` unless they exist."""
-    user, _, group = owner.partition(":")
-    host.files.run(["sh", "-ec", _ADD_ACCOUNT, "sh", user, group])
-
-
-def permissions_like(host: EtcdHost, sibling: EtcdHost, path: str) -> tuple[int, str]:
-    """Return the mode and owner of a sibling's file, and create that account. Only the owner may write."""
+def _permissions(sibling: EtcdHost, path: str) -> tuple[int, str]:
+    """Return the mode and owner of a sibling's file. Only the owner may write."""
     text = sibling.files.run(["stat", "-Lc", "%a %U:%G", "--", path]).text.strip().replace("UNKNOWN", "root")
     if not (match := re.fullmatch(rf"([0-7]+) ({_ACCOUNT}:{_ACCOUNT})", text)):
         raise NodeError(f"{sibling.name}: {sanitize(path, 200)} has an unusable owner: {sanitize(text, 80)}")
-    add_account(host, match[2])
     return int(match[1], 8) & 0o755, match[2]
 
 
-def write_like(host: EtcdHost, path: str, text: str, sibling: EtcdHost, theirs: str) -> None:
-    """Write a file and its missing directories, with the owners and modes of the sibling's."""
+def permissions_like(host: EtcdHost, sibling: EtcdHost, path: str) -> tuple[int, str]:
+    """Return the mode and owner of a sibling's file, and create that account."""
+    mode, owner = _permissions(sibling, path)
+    Installer([installer.account(owner)], root=host.files.need_root).run(host.shell)
+    return mode, owner
+
+
+def file_like(host: EtcdHost, path: str, sibling: EtcdHost, theirs: str) -> Iterator[Item]:
+    """Yield a file and its missing directories, with the owners and modes of the sibling's."""
     folders = zip(PurePosixPath(path).parents, PurePosixPath(theirs).parents, strict=False)
     for own, model in reversed(list(takewhile(lambda pair: not exists(host, str(pair[0])), folders))):
-        mode, owner = permissions_like(host, sibling, str(model))
-        user, group = owner.split(":")
-        host.files.run(["install", "-d", "-m", f"{mode:o}", "-o", user, "-g", group, "--", str(own)])
-    mode, owner = permissions_like(host, sibling, theirs)
-    host.files.write(path, text, mode & 0o644, owner)
+        mode, owner = _permissions(sibling, str(model))
+        yield from (installer.account(owner), installer.directory(str(own), mode, owner))
+    mode, owner = _permissions(sibling, theirs)
+    yield from (installer.account(owner), installer.file(path, mode & 0o644, owner))
 
 
 def missing_binaries(host: EtcdHost, siblings: Sequence[EtcdHost], program: str) -> dict[str, str]:
@@ -101,12 +92,20 @@ def missing_binaries(host: EtcdHost, siblings: Sequence[EtcdHost], program: str)
         if digests[0] and 2 * digests.count(digests[0]) > len(digests) and not exists(host, path):
             binaries[path] = digests[0]
     if program not in binaries:
-        raise NodeError(problem, "it is not copied, because it differs between the members' hosts")
+        raise NodeError(
+            problem, "it is not copied, because it differs between the members' hosts", final=True
+        )
     return binaries
 
 
-def copy_binary(host: EtcdHost, sibling: EtcdHost, path: str, digest: str) -> None:
-    """Copy a binary through this machine. Raises ProviderError."""
+def binaries_like(host: EtcdHost, digests: Mapping[str, str]) -> list[Item]:
+    """Return the items that install the binaries from `upload_binary`. `digests` is keyed by path."""
+    home = checked(host.shell.run(script("cd && pwd")), host.name).text.strip() if digests else ""
+    return [installer.binary(f"{home}/{TARBALL_DIR}/{digest}", path) for path, digest in digests.items()]
+
+
+def upload_binary(host: EtcdHost, sibling: EtcdHost, path: str, digest: str) -> None:
+    """Copy a binary through this machine to the home of the login account. Raises ProviderError."""
     report_progress(f"copying {path} from {sibling.name} to {host.name}")
     with os_errors(NodeError, tempfile.gettempdir()), tempfile.NamedTemporaryFile() as file:
         for chunk in sibling.shell.stream(["cat", "--", path], root=False, timeout=COPY_TIMEOUT):
@@ -115,5 +114,4 @@ def copy_binary(host: EtcdHost, sibling: EtcdHost, path: str, digest: str) -> No
         file.flush()
         if sha256(Path(file.name)) != digest:
             raise NodeError(f"{sibling.name}: {path} changed while it was copied", "try again")
-        upload = host.files.upload(Path(file.name), f".cache/etcdtui/{digest}", digest, report_progress)
-    host.files.run(["sh", "-ec", _INSTALL, "sh", upload, path])
+        host.files.upload(Path(file.name), f"{TARBALL_DIR}/{digest}", digest)

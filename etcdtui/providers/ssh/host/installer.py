@@ -1,0 +1,145 @@
+"""The one script that installs etcd's account, directories, binaries, files and unit on a host.
+
+A bootstrap takes the items to install from the profile, and an additional host from its siblings.
+"""
+
+from __future__ import annotations
+
+import base64
+import shlex
+from collections.abc import Collection, Iterable, Mapping
+
+from etcdtui.providers.ssh.connection.shell import HostCommand, Shell, script
+from etcdtui.providers.ssh.host.files import _WRITE as WRITE
+from etcdtui.providers.ssh.host.files import NOTE
+from etcdtui.providers.ssh.host.writer import WRITER
+
+INSTALL_TIMEOUT = 180.0
+
+Item = tuple[str, ...]
+"""One line of the script. It can be repeated, and it prints a line if it changes something."""
+
+_FUNCTIONS = {
+    "account": r"""
+account() (
+    user=$1 group=$2; shift 2
+    PATH=$PATH:/usr/sbin:/sbin
+    add_group() { getent group "$1" >/dev/null || groupadd -r "$1"; }
+    if ! id "$user" >/dev/null 2>&1; then
+        add_group "$user"
+        useradd -r -M -g "$user" "$@" "$user"
+        echo "made account $user"
+    fi
+    [ -z "$group" ] || add_group "$group"
+)
+""",
+    "directory": r"""
+directory() {
+    [ ! -d "$1" ] || return 0
+    if [ -z "$2" ]; then folders "$1"
+    else install -d -m "$2" -o "${3%:*}" -g "${3#*:}" -- "$1"; fi
+    echo "made $1"
+}
+""",
+    "data_directory": r"""
+data_directory() {
+    if [ ! -d "$1" ]; then
+        folders "$(dirname "$1")"
+        note data "$1"
+        mkdir -p "$1"
+        echo "made $1"
+    elif ! noted data "$1" && [ -z "$(ls -A "$1" | head -n 1)" ]; then
+        note held "$1"
+    fi
+    chmod 700 "$1"
+    [ -z "$2" ] || chown "$2:" "$1"
+}
+""",
+    "binary": r"""
+binary() (
+    umask 022; upload=$1 part=$2.part
+    trap 'rm -f -- "$upload" "$part"' EXIT
+    mkdir -p -- "${2%/*}"; cp -- "$upload" "$part"; chmod 755 "$part"
+    sync "$part" 2>/dev/null || sync
+    mv -nT -- "$part" "$2"
+    echo "installed $2"
+)
+""",
+    # Standard input has a line "HOW BYTES BASE64 end" for each file. So no private key is in a command line,
+    # and the command can be reviewed before the certificates are issued.
+    "put": f"{WRITER}write_file() ({WRITE})"
+    + r"""
+put() (
+    path=$1
+    fail() { echo "$path: $*" >&2; exit 1; }
+    read -r how size content end && [ "$end" = end ] || fail "only a part of it arrived"
+    case $how in skip) exit 0;; unrecorded) record=;; esac
+    result=$(printf %s "${content#:}" | base64 -d | write_file "$path" "$size" "$2" "$3" "")
+    [ "$result" = same ] || echo "wrote $path"
+)
+""",
+}
+
+
+def account(owner: str, shell: str = "/sbin/nologin", home: str = "") -> Item:
+    """Create the system account and the group in ``USER[:GROUP]`` unless they exist."""
+    user, _, group = owner.partition(":")
+    return ("account", user, group, "-s", shell, *(("-d", home) if home else ()))
+
+
+def directory(path: str, mode: int = 0, owner: str = "") -> Item:
+    """Create a directory unless it exists. Give both `mode` and `owner` (``USER:GROUP``), or neither."""
+    return ("directory", path, *((f"{mode:o}", owner) if owner else ()))
+
+
+def data_directory(path: str, user: str) -> Item:
+    """Create a private data directory, because etcd's account may not write to its parent."""
+    return ("data_directory", path, user)
+
+
+def binary(upload: str, path: str) -> Item:
+    """Move an uploaded binary into place. An existing file is not replaced."""
+    return ("binary", upload, path)
+
+
+def file(path: str, mode: int, owner: str) -> Item:
+    """Write a file atomically. Its content is given to `Installer.run`."""
+    return ("put", path, f"{mode:o}", owner)
+
+
+def enable(unit: str) -> tuple[Item, ...]:
+    return ("systemctl", "daemon-reload"), ("systemctl", "enable", "--quiet", unit)
+
+
+class Installer:
+    """A script that installs items in order, and stops at the first failure.
+
+    Args:
+        record: the path of the `InstallRecord` that lists the new files, or empty to record nothing.
+    """
+
+    def __init__(self, items: Iterable[Item], *, root: bool, record: str = "") -> None:
+        self._items, self._root = list(dict.fromkeys(items)), root
+        used = {item[0] for item in self._items}
+        functions = "".join(text for name, text in _FUNCTIONS.items() if name in used)
+        self.argv = script("\n".join([f"set -e{NOTE}{functions}", *map(shlex.join, self._items)]), record)
+
+    def command(self, shell: Shell) -> HostCommand:
+        return HostCommand(shell, self.argv, self._root, INSTALL_TIMEOUT)
+
+    def run(
+        self, shell: Shell, contents: Mapping[str, str] | None = None, unrecorded: Collection[str] = ()
+    ) -> str:
+        """Run the script and describe its changes. Raises ProviderError.
+
+        Args:
+            contents: the text of each file, by path. A file that is not listed stays as it is.
+            unrecorded: the files that an undo must leave alone.
+        """
+        texts, stdin = contents or {}, b""
+        for path in (item[1] for item in self._items if item[0] == "put"):
+            how = b"skip" if path not in texts else b"unrecorded" if path in unrecorded else b"recorded"
+            data = texts.get(path, "").encode()
+            stdin += b"%s %d :%s end\n" % (how, len(data), base64.b64encode(data))
+        changes = self.command(shell).run(stdin).splitlines()
+        return f"{shell.name}: {', '.join(changes) or 'up to date'}"
