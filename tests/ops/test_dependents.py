@@ -11,12 +11,14 @@ import pytest
 from etcdtui.errors import NodeError, ProviderError, StepCancelled
 from etcdtui.model.dependents import Dependent, Readiness
 from etcdtui.ops import dependents
+from etcdtui.ops.arguments.cluster import ResetDependents, WaitForDependents
 from etcdtui.ops.dependent_plans import with_dependents
 from etcdtui.ops.engine.executors import cancellable_by, execute
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.engine.review import leading_warnings
 from etcdtui.providers.capabilities import ControlsDependents
 from tests.ops.scripted import Clock
+from tests.ops.stored_args import stored_args
 from tests.ops.worlds import simple, stubs
 
 READY = Dependent("api", "n1", Readiness.READY, run="1", can_restart=True)
@@ -52,7 +54,9 @@ class Provider(stubs(ControlsDependents)):
 
 def steps_of(text):
     words = (step.split() for step in text.split(", "))
-    return tuple(Step(verb, {"node": node, "restart": "".join(mode)}, "", "") for verb, node, *mode in words)
+    return tuple(
+        Step(verb, stored_args(verb, node=node, restart="".join(mode)), "", "") for verb, node, *mode in words
+    )
 
 
 def plan_of(text, **fields):
@@ -61,10 +65,12 @@ def plan_of(text, **fields):
 
 def outline(plan):
     def describe(step):
-        if step.verb == dependents.WAIT:
+        if step.is_a(WaitForDependents):
             return " ".join(("WAIT", *(entry["node"] for entry in step.args["dependents"])))
         return (
-            "RESET" if step.verb == dependents.RESET else " ".join((step.verb, *step.args.values())).strip()
+            "RESET"
+            if step.is_a(ResetDependents)
+            else f"{step.verb} {step.node} {step.args['restart']}".strip()
         )
 
     return ", ".join(map(describe, plan.steps))
@@ -132,12 +138,14 @@ def test_restart_that_etcdtui_cannot_do_is_left_to_the_operator():
 
 
 def run(step, provider, state=None):
-    return execute(step, SimpleNamespace(provider=provider, state=lambda: state or simple()))
+    """Return the step's result and its notes as lines."""
+    result = execute(step, SimpleNamespace(provider=provider, state=lambda: state or simple()))
+    return "\n".join((result.text, *(note.labelled() for note in result.notes)))
 
 
 def test_failed_reset_does_not_leave_etcd_stopped():
     result = run(dependents.reset_step(Provider(), [READY]), Provider())
-    assert "no kubelet" in result.args["next_steps"][0]
+    assert "next: restart etcd's clients on n1, which may have cached the old data: no kubelet" in result
 
 
 @pytest.fixture
@@ -158,9 +166,9 @@ def test_stale_ready_answer_does_not_end_the_wait(clock):
 def test_check_that_is_denied_during_startup_is_retried(clock):
     unknown, step = replace(READY, readiness=Readiness.UNKNOWN), dependents.wait_step([CRASHED])
     assert run(step, Provider(lambda _: unknown if clock.now < 8 else READY)) == "api on n1 is ready"
-    assert run(step, Provider(lambda _: unknown)) == "warning: api on n1 could not be checked"
+    assert "\nwarning: api on n1 could not be checked\n" in run(step, Provider(lambda _: unknown))
     began, result = clock.now, run(dependents.wait_step([unknown]), Provider(lambda _: unknown))
-    assert (clock.now, result.args["next_steps"]) == (began, ["check that api on n1 works"])
+    assert (clock.now, result.splitlines()[-1]) == (began, "next: check that api on n1 works")
 
 
 def test_wait_continues_while_there_is_progress(clock):
@@ -182,8 +190,8 @@ def test_crash_loop_fails_the_plan_only_if_the_dependent_was_ready(clock):
         run(dependents.wait_step([READY]), provider)
     assert len(provider.calls) == dependents.MAX_STARTS
     result = run(dependents.wait_step([CRASHED]), provider)
-    assert result.startswith("warning: api on n1 is not ready")
-    assert result.args["next_steps"]
+    assert "\nwarning: api on n1 is not ready" in result
+    assert result.endswith("`etcdtui diagnose`")
 
 
 def test_nothing_is_awaited_without_a_quorum(clock):

@@ -1,44 +1,44 @@
 """The summary at the end of a plan, on constructed cluster states."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 
 from etcdtui.model.cluster import Alarm
-from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step
+from etcdtui.model.notes import StepResult, Topic, archived, suggestion, task, warning
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, Rollback, Step
 from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.recovery.actions import restore_notes
 from etcdtui.ops.summary import summarize
+from etcdtui.suggestions import Command
 from tests.ops.worlds import silent, simple
 
 HEALTHY = simple()
-DIAGNOSE = "check the cluster: `etcdtui diagnose PROFILE`"
+DIAGNOSE = "check the cluster: `etcdtui diagnose prod`"
 
 
-def ended(action="restart-node", title="restart n1", results=(("wait", ""),), **plan):
-    steps = tuple(Step(verb, {}, "", "") for verb, _ in results)
-    texts = tuple(text for _, text in results)
-    made = Plan("3f9c", action, title, "prod", 1, steps, **plan)
-    return Result(made, Outcome.DONE, texts[-1], len(steps), step_results=texts)
+def ended(action="restart-node", title="restart n1", result="", **plan):
+    result = StepResult.of(result)
+    made = Plan("3f9c", action, title, "prod", 1, (Step("wait", {}, "", ""),), **plan)
+    return Result(made, Outcome.DONE, result.text, 1, step_results=(result,))
 
 
-def summary(result, after=HEALTHY):
-    return summarize(result, HEALTHY, after)
+def summary(result, after=HEALTHY, before=HEALTHY):
+    fields = summarize(result, before, after).to_json(["prod"])
+    return SimpleNamespace(**{key: tuple(v) if isinstance(v, list) else v for key, v in fields.items()})
 
 
 @pytest.mark.parametrize(
-    ("action", "title", "changed"),
+    ("closing", "result", "changed"),
     [
-        ("scale", "finish: grow to 5 voters: add n4 and n5", "Grew to 5 voters: added n4 and n5."),
-        ("bootstrap", "bootstrap prod: 3 members", "Bootstrapped prod: 3 members."),
-        ("key-put", "write a and stop \x1bb", "Wrote a and stop \ufffdb."),
-        ("restart-node", "finish: undo: restart n1", 'Undid "restart n1".'),
-        ("undelete", "bring back 9 keys as of revision 4", "7 keys written back."),
-        ("note", "leave a note", 'Finished "leave a note": 7 keys written back.'),
+        ("Wrote a and stop \x1bb", "", "Wrote a and stop \ufffdb."),
+        ("Wrote 9 keys back", StepResult("", closing="7 keys written back"), "7 keys written back."),
+        ("", "written", 'Finished "leave a note": written.'),
     ],
 )
-def test_summary_names_the_change(action, title, changed):
-    assert summary(ended(action, title, [("wait", "7 keys written back")])).changed == changed
+def test_summary_names_the_change(closing, result, changed):
+    assert summary(ended("note", "leave a note", result, closing=closing)).changed == changed
 
 
 @pytest.mark.parametrize(
@@ -47,12 +47,17 @@ def test_summary_names_the_change(action, title, changed):
         ("refused", {}, 'Refused "restart n1": nothing was changed.', ()),
         ("cancelled", {}, 'Cancelled "restart n1" after 0 of 1 step.', ()),
         ("unknown", {}, 'The result of "restart n1" is unknown at step 1 of 1.', (DIAGNOSE,)),
-        ("failed", {"rollback": "undone"}, 'Failed "restart n1" at step 1 of 1; undone.', (DIAGNOSE,)),
+        (
+            "failed",
+            {"rollback": Rollback.UNDONE},
+            'Failed "restart n1" at step 1 of 1; everything was undone.',
+            (DIAGNOSE,),
+        ),
         (
             "failed",
             {"can_resume": True},
             'Failed "restart n1" at step 1 of 1.',
-            ("to finish, run `etcdtui resume 3f9c PROFILE`",),
+            ("to finish: `etcdtui resume 3f9c prod`",),
         ),
     ],
 )
@@ -83,28 +88,26 @@ def test_unhealthy_cluster_is_reported_after_a_successful_plan(state, text):
 
 
 def test_removed_cluster_has_no_state_and_no_tasks():
-    report = summary(ended("destroy", "tear down prod"), simple(down=(1, 2, 3)))
-    assert (report.sentence(), report.next_steps) == ("Tore down prod.", ())
+    report = summary(ended("destroy", "tear down prod", closing="Tore down prod"), simple(down=(1, 2, 3)))
+    assert (report.changed, report.cluster, report.next_steps) == ("Tore down prod.", "", ())
 
 
-def test_warnings_of_all_steps_are_separate_from_tasks():
-    result = ended(results=[("wait", "ready; warning: api is slow"), ("wait", "")])
-    report = summary(replace(result, next_steps=("update the values", "warning: Helm reverts it")))
-    assert (report.warnings, report.next_steps) == (
-        ("Helm reverts it", "api is slow"),
-        ("update the values",),
-    )
+def test_notes_are_sorted_by_kind_and_never_taken_from_texts():
+    notes = (task("update the values"), warning("Helm reverts it"), archived("n1", "/old"))
+    report = summary(replace(ended(result="n1 is up (pid 7; warning: it was not responding)"), notes=notes))
+    assert (report.warnings, report.next_steps) == (("Helm reverts it",), ("update the values",))
+    assert report.details == ("the old data of n1 is archived in /old",)
 
 
-def test_recovery_suggests_scaling_only_once():
-    result = ended("recover-quorum", consequences=("then scale back to 3 voters: `etcdtui scale 3`",))
-    tasks = ("add the members again with `etcdtui scale 2 PROFILE`",)
-    assert summary(replace(result, next_steps=tasks)).next_steps == tasks
+def test_suggestion_is_shown_only_while_it_applies_and_no_task_is_left():
+    result = ended(notes=(suggestion("to start again", Command("start", ("n3",)), topic=Topic.START_AGAIN),))
+    assert summary(result, simple(down=(3,))).next_steps == ("to start again: `etcdtui start n3 prod`",)
+    assert summary(result).next_steps == ()
+    assert summary(replace(result, notes=(task("mount it"),)), simple(down=(3,))).next_steps == ("mount it",)
 
 
 def test_watchers_must_restart_unless_the_revision_is_known_to_be_safe():
-    result = ended("restore")
-    result = replace(result, plan=replace(result.plan, notes=notes_of(restore_notes(1, ()))))
+    result = ended("restore", notes=notes_of(restore_notes(1, ())))
     assert summary(result).next_steps == ()
-    (task,) = summarize(result, simple(down=(1, 2, 3)), HEALTHY).next_steps
-    assert task.startswith("restart all clients with watches")
+    (todo,) = summary(result, before=simple(down=(1, 2, 3))).next_steps
+    assert todo.startswith("restart all clients with watches")

@@ -20,6 +20,7 @@ from etcdtui.runtime.planned_work import PlannedWork
 from etcdtui.runtime.session import Session
 from etcdtui.ui.render import header_lines
 from tests.model import build
+from tests.ops.stored_args import stored_args
 from tests.providers.local.support import wait_until
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd
@@ -44,7 +45,7 @@ class Watched:
             "x",
             "demo",
             cluster,
-            tuple(Step(verb, {"node": n, **args}, "", "") for verb, _, n in parts),
+            tuple(Step(verb, stored_args(verb, node=n, **args), "", "") for verb, _, n in parts),
         )
         self.file = PlanStore(directory).begin(plan, "demo", "local")
         self.work = PlannedWork(directory)

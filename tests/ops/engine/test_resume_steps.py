@@ -19,6 +19,7 @@ from etcdtui.ops.registry import ACTIONS
 from tests.model.test_membership import seen
 from tests.ops.members.test_checks import with_node
 from tests.ops.random_worlds import peer
+from tests.ops.stored_args import stored_args
 from tests.ops.worlds import CLUSTER
 
 assert ACTIONS, "they bring the verifications that steps name"
@@ -30,12 +31,18 @@ def node(verb: str, number: int = 3, **more: Any) -> Step:
     """Return a node step whose title and call are both "VERB nNUMBER"."""
     name = f"{verb} n{number}"
     fields = {key: more.pop(key) for key in ("undo", "verify", "guards", "final", "again") if key in more}
-    return Step(f"node.{verb}", {"node": f"n{number}", **more}, name, name, **fields)
+    return Step(f"node.{verb}", stored_args(f"node.{verb}", node=f"n{number}", **more), name, name, **fields)
 
 
 def member(verb: str, number: int, known: bool = True, **more: Any) -> Step:
     args = {"member": number if known else None, "peer_urls": [peer(number)], "node": f"n{number}"}
-    return Step(f"member.{verb}", args, f"{verb} n{number}", f"{verb} n{number}", **more)
+    return Step(
+        f"member.{verb}",
+        stored_args(f"member.{verb}", **args),
+        f"{verb} n{number}",
+        f"{verb} n{number}",
+        **more,
+    )
 
 
 def left(marks: str, *steps: Step, before: tuple[Step, ...] = (), **fields: Any) -> InterruptedPlan:
