@@ -13,7 +13,7 @@ from etcdtui.errors import PlanStale
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.data_checks import read_data
-from etcdtui.ops.engine.plan import Plan, read_plan
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 
 _NOT_NODES = (
@@ -52,7 +52,7 @@ def with_current_node_names(plan: Plan, state: ClusterState) -> Plan:
         return names.get(value, value) if isinstance(value, str) else value
 
     data = plan.to_json()
-    steps = read_plan({**data, "steps": rename(data["steps"])}).steps
+    steps = Plan.from_json({**data, "steps": rename(data["steps"])}).steps
     row = state.row_by_key(plan.target) or state.find(plan.target.removeprefix("node:"))
     target = row.key if row and plan.target else plan.target
     return replace(plan, steps=steps, options=options, target=target)

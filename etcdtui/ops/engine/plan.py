@@ -236,6 +236,13 @@ class Plan:
     def to_json(self) -> dict[str, Any]:
         return asdict(self)
 
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> Plan:
+        """Return a plan from untrusted JSON in the current format. Raises ValueError."""
+        plan = msgspec.convert(data, cls)
+        msgspec.convert({"options": plan.options}, dict[str, dict[str, str | int | float | bool]])
+        return plan
+
 
 def _lines(note: Note) -> tuple[str, ...]:
     is_reviewed = note.kind is not NoteKind.SUGGESTION
@@ -395,7 +402,7 @@ def read_file(path: Path) -> Plan:
         text = f"written by a newer etcdtui (format {data['format']}, this one reads up to {FORMAT})"
         raise UsageError(f"{path}: {text}", "create the plan again")
     try:
-        return read_plan(saved_plan(data))
+        return Plan.from_json(saved_plan(data))
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
         raise UsageError(f"{path}: {damaged(error)}", "create the plan again") from None
 
@@ -429,13 +436,6 @@ def damaged(error: Exception) -> str:
         return f"damaged: not valid JSON: {sanitize(error.msg)} in line {error.lineno}"
     detail = f"{error.args[0]!r} is missing" if isinstance(error, KeyError) else str(error)
     return f"damaged: {sanitize(detail, 160) or 'nested too deeply'}"
-
-
-def read_plan(data: Mapping[str, Any]) -> Plan:
-    """Return a plan from untrusted JSON. Raises ValueError."""
-    plan = msgspec.convert(data, Plan)
-    msgspec.convert({"options": plan.options}, dict[str, dict[str, str | int | float | bool]])
-    return plan
 
 
 def read_steps(data: object) -> tuple[Step, ...]:

@@ -25,7 +25,7 @@ from etcdtui.errors import PlanStale, StoreError
 from etcdtui.model.notes import Note
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.audit import sync_directory, who, without_secrets
-from etcdtui.ops.engine.plan import Outcome, Plan, Step, damaged, read_plan, read_steps
+from etcdtui.ops.engine.plan import Outcome, Plan, Step, damaged, read_steps
 from etcdtui.ops.engine.plan_migration import interrupted_plan
 from etcdtui.paths import read_private, replace_file
 from etcdtui.suggestions import Command
@@ -187,7 +187,7 @@ class StoredPlan:
 
 def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
     """Build a stored plan from untrusted JSON. Raises KeyError, TypeError or ValueError."""
-    plan = replace(read_plan(data["plan"]), steps=read_steps(data["plan"]["steps"]))
+    plan = replace(Plan.from_json(data["plan"]), steps=read_steps(data["plan"]["steps"]))
     states = msgspec.convert(data["states"], tuple[StepState, ...])
     if len(states) != len(plan.steps):
         raise ValueError(f"{len(states)} states for {len(plan.steps)} steps")

@@ -50,7 +50,7 @@ def test_lost_quorum_fails_the_plan(cluster):
     result = changing(cluster, lambda: cluster.crash(2).crash(3))
     assert (result.outcome, result.steps_done) == (Outcome.FAILED, 1)
     assert result.message.startswith("the cluster has no quorum")
-    assert "start-all" in result.broken[0].fix
+    assert "start-all" in result.broken[0].fix.sentence()
 
 
 def test_election_after_the_last_step_is_waited_for(cluster, clock):
@@ -77,7 +77,7 @@ def test_new_alarm_fails_the_plan_at_once(cluster, clock):
 
 def test_old_alarm_is_named_with_its_fix(cluster):
     result = changing(cluster.fail("put_if", NOSPACE, times=1000))
-    assert result.exit_code == 0 and "free-space" in result.remaining[0].fix
+    assert result.exit_code == 0 and "free-space" in result.remaining[0].fix.sentence()
 
 
 def test_rebuild_must_end_with_writes_even_if_they_failed_before(cluster):
@@ -122,7 +122,7 @@ def test_client_of_a_stopped_member_is_announced_and_later_named_with_its_start(
     assert leading_warnings(plan) == ["api on n2 has no other etcd endpoint and stops working"]
     assert run(plan, cluster).exit_code == 0
     result = changing(cluster)
-    assert result.exit_code == 0 and "`etcdtui start n2 PROFILE`" in result.remaining[0].fix
+    assert result.exit_code == 0 and "`etcdtui start n2`" in result.remaining[0].fix.sentence()
 
 
 def test_cancelling_ends_the_wait_without_claiming_success(cluster, clock):

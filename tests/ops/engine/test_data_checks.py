@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from msgspec import UNSET
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown
 from etcdtui.model.cluster import ClusterState, Member, RunState
@@ -136,7 +137,7 @@ def test_empty_node_needs_acceptance_while_other_data_is_unknown() -> None:
     verdict = evaluate(guard, ONE_DOWN)
     assert (verdict.ok, verdict.loses_data) == (False, True)
     assert verdict.reason == f"{check.problem}; {START_OTHERS}"
-    assert check.accepted() == {"raft_index": 0}
+    assert check.accepted() == 0
 
 
 def test_data_older_than_last_seen_needs_override() -> None:
@@ -151,10 +152,10 @@ def test_data_older_than_last_seen_needs_override() -> None:
     verdict = evaluate(guard, ONE_DOWN)
     assert (verdict.ok, verdict.overridable) == (False, True)
     assert verdict.reason == f"{check.problem}; {REPLACE}"
-    assert check.accepted() == {"raft_index": 98}
+    assert check.accepted() == 98
     assert check.sentence().startswith("n3: revision 10")
     well = check_start(Disks(n3=full(3)), ONE_DOWN, "n3")
-    assert (well.accepted(), StartCheck("n3").accepted(), StartCheck("n3").sentence()) == ({}, {}, "")
+    assert (well.accepted(), StartCheck("n3").accepted(), StartCheck("n3").sentence()) == (UNSET, UNSET, "")
 
 
 def test_node_with_unknown_state_is_checked_too() -> None:

@@ -7,12 +7,14 @@ import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from etcdtui.ops.engine import store
 from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.engine.plan_migration import interrupted_plan
 from etcdtui.ops.engine.store import MAX_FINISHED, PlanStore
 
 
@@ -40,9 +42,14 @@ def test_just_finished_plan_is_kept_despite_clock_skew(tmp_path: Path) -> None:
 def test_undo_plan_in_the_old_format_is_recognized() -> None:
     plan = Plan("p2", "stop-node", "undo: stop n1", "demo", 1, (), origin="p1", undoes=True)
     stored = plan.to_json()
-    del stored["undoes"]
-    assert Plan.from_json(stored) == plan
-    assert not Plan.from_json({**stored, "title": "finish: stop n1"}).undoes
+    del stored["undoes"], stored["subject"]
+
+    def read(title: str) -> Plan:
+        old = {"format": 1, "plan": {**stored, "title": title}, "before": [], "states": [], "message": ""}
+        return Plan.from_json(interrupted_plan(old)["plan"])
+
+    assert read("undo: stop n1") == replace(plan, subject="stop n1")
+    assert (read("finish: stop n1").undoes, read("finish: stop n1").subject) == (False, "stop n1")
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root to mount /proc")
