@@ -21,7 +21,7 @@ def show(args: argparse.Namespace) -> int:
         print_json({"members": report.members, "differences": differing, "errors": report.errors})
     elif report.members:
         rows = [
-            (row.name + " *" * (row.name in differing), row.shown(60), row.members, row.source)
+            (row.name + " *" * (row.name in differing), row.shown(60), row.label, row.source)
             for row in report.rows()
         ]
         print(table(("setting", "value", "members", "source"), rows))

@@ -8,20 +8,23 @@ from dataclasses import replace
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.membership import hardening_changes, initial_cluster_flag
+from etcdtui.model.notes import effect, warning
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.nodes import NodeStopped
+from etcdtui.ops.arguments.settings import Restart
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
 from etcdtui.ops.engine.data_checks import stored_data
-from etcdtui.ops.engine.plan import Check, Plan, Step
-from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps
+from etcdtui.ops.engine.plan import Plan, Step, checks
+from etcdtui.ops.reconfigure import NodeChange, change_steps
 from etcdtui.ops.restart_check import check_restart
-from etcdtui.ops.settings import diff_lines, read_settings
+from etcdtui.ops.settings import diff_notes, read_settings
 from etcdtui.providers.capabilities import has_hosts, managed
 from etcdtui.providers.node_files import FileEdit
 
 _EFFECTS = {
-    "harden": "a member that loses its data then exits, instead of voting or starting a new cluster",
-    "unharden": "warning: members that lose their data can then start a new, empty cluster",
+    "harden": effect("a member that loses its data then exits, instead of voting or starting a new cluster"),
+    "unharden": warning("members that lose their data can then start a new, empty cluster"),
 }
 
 
@@ -59,7 +62,7 @@ def _needs_stop(edits: tuple[FileEdit, ...]) -> bool:
 
 
 def _while_stopped(step: Step) -> Step:
-    guards = (Check("node-stopped", {"node": step.args["node"]}),)
+    guards = checks(NodeStopped(step.node))
     return replace(step, guards=guards, undo=step.undo and replace(step.undo, guards=guards))
 
 
@@ -99,21 +102,20 @@ def plan_harden(request: Request) -> Plan:
         raise UsageError("; ".join(skipped)) if skipped else AlreadyDone(f"all members are already {verb}ed")
     if restarted:
         steps += change_steps(request, list(restarted.values()), Restart.ROLLING)
-    consequences = (
-        *(f"warning: skipped: {reason}" for reason in skipped),
-        "warning: Ansible, kubeadm or another tool that manages these files may put the old values back",
+    restarts = f"restarted one at a time: {sanitize(', '.join(restarted))}"
+    notes = (
+        *(warning(f"skipped: {reason}") for reason in skipped),
+        warning("Ansible, kubeadm or another tool that manages these files may put the old values back"),
         _EFFECTS[verb],
-        f"restarted one at a time: {sanitize(', '.join(restarted))}"
-        if restarted
-        else "no member is restarted",
+        effect(restarts if restarted else "no member is restarted"),
         # The provider's remarks would suggest kubeadm's extraArgs, with which no new member could join.
-        *diff_lines(edits),
+        *diff_notes(edits),
         *check_restart(provider, state, restarted),
     )
     rows = tuple(row for row in state.rows if row.node and row.node.name in edits)
-    return make_plan(
-        request, HARDEN.id, f"{verb} {sanitize(', '.join(edits))}", tuple(steps), consequences, rows
-    )
+    names = sanitize(", ".join(edits))
+    closing = f"Unhardened {names}" if request.options.get("undo") else f"Hardened {names}"
+    return make_plan(request, HARDEN.id, f"{verb} {names}", tuple(steps), notes, rows, closing=closing)
 
 
 HARDEN = Action(

@@ -10,24 +10,33 @@ import contextlib
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from enum import StrEnum
+
+from msgspec import structs
 
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError
-from etcdtui.model.cluster import RunState, State
+from etcdtui.model.cluster import RunState
+from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.space import largest_database, time_for
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
+from etcdtui.ops.arguments.base import Arguments
+from etcdtui.ops.arguments.nodes import NodeRunState
+from etcdtui.ops.arguments.rolling import HealthyAgain
+from etcdtui.ops.arguments.settings import Reconfigure
+from etcdtui.ops.arguments.settings import Restart as Restart
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import EXECUTORS, Context, executor, report_progress, startable, stop
-from etcdtui.ops.engine.plan import Args, Check, Step
+from etcdtui.ops.engine.executors import Context, executor, report_progress, startable, stop
+from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.rolling import steps as rolling_steps
+from etcdtui.ops.rolling.executors import start_again
+from etcdtui.ops.statefulset import rolling as pods
 from etcdtui.providers.base import STOP_TIMEOUT, Credentialed
 from etcdtui.providers.capabilities import managed
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 
-VERB = "node.reconfigure"
+VERB = Reconfigure.verb  # transitional
 CHECK_INTERVAL = 0.2
 STARTUP_PERIOD = 2.0
 """Seconds that a process must keep running to count as started, if etcd's API cannot be asked."""
@@ -50,18 +59,6 @@ def verifier(name: str) -> Callable[[Verifier], Verifier]:
     return lambda function: _VERIFIERS.setdefault(name, function)
 
 
-class Restart(StrEnum):
-    """Whether and how nodes are restarted for a change."""
-
-    NONE = "none"
-    ROLLING = "rolling"
-    """In the rolling order, with a healthy cluster before and after each node."""
-    OFFLINE = "offline"
-    """In the given order and without etcd's API. The process only has to keep running."""
-    STOPPED = "stopped"
-    """Earlier steps have stopped the node, and later steps start it."""
-
-
 @dataclass(frozen=True, slots=True)
 class NodeChange:
     """The change of one node. Without `paths` and `settings`, the node is only restarted."""
@@ -72,8 +69,8 @@ class NodeChange:
     """The files that the producer may replace."""
     producer: str = ""
     verifier: str = ""
-    args: Args = field(default_factory=dict)
-    """Arguments of the producer and the verifier. They are stored, so they must be JSON and not secret."""
+    args: Arguments = field(default_factory=Arguments)
+    """Arguments of the producer and the verifier. They are stored, so they must not be secret."""
     timeout: float = 30.0
     """Seconds to wait for the verifier."""
     settings: Changes = field(default_factory=dict)
@@ -94,22 +91,15 @@ def change_steps(
             managed(request.provider).check_files(change.node, change.paths)
     backup_id = request.plan_id + tag
     if restart is not Restart.ROLLING:
-        return tuple(_step(request, change, restart, backup_id, (), {}) for change in changes)
+        return tuple(_step(request, change, restart, backup_id) for change in changes)
     rolling = rolling_steps.plan_order(request.state)
     by_node = {change.node: change for change in changes}
     pairs = [(row, node) for row, node in rolling.pairs if node.name in by_node]
     if missing := sorted(by_node.keys() - {node.name for _, node in pairs}):
         raise UsageError(f"{sanitize(', '.join(missing))}: not a member of the cluster")
-    steps = []
-    for number, (row, node) in enumerate(pairs):
-        # Unhealthy members that are restarted later do not have to be healthy yet.
-        exclude = rolling.exclude | (rolling.broken & {later.member_id for later, _ in pairs[number:]})
-        if row.state is State.LEADER and rolling.transferee is not None:
-            steps.append(rolling_steps.move_step(row, rolling.transferee))
-        others = Check("others-well", {"apart": sorted({*exclude, row.member_id or 0})})
-        guards = (nodes.loss([(row, node)], "restarting"), others)
-        health = {"member": row.member_id, "apart": sorted(exclude), "hold": rolling.stable_for}
-        steps.append(_step(request, by_node[node.name], restart, backup_id, guards, health))
+    steps: list[Step] = []
+    for turn in rolling_steps.turns(replace(rolling, pairs=tuple(pairs))):
+        steps += (*turn.transfer, _step(request, by_node[turn.node.name], restart, backup_id, turn))
     return tuple(steps)
 
 
@@ -118,83 +108,83 @@ def _step(
     change: NodeChange,
     restart: Restart,
     backup_id: str,
-    guards: tuple[Check, ...],
-    health: Args,
+    turn: rolling_steps.Turn | None = None,
 ) -> Step:
-    provider, name = request.provider, change.node
-    before, after = [], []
-    if restart in (Restart.ROLLING, Restart.OFFLINE):
-        if not isinstance(provider, Orchestrated):
-            before.append(startable(provider).describe_stop(name))
-            after.append(startable(provider).describe_start(name))
-        elif (node := request.state.node(name)) is not None:
-            # This refuses pods that lose their data or their member when they are deleted.
-            after.append(nodes.restart_step(provider, None, node, (), Check("settled")).call)
+    args = Reconfigure(change.node, restart, backup_id, change.paths, change.settings_paths)
+    guards = turn.guards("restarting") if turn else ()
+    if turn:
+        args = structs.replace(args, member=turn.row.member_id, apart=turn.exclude, hold=turn.stable_for)
+    before, after = _restart_calls(request, change.node) if args.restarts else ([], [])
     paths = sanitize(", ".join((*change.settings_paths, *change.paths)), 1000)
 
     def call(verb: str) -> str:
-        return "; ".join((*before, *([f"{verb} {paths}"] if paths else []), *after))
+        return rolling_steps.joined_call((*before, *([f"{verb} {paths}"] if paths else []), *after))
 
-    args = {
-        **health, "node": name, "restart": str(restart), "backup": backup_id,
-        "paths": list(change.paths), "settings_paths": list(change.settings_paths),
-    }  # fmt: skip
-    title = f"restore the previous files of {sanitize(name)}"
-    undo = Step(VERB, {**args, "undo": True}, title, call("restore"), guards, again=True)
-    args |= {
-        "settings": dict(change.settings), "producer": change.producer, "verifier": change.verifier,
-        "args": dict(change.args), "timeout": change.timeout,
-    }  # fmt: skip
-    return Step(VERB, args, change.title, call("back up and replace"), guards, undo=undo, again=True)
+    title = f"restore the previous files of {sanitize(change.node)}"
+    undo = Step.of(structs.replace(args, undo=True), title, call("restore"), guards=guards, again=True)
+    args = structs.replace(
+        args, settings=dict(change.settings), producer=change.producer, verifier=change.verifier,
+        args=change.args.stored(), timeout=change.timeout,
+    )  # fmt: skip
+    return Step.of(args, change.title, call("back up and replace"), guards=guards, undo=undo, again=True)
 
 
-@executor(VERB)
-def _reconfigure(args: Args, context: Context) -> str:
-    """Change one node, or with ``undo`` restore it. Args: see `_step`."""
-    node = args["node"]
-    if args.get("undo"):
+def _restart_calls(request: Request, name: str) -> tuple[list[str], list[str]]:
+    """Return the calls before and after the edit."""
+    provider, node = request.provider, request.state.node(name)
+    if traits(provider).restarts_nodes:
+        return [], [pods.restart_call(provider, node)] if node else []
+    return [startable(provider).describe_stop(name)], [startable(provider).describe_start(name)]
+
+
+@executor(Reconfigure)
+def _reconfigure(args: Reconfigure, context: Context) -> StepResult:
+    node = args.node
+    if args.undo:
         return _with_restart(args, context, lambda: _restore(args, context))
-    for name, known in ((args["producer"], _PRODUCERS), (args["verifier"], _VERIFIERS)):
+    for name, known in ((args.producer, _PRODUCERS), (args.verifier, _VERIFIERS)):
         if name and name not in known:
             raise UsageError(f"this version of etcdtui has no step {sanitize(name)!r}")
-    files = _PRODUCERS[args["producer"]](node, args["args"], context) if args["producer"] else {}
-    if unplanned := sorted(files.keys() - set(args["paths"])):
-        raise NodeError(f"{node}: {sanitize(unplanned[0], 200)} is not in the plan", "make a new plan")
+    files = _PRODUCERS[args.producer](node, args.args, context) if args.producer else {}
+    if unplanned := sorted(files.keys() - set(args.paths)):
+        problem = f"{node}: {sanitize(unplanned[0], 200)} is not in the plan"
+        raise NodeError(problem, "make a new plan", final=True)
     try:
         result = _with_restart(args, context, lambda: _write(args, context, files))
-        if args["verifier"]:
-            verify = _VERIFIERS[args["verifier"]]
-            proof = _wait_for(lambda: verify(node, args["args"], context), args["timeout"])
-            result = f"{proof}; {result}" if result else proof
+        if args.verifier:
+            verify = _VERIFIERS[args.verifier]
+            result = StepResult(_wait_for(lambda: verify(node, args.args, context), args.timeout)).then(
+                result
+            )
     except EtcdtuiError as error:
         report_progress(f"rolling back {node}: {error.message}")
         try:
-            ending = f"rolled back: {_with_restart(args, context, lambda: _restore(args, context))}"
+            restored = _with_restart(args, context, lambda: _restore(args, context))
         except EtcdtuiError as second:
-            ending = f"the rollback failed too: {second.message}"
-        raise NodeError(f"{error.message}; {ending}") from error
+            raise NodeError(f"{error.message}; the rollback failed too: {second.message}") from error
+        raise NodeError(f"{error.message}; rolled back: {restored.text}", final=True) from error
     return result
 
 
-def _write(args: Args, context: Context, files: Mapping[str, bytes]) -> list[str]:
-    provider, node, results = context.provider, args["node"], []
+def _write(args: Reconfigure, context: Context, files: Mapping[str, bytes]) -> StepResult:
+    provider, result = context.provider, StepResult("")
     if files:
-        results.append(managed(provider).replace_files(node, files, args["backup"]))
+        result = result.then(managed(provider).replace_files(args.node, files, args.backup))
         _reload_credentials(context)
-    if args["settings"]:
+    if args.settings:
         apply = managed(provider).apply_settings
-        results.append(apply(node, args["settings"], args["settings_paths"], args["backup"]))
-    return results
+        result = result.then(apply(args.node, args.settings, args.settings_paths, args.backup))
+    return result
 
 
-def _restore(args: Args, context: Context) -> list[str]:
-    provider, node, results = context.provider, args["node"], []
-    if args["settings_paths"]:
-        results.append(managed(provider).revert_settings(node, args["settings_paths"], args["backup"]))
-    if args["paths"]:
-        results.append(managed(provider).restore_files(node, args["paths"], args["backup"]))
+def _restore(args: Reconfigure, context: Context) -> StepResult:
+    provider, result = context.provider, StepResult("")
+    if args.settings_paths:
+        result = result.then(managed(provider).revert_settings(args.node, args.settings_paths, args.backup))
+    if args.paths:
+        result = result.then(managed(provider).restore_files(args.node, args.paths, args.backup))
         _reload_credentials(context)
-    return results
+    return result
 
 
 def _reload_credentials(context: Context) -> None:
@@ -204,42 +194,36 @@ def _reload_credentials(context: Context) -> None:
             context.provider.renew_credentials()
 
 
-def _with_restart(args: Args, context: Context, edit: Callable[[], list[str]]) -> str:
+def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepResult]) -> StepResult:
     """Run `edit`, restart the node if the step asks for it, and wait until the node is back."""
-    provider, name, restart = context.provider, args["node"], Restart(args["restart"])
-    if restart in (Restart.NONE, Restart.STOPPED):
-        return "; ".join(edit())
-    old_run, size = "", largest_database(context.state())
-    if isinstance(provider, Orchestrated):
-        results = edit()
-        node = context.fresh().node(name)
-        if node is None or node.run_state is RunState.STOPPED:
-            startable(provider).start_node(name)
-        else:
-            old_run = node.run
-            provider.restart_node(name)
+    if not args.restarts:
+        return edit()
+    name, old_run, size = args.node, "", largest_database(context.state())
+    if traits(context.provider).restarts_nodes:
+        edited, timeout = edit(), nodes.RENEW_TIMEOUT
+        old_run = pods.restart_pod(context, name)
     else:
         # Stop first: the kubelet would react to an edited manifest, and stopping saves a process's old flags.
-        stop(startable(provider), name, STOP_TIMEOUT)
-        results = edit()
-        context.fresh()
-        EXECUTORS["node.start"]({"node": name}, context)
+        stop(startable(context.provider), name, STOP_TIMEOUT)
+        edited, timeout = edit(), rolling_steps.SETTLE_TIMEOUT
+        start_again(name, context)
 
     def is_back() -> CheckResult:
         state = context.fresh()
-        if restart is Restart.ROLLING:
-            return run_check(Check("settled", {**args, "run": old_run}), state)
+        if args.restart is Restart.ROLLING:
+            return run_check(
+                HealthyAgain(name, args.member or None, args.apart, args.hold, run=old_run), state
+            )
         node = state.node(name)
         if node is None or (old_run and node.run == old_run):
             return CheckResult(False, f"{name} has not been restarted yet")
-        result = run_check(Check("node-run-state", {"node": name, "states": [str(RunState.RUNNING)]}), state)
+        result = run_check(NodeRunState(name, states=(RunState.RUNNING,)), state)
         # Without a quorum, etcd does not report to systemd or the kubelet that it is ready.
         is_up = result.done or (node.run_state.may_serve and bool(node.pid or node.run))
         has_failed = node.run_state is RunState.FAILED
         return replace(result, done=is_up, lost=has_failed, stable_for=STARTUP_PERIOD)
 
-    timeout = nodes.RENEW_TIMEOUT if isinstance(provider, Orchestrated) else rolling_steps.SETTLE_TIMEOUT
-    return "; ".join((*results, _wait_for(is_back, timeout + time_for(size))))
+    return edited.then(_wait_for(is_back, timeout + time_for(size)))
 
 
 def _wait_for(check: Callable[[], CheckResult], timeout: float) -> str:

@@ -12,11 +12,13 @@ from dataclasses import replace
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.facts import CertificateFact, Role, Unchecked, shared_problems
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.nodes import RestartNode, StopNode
+from etcdtui.ops.arguments.rolling import RestartWithVersion
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider
 from etcdtui.providers.facts import read_facts
 from etcdtui.providers.node_config import HasNodeConfig
@@ -25,7 +27,6 @@ from etcdtui.providers.trial_start import CanTrySettings
 READ_TIMEOUT = 20.0
 MAX_REASONS = 3
 _RESTARTING_ACTIONS = ("restart-node", "rolling-restart", "upgrade", "downgrade")
-_RESTARTING_VERBS = ("node.stop", "node.restart", "node.renew")
 _UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
 _may_try = ContextVar("may_try", default=True)
 
@@ -47,8 +48,8 @@ def check_restart(
     *,
     changes_version: bool = False,
     changed: Changes | None = None,
-) -> tuple[str, ...]:
-    """Return the lines for the review: what passed, and what could not be checked.
+) -> tuple[Note, ...]:
+    """Return the notes for the review: what passed, and what could not be checked.
 
     Raises GuardRefused if a node would not start, or would be cut off from its peers or clients. Open
     connections outlive an invalid certificate, so the cluster can look healthy until the restart.
@@ -92,14 +93,14 @@ def check_restart(
         )
     lines = facts.unchecked_lines(names | peers)
     checked = "settings and certificates" if facts.certificate_count else "settings"
-    warnings = [f"warning: not checked: {check} of {text}" for check, text in lines]
+    warnings = [warning(f"not checked: {check} of {text}") for check, text in lines]
     clients = (fact for fact in facts.certificates if fact.role is Role.API_CLIENT and fact.member in names)
     warnings += (
-        f"warning: the API server cannot reconnect after the restart: {problem.message}"
+        warning(f"the API server cannot reconnect after the restart: {problem.message}")
         for problem in shared_problems(clients, state.wall_time)
         if problem.is_fatal
     )
-    return tuple(warnings) or (f"the {checked} allow a restart",)
+    return tuple(warnings) or (effect(f"the {checked} allow a restart"),)
 
 
 def _ask_etcd(
@@ -124,10 +125,10 @@ def check_resumed(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
     """Repeat `check_restart` for the rest of an interrupted plan: the files may have changed since."""
     if plan.undoes or plan.action not in _RESTARTING_ACTIONS:
         return plan
-    nodes = {step.args["node"] for step in plan.steps if step.verb in _RESTARTING_VERBS}
+    nodes = {step.node for step in plan.steps if step.is_a(StopNode, RestartNode, RestartWithVersion)}
     changes_version = plan.action in ("upgrade", "downgrade")
-    lines = check_restart(provider, state, nodes, changes_version=changes_version)
-    return replace(plan, notes=notes_of((*plan.consequences, *lines)))
+    notes = check_restart(provider, state, nodes, changes_version=changes_version)
+    return replace(plan, notes=(*plan.notes, *notes))
 
 
 def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:
@@ -147,7 +148,7 @@ def _setting_problems(problems: Mapping[str, Sequence[str]], changes_version: bo
     for name, own in problems.items():
         for problem in own:
             # The flags were parsed by the current binary, but the next one may know more.
-            flag = _UNKNOWN_FLAG.search(problem)
+            flag = _UNKNOWN_FLAG.search(problem)  # text of etcd
             if not (changes_version and flag and is_version_specific(flag[1])):
                 members_by_problem.setdefault(problem, []).append(sanitize(name, 60))
     return [f"{', '.join(members)}: {problem}" for problem, members in members_by_problem.items()]

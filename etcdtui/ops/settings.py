@@ -17,6 +17,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import last_run
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.facts import MemberSettings
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.settings import values
 from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import Changes
@@ -24,14 +25,15 @@ from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION,
 from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.versions import parse_version
 from etcdtui.ops import lockout
+from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.executors import Context, Lock, executor
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.maintenance.executors import running_quota
-from etcdtui.ops.reconfigure import NodeChange, Restart, change_steps, verifier
+from etcdtui.ops.reconfigure import NodeChange, change_steps, verifier
 from etcdtui.ops.recovery.v2_keys import existing_keys
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
@@ -39,6 +41,7 @@ from etcdtui.providers.base import HasLogs, Provider
 from etcdtui.providers.capabilities import is_managed, managed
 from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.node_files import FileEdit
+from etcdtui.suggestions import Command
 
 LOG_LINES = 500
 _PASSWORD = re.compile(r"""([-_]password"?[=:\s]\s*(?:- )?)("[^"\n]*"|'[^'\n]*'|\S+)""", re.IGNORECASE)
@@ -69,7 +72,7 @@ def _logged_values(provider: Provider, node: str) -> dict[str, str]:
         lines = provider.log_tail(node, LOG_LINES) if isinstance(provider, HasLogs) else ()
         # etcd 3.4's default logger omits the settings, and an earlier run must not be taken for this one.
         for line in reversed(last_run(lines)):
-            if '"starting an etcd server"' in line:
+            if '"starting an etcd server"' in line:  # text of etcd
                 fields = json.loads(line[line.index("{") :])
                 return {name: str(value).lower() for name, value in fields.items()}
     return {}
@@ -102,12 +105,12 @@ def _mismatch(
 
 @verifier("settings.running")
 def _runs_with(node: str, args: Args, context: Context) -> CheckResult:
-    """Check the running process, its metrics and its log. Args: ``changes``."""
-    row = context.state().row_of_node(node)
+    """Check the running process, its metrics and its log."""
+    row, changes = context.state().row_of_node(node), ExpectedSettings.read(args).changes
     if row is None:
         return CheckResult(False, f"{node} is not listed")
-    mismatch = _mismatch(context.provider, row, args["changes"], context.reader)
-    return CheckResult(not mismatch, mismatch or f"{node} runs with {_summary(args['changes'])}")
+    mismatch = _mismatch(context.provider, row, changes, context.reader)
+    return CheckResult(not mismatch, mismatch or f"{node} runs with {_summary(changes)}")
 
 
 def _summary(changes: Changes) -> str:
@@ -126,17 +129,18 @@ def plan_set(request: Request) -> Plan:
             raise UsageError(f"{name}: a value is missing", f"write {name}=VALUE, or use `settings unset`")
         if changes.setdefault(name, value := values.parse_value(name, text)) != value:
             raise UsageError(f"{name} is given twice")
-    return _plan(request, SET.id, f"set {_summary(changes)}", changes)
+    return _plan(request, SET.id, f"set {_summary(changes)}", f"Set {_summary(changes)}", changes)
 
 
 def plan_unset(request: Request) -> Plan:
     """Plan to return settings to their defaults on all members."""
     # Without its dashes, a flag does not take the next name as its value.
     names = [name for name, _ in split_assignments(re.sub(r"(?<!\S)-+", "", request.options["names"]))]
-    return _plan(request, UNSET.id, f"unset {sanitize(', '.join(names))}", dict.fromkeys(names))
+    listed = sanitize(", ".join(names))
+    return _plan(request, UNSET.id, f"unset {listed}", f"Unset {listed}", dict.fromkeys(names))
 
 
-def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
+def _plan(request: Request, action: str, title: str, closing: str, changes: Changes) -> Plan:
     if not changes:
         raise UsageError("nothing to change was given")
     provider, state = request.provider, request.state
@@ -169,25 +173,29 @@ def _plan(request: Request, action: str, title: str, changes: Changes) -> Plan:
     node_changes = [
         NodeChange(
             node, f"change the settings of {sanitize(node)} and restart it", verifier="settings.running",
-            args={"changes": dict(changes)}, settings=changes,
+            args=ExpectedSettings(dict(changes)), settings=changes,
             settings_paths=tuple(edit.path for edit in own),
         )
         for node, own in edits.items()
     ]  # fmt: skip
     rolling = replace(rolling, pairs=tuple(pair for pair in rolling.pairs if pair[1].name in edits))
-    consequences = (
+    notes = (
         *v2_warnings,
-        *rolling_steps.order_sentences(rolling),
+        *rolling_steps.order_notes(rolling),
         *review_lines(provider, edits),
         *values.change_warnings(changes, max((status.db_size for status in state.answers), default=0)),
         *profile_notes,
         *alarm_notes,
         *check_restart(provider, state, edits, changed=changes),
-        "if a member does not come back with the new values, its files are restored and the plan stops",
+        effect(
+            "if a member does not come back with the new values, its files are restored and the plan stops"
+        ),
     )
     steps = (*change_steps(request, node_changes, Restart.ROLLING), *alarm_steps, *profile_steps)
     rows = tuple(row for row, _ in rolling.pairs)
-    plan = make_plan(request, action, title, steps, consequences, rows, dangerous=rolling.transferee is None)
+    plan = make_plan(
+        request, action, title, steps, notes, rows, dangerous=rolling.transferee is None, closing=closing
+    )
     return lockout.guarded(plan, lockout.settings_lockouts(request, current, changes), "choose another value")
 
 
@@ -216,7 +224,7 @@ def _validate(state: ClusterState, row: EndpointRow, settings: MemberSettings, c
             )
 
 
-def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes: Changes) -> tuple[str, ...]:
+def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes: Changes) -> tuple[Note, ...]:
     """Raise GuardRefused if the changes turn off the v2 API while it has keys. Returns any warning."""
     name = "enable-v2"
     is_on = any(is_same(name, settings.get(name, "false"), "true") for settings in current)
@@ -227,25 +235,24 @@ def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes:
             f"without {name}, clients would lose access to {describe_v2_keys(keys)}",
             "move them to the v3 API (Patroni: `etcd3:`), then run ETCDCTL_API=2 etcdctl rm -r KEY",
         )
-    return ("warning: v2 keys were not checked: clients lose access to any that exist",) * (keys is None)
+    return (warning("v2 keys were not checked: clients lose access to any that exist"),) * (keys is None)
 
 
-def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[str]:
+def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note | str]:
     """Yield a diff for each file, and the provider's remarks."""
-    yield from diff_lines(edits)
+    yield from diff_notes(edits)
     remarks = (managed(provider).settings_remarks(node, own) for node, own in sorted(edits.items()))
     yield from dict.fromkeys(remark for own in remarks for remark in own)
 
 
-def diff_lines(edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[str]:
+def diff_notes(edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:
     """Yield a diff for each file. Nodes with the same diff share it."""
     diffs: dict[tuple[str, ...], list[str]] = {}
     for node, own in sorted(edits.items()):
         for edit in own:
             diffs.setdefault((edit.path, *_diff(edit)), []).append(node)
     for (path, *lines), names in diffs.items():
-        yield sanitize(f"{path} ({', '.join(names)}):")
-        yield from (f"  {sanitize(line, 600)}" for line in lines)
+        yield effect(sanitize(f"{path} ({', '.join(names)}):"), lines=[sanitize(line, 600) for line in lines])
 
 
 def _diff(edit: FileEdit) -> Iterable[str]:
@@ -257,7 +264,7 @@ def _diff(edit: FileEdit) -> Iterable[str]:
 
 def _after_nospace(
     request: Request, current: Mapping[str, MemberSettings], changes: Changes
-) -> tuple[tuple[Step, ...], tuple[str, ...]]:
+) -> tuple[tuple[Step, ...], tuple[Note, ...]]:
     """Return the steps that disarm an active NOSPACE alarm if there is room, and a note for the review."""
     state = request.state
     if not any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
@@ -265,11 +272,15 @@ def _after_nospace(
     quotas = (values.with_changes(own, changes).get(QUOTA) for own in current.values())
     quota = min((int(text) if text.isdecimal() else 0) or DEFAULT_QUOTA for text in quotas)
     if any(status.db_size * 100 >= quota * QUOTA_FULL_PERCENT for status in state.answers):
-        return (), ("warning: the NOSPACE alarm stays, because the quota is still used up: run free-space",)
+        return (), (
+            warning("the NOSPACE alarm stays, because the quota is still used up", Command("free-space")),
+        )
     # The guard would compare with the old quota as long as the metrics have not been read again.
     disarm = replace(maintenance_steps.disarm_step("NOSPACE", quota), guards=())
     steps = (disarm, maintenance_steps.verify_writes_step(request.plan_id))
-    return steps, ("the NOSPACE alarm is disarmed at the end, because the databases are below the quota",)
+    return steps, (
+        effect("the NOSPACE alarm is disarmed at the end, because the databases are below the quota"),
+    )
 
 
 # -- the profile of a bootstrapped cluster ---------------------------------------------------
@@ -287,7 +298,7 @@ def bootstrap_of(provider: Provider) -> object:
 
 def profile_step(
     provider: Provider, changes: Mapping[str, object]
-) -> tuple[tuple[Step, ...], tuple[str, ...]]:
+) -> tuple[tuple[Step, ...], tuple[Note, ...]]:
     """Return the step that writes values into the profile's `bootstrap` section, and a note for the review.
 
     Args:
@@ -305,29 +316,27 @@ def profile_step(
         writer.check_writable(file)
         written, old = writer.with_bootstrap_values(file, provider.profile.name, changes)
     except EtcdtuiError as error:
-        return (), (f"warning: update `bootstrap` in the profile yourself ({text}): {error.message}",)
+        return (), (warning(f"update `bootstrap` in the profile yourself ({text}): {error.message}"),)
     if written.before == written.after:
         return (), ()
-    undo = Step("profile.update", {"values": old}, "restore the profile", f"edit {file}")
-    step = Step(
-        "profile.update", {"values": dict(changes)}, "update the profile", f"{file}: {text}", undo=undo
-    )
-    return (step,), (f"the profile's `bootstrap` section in {file} is updated too",)
+    undo = Step.of(UpdateProfile(dict(old)), "restore the profile", f"edit {file}")
+    step = Step.of(UpdateProfile(dict(changes)), "update the profile", f"{file}: {text}", undo=undo)
+    return (step,), (effect(f"the profile's `bootstrap` section in {file} is updated too"),)
 
 
-def _update_profile(provider: Provider, changes: Changes) -> tuple[tuple[Step, ...], tuple[str, ...]]:
+def _update_profile(provider: Provider, changes: Changes) -> tuple[tuple[Step, ...], tuple[Note, ...]]:
     typed = values.file_values(changes, getattr(bootstrap_of(provider), "settings", {}))
     return profile_step(provider, {f"settings.{name}": value for name, value in typed.items()})
 
 
-@executor("profile.update", Lock.CLUSTER)
-def _write_profile(args: Args, context: Context) -> str:
-    """Write values into the profile's `bootstrap` section. Args: ``values``."""
+@executor(UpdateProfile)
+def _write_profile(args: UpdateProfile, context: Context) -> str:
+    """Write values into the profile's `bootstrap` section."""
     provider = context.provider
     if not isinstance(provider, _HasProfile) or provider.profile.config_file is None:
         raise UsageError("the profile is not in a configuration file")
     written, _ = writer.with_bootstrap_values(
-        provider.profile.config_file, provider.profile.name, args["values"]
+        provider.profile.config_file, provider.profile.name, args.values
     )
     writer.save(written)
     if replan := getattr(provider, "replan", None):

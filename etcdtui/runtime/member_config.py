@@ -20,6 +20,7 @@ from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.facts import read_facts
 from etcdtui.providers.node_config import HasNodeConfig, NodeConfig, TlsFile
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
 
 READ_TIMEOUT = 20.0
 ONLY_QUOTA = "etcd's API reports only the quota; use an ssh or kube profile for the other settings"
@@ -45,8 +46,10 @@ class SettingRow(NamedTuple):
     """Empty for a default that is not filled in."""
     running: str
     """The value of the running process, if that is another one."""
-    members: str
+    members: tuple[str, ...]
     source: str
+    label: str
+    """The members for display; ``all`` if they have the same value."""
 
     def shown(self, width: int) -> str:
         """Return the configured and the running value, each shortened to `width`."""
@@ -97,8 +100,16 @@ class SettingsReport:
             key = (setting["value"] or default, setting.get("running", ""), setting["source"])
             groups.setdefault(key, []).append(member)
         for (value, running, source), group in groups.items():
-            members = "all" if len(group) == len(self.members) > 1 else ", ".join(group)
-            yield SettingRow(sanitize(name, 60), *map(sanitize, (value, running, members, source)))
+            label = "all" if len(group) == len(self.members) > 1 else ", ".join(group)
+            members = tuple(map(sanitize, group))
+            yield SettingRow(
+                sanitize(name, 60),
+                sanitize(value),
+                sanitize(running),
+                members,
+                sanitize(source),
+                sanitize(label),
+            )
 
 
 def settings_report(session: Session, state: ClusterState) -> SettingsReport:
@@ -158,7 +169,8 @@ def rotation_note(provider: Provider) -> str:
         rounds = Rotation.load(provider).rounds
     except EtcdtuiError as error:
         return error.message
-    return f"the CA rotation is unfinished: `certs rotate-ca` runs round {rounds + 1} next" if rounds else ""
+    text = f"the CA rotation is unfinished: {Command('certs rotate-ca')} runs round {rounds + 1} next"
+    return text if rounds else ""
 
 
 def _with_secrets(provider: Provider) -> Provider:

@@ -2,9 +2,62 @@
 
 from __future__ import annotations
 
-from msgspec import UNSET, UnsetType
+from msgspec import UNSET, Struct, UnsetType, field
 
-from etcdtui.ops.arguments.base import Args, CheckArgs, Lock, StepArgs, Trait
+from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs, Trait
+
+
+class NewLeaf(Struct, omit_defaults=True):
+    """A certificate file and its origin, which is one of `original`, `source` and `ca`."""
+
+    cert: str
+    key: str
+    """Empty to keep the current key."""
+    original: str | None = None
+    """The node that has the files to copy, at the same paths."""
+    source: tuple[str, str] | None = None
+    """The supplied certificate and key on this machine."""
+    fingerprint: str = ""
+    """Identifies the supplied certificate that was reviewed."""
+    ca: str = ""
+    """The issuer in PEM format."""
+    ca_key: tuple[str, str] = ("", "")
+    """The node and the path."""
+    same_ca: bool = False
+    """Whether this CA must also have issued the current certificate."""
+    names: list[str] = field(default_factory=list)
+    usages: list[str] = field(default_factory=list)
+    days: int | None = None
+
+
+Port = tuple[str, str, str]
+"""A node, a URL, and the path of the certificate that it presents."""
+
+
+class NewFiles(Arguments, frozen=True, omit_defaults=True):
+    """Tells the producer how to make new files: with kubeadm, else as leaves, else as CA bundles."""
+
+    kubeadm: tuple[str, ...] = ()
+    """The names for ``kubeadm certs renew``. The `paths` are first saved with the ID `backup`."""
+    paths: tuple[str, ...] = ()
+    backup: str = ""
+
+    leaves: tuple[NewLeaf, ...] = ()
+    days: int = 0
+
+    bundles: tuple[str, ...] = ()
+    """The CA files that get the new CAs."""
+    drop: bool = False
+    """Whether to remove the old CAs."""
+    keys: tuple[tuple[str, str], ...] = ()
+    """For each CA to create: the old certificate, and the path for the new key."""
+    old: tuple[str, ...] = ()
+    """With `keys`: all CAs that are replaced."""
+    copies: tuple[tuple[str, str], ...] = ()
+    """The node and path of each new key that this node gets at the same path."""
+
+    ports: tuple[Port, ...] = ()
+    """For the verifier."""
 
 
 class ReplaceLocalFiles(StepArgs, frozen=True):
@@ -15,8 +68,8 @@ class ReplaceLocalFiles(StepArgs, frozen=True):
     traits = Trait.REPORTED
     paths: tuple[str, ...]
     backup: str
-    args: Args | UnsetType = UNSET
-    """Describes the new files. Without it, the step restores the backup."""
+    args: NewFiles | UnsetType = UNSET
+    """Without it, the step restores the backup."""
 
 
 class RecordRound(StepArgs, frozen=True):

@@ -69,9 +69,9 @@ class InstallVersion(StepArgs, frozen=True):
 
     verb = "release.install"
     version: str
-    source: str
+    source: str = ""
     """The path or URL of the tarball; empty if the version must be installed already."""
-    sha256: str
+    sha256: str = ""
 
 
 class PullImage(StepArgs, frozen=True):

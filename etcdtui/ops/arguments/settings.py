@@ -8,7 +8,7 @@ from typing import Any
 from msgspec import UNSET, UnsetType, field
 
 from etcdtui.model.settings.setting import Changes
-from etcdtui.ops.arguments.base import Args, Lock, StepArgs, Trait
+from etcdtui.ops.arguments.base import Args, Arguments, Lock, StepArgs, Trait
 
 
 class Restart(StrEnum):
@@ -52,8 +52,13 @@ class Reconfigure(StepArgs, frozen=True):
 
     @classmethod
     def traits_of(cls, args: Args) -> Trait:
-        restarts = cls.read(args).restart in (Restart.ROLLING, Restart.OFFLINE)
-        return cls.traits | Trait.RESTARTS if restarts else cls.traits
+        return cls.traits | Trait.RESTARTS if cls.read(args).restarts else cls.traits
+
+
+class ExpectedSettings(Arguments, frozen=True):
+    """The `Reconfigure.args` for the verifier of a running process."""
+
+    changes: Changes
 
 
 class UpdateProfile(StepArgs, frozen=True):

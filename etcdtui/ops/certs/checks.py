@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from etcdtui.ops.arguments.certs import CertificateDiffers, NewFiles
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args
@@ -13,17 +14,17 @@ from etcdtui.ops.reconfigure import verifier
 def _served(node: str, args: Args, context: Context) -> CheckResult:
     from etcdtui.ops.certs.files import is_served
 
-    return is_served(node, args, context)
+    return is_served(node, NewFiles.read(args), context)
 
 
 @verifier("kubeadm.valid")
 def _kubeadm_valid(node: str, args: Args, context: Context) -> CheckResult:
     from etcdtui.ops.certs.files import are_kubeadm_files_valid
 
-    return are_kubeadm_files_valid(node, args, context)
+    return are_kubeadm_files_valid(node, NewFiles.read(args), context)
 
 
-@guard("certs-differ")
-def _differ(args: Args, _state: object) -> Answer:
-    """Refuse a certificate that other clients may reject, unless the operator overrides. Args: ``reason``."""
-    return Answer(False, args["reason"], True)
+@guard(CertificateDiffers)
+def _differ(args: CertificateDiffers, _state: object) -> Answer:
+    """Refuse a certificate that other clients may reject, unless the operator overrides."""
+    return Answer(False, args.reason, True)

@@ -4,8 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from etcdtui.ops.arguments.certs import (
+    NewFiles,
+    RecordRound,
+    ReplaceLocalFiles,
+    RestartControlPlane,
+    RestartKubelet,
+    RestartNeighbor,
+    StartEtcdPod,
+    TryKubectl,
+)
 from etcdtui.ops.certs import neighbors
-from etcdtui.ops.engine.executors import Context, Lock, executor
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.reconfigure import producer
 from etcdtui.providers.certs.kubeadm import kubeadm_on
@@ -13,48 +23,45 @@ from etcdtui.providers.certs.kubeadm import kubeadm_on
 
 @producer("certs.files")
 def _files(node: str, args: Args, context: Context) -> Mapping[str, bytes]:
-    from etcdtui.ops.certs import files
+    from etcdtui.ops.certs.files import new_files
 
-    if "kubeadm" in args:
-        return files.renew_with_kubeadm(node, args, context)
-    return (files.new_leaves if "leaves" in args else files.new_bundles)(node, args, context)
+    return new_files(node, NewFiles.read(args), context)
 
 
-@executor("certs.local", Lock.CLUSTER)
-def _local(args: Args, context: Context) -> str:
-    """Replace files on this machine. Args: ``paths``, ``backup``, and ``args`` unless it restores them."""
+@executor(ReplaceLocalFiles)
+def _local(args: ReplaceLocalFiles, context: Context) -> str:
     from etcdtui.ops.certs.files import change_here
 
-    return change_here(_files("", args["args"], context) if "args" in args else None, args, context)
+    return change_here(args, context)
 
 
-@executor("certs.round", Lock.CLUSTER)
-def _round(args: Args, context: Context) -> str:
+@executor(RecordRound)
+def _round(args: RecordRound, context: Context) -> str:
     from etcdtui.ops.certs.files import record_round
 
     return record_round(args, context)
 
 
-@executor("kubeadm.restart-kubelet")
-def _restart_kubelet(args: Args, context: Context) -> str:
-    return kubeadm_on(context.provider, args["node"]).restart_kubelet()
+@executor(RestartKubelet)
+def _restart_kubelet(args: RestartKubelet, context: Context) -> str:
+    return kubeadm_on(context.provider, args.node).restart_kubelet()
 
 
-@executor("kubeadm.start-etcd")
-def _start_etcd(args: Args, context: Context) -> str:
-    return kubeadm_on(context.provider, args["node"]).start_etcd()
+@executor(StartEtcdPod)
+def _start_etcd(args: StartEtcdPod, context: Context) -> str:
+    return kubeadm_on(context.provider, args.node).start_etcd()
 
 
-@executor("kubeadm.restart-pods")
-def _restart_pods(args: Args, context: Context) -> str:
-    return kubeadm_on(context.provider, args["node"]).restart(args["pods"])
+@executor(RestartControlPlane)
+def _restart_pods(args: RestartControlPlane, context: Context) -> str:
+    return kubeadm_on(context.provider, args.node).restart(args.pods)
 
 
-@executor("kubeadm.kubectl")
-def _kubectl(args: Args, context: Context) -> str:
-    return kubeadm_on(context.provider, args["node"]).check_kubectl()
+@executor(TryKubectl)
+def _kubectl(args: TryKubectl, context: Context) -> str:
+    return kubeadm_on(context.provider, args.node).check_kubectl()
 
 
-@executor("certs.restart-neighbor")
-def _restart_neighbor(args: Args, context: Context) -> str:
+@executor(RestartNeighbor)
+def _restart_neighbor(args: RestartNeighbor, context: Context) -> str:
     return neighbors.restart(args, context)

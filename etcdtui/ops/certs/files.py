@@ -6,19 +6,21 @@ import contextlib
 import json
 import secrets
 import time
-from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field
 from functools import partial
 from pathlib import Path
+
+from msgspec import UNSET
 
 from etcdtui import paths
 from etcdtui.errors import NodeError, UsageError, os_errors
 from etcdtui.model.formats import newer
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.certs import NewFiles, NewLeaf, RecordRound, ReplaceLocalFiles
 from etcdtui.ops.certs.inventory import HERE, File, store_directory, tls_provider
 from etcdtui.ops.engine.executors import Context
-from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult
+from etcdtui.ops.statefulset.rolling import refresh_mounts
 from etcdtui.providers.base import Credentialed, Provider
 from etcdtui.providers.capabilities import managed
 from etcdtui.providers.certs.client import clean_pem
@@ -27,7 +29,7 @@ from etcdtui.providers.certs.kubeadm import kubeadm_on
 from etcdtui.providers.certs.parse import describe, load, pem, public_key_of, public_pem, trust_anchor
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.node_files import HasNodeFiles
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 
 MOUNT_REFRESH_INTERVAL = 1.0
 HANDSHAKE_TIMEOUT = 5.0
@@ -50,65 +52,70 @@ def _read(provider: Provider, node: str, path: str) -> bytes:
     return clean_pem(content)
 
 
+def new_files(node: str, args: NewFiles, context: Context) -> dict[str, bytes]:
+    """Return the new contents by path."""
+    produce = _renew_with_kubeadm if args.kubeadm else _new_leaves if args.leaves else _new_bundles
+    return produce(node, args, context)
+
+
 # -- leaves ------------------------------------------------------------------------------------
 
 
-def new_leaves(node: str, args: Args, context: Context) -> dict[str, bytes]:
-    """Return new certificates and keys by path.
-
-    Args: ``leaves``, each with ``cert`` and ``key``, and one of ``source`` (files on this machine),
-    ``original`` (the node to copy them from) and ``ca``.
-    """
+def _new_leaves(node: str, args: NewFiles, context: Context) -> dict[str, bytes]:
+    """Return new certificates and keys by path."""
     provider, files = context.provider, dict[str, bytes]()
-    for leaf in args["leaves"]:
-        if "original" in leaf:
-            files |= {path: _read(provider, leaf["original"], path) for path in (leaf["cert"], leaf["key"])}
+    for leaf in args.leaves:
+        if leaf.original is not None:
+            files |= {path: _read(provider, leaf.original, path) for path in (leaf.cert, leaf.key)}
             continue
-        pair = _supplied(provider, leaf) if "source" in leaf else _issued(provider, node, leaf, args)
-        files[leaf["cert"]] = pair.cert
-        if leaf["key"]:
-            files[leaf["key"]] = (pair.cert if leaf["key"] == leaf["cert"] else b"") + pair.key
+        pair = _supplied(provider, leaf, *leaf.source) if leaf.source else _issued(provider, node, leaf, args)
+        files[leaf.cert] = pair.cert
+        if leaf.key:
+            files[leaf.key] = (pair.cert if leaf.key == leaf.cert else b"") + pair.key
     return files
 
 
-def _issued(provider: Provider, node: str, leaf: Args, args: Args) -> Pair:
-    old = load(_read(provider, node, leaf["cert"]))
-    ca, key = load(leaf["ca"].encode())[0], File(*leaf["ca_key"])
+def _issued(provider: Provider, node: str, leaf: NewLeaf, args: NewFiles) -> Pair:
+    old = load(_read(provider, node, leaf.cert))
+    ca, key = load(leaf.ca.encode())[0], File(*leaf.ca_key)
     if not old:
-        raise NodeError(f"{File(node, leaf['cert'])} is not a certificate")
-    if leaf.get("same_ca") and trust_anchor(old[:1], [ca]) is None:
-        raise NodeError(f"{File(node, leaf['cert'])} has another CA than at the review", "make a new plan")
+        raise NodeError(f"{File(node, leaf.cert)} is not a certificate")
+    if leaf.same_ca and trust_anchor(old[:1], [ca]) is None:
+        raise NodeError(
+            f"{File(node, leaf.cert)} has another CA than at the review", "make a new plan", final=True
+        )
     if key.node == HERE:
         sign = partial(sign_with, _read(provider, HERE, key.path))
     else:
         sign = partial(tls_provider(provider).sign_with, key.node, key.path)
-    days, names, usages = leaf.get("days", args["days"]), leaf["names"], leaf.get("usages", ())
-    pair = reissue(old[0], ca, sign, days=days, names=names, usages=usages, keep_key=not leaf["key"])
+    days = args.days if leaf.days is None else leaf.days
+    pair = reissue(old[0], ca, sign, days=days, names=leaf.names, usages=leaf.usages, keep_key=not leaf.key)
     intermediates = old[1:] if old[0].issuer == ca.subject else []
     return Pair(pair.cert + pem(*intermediates), pair.key)
 
 
-def _supplied(provider: Provider, leaf: Args) -> Pair:
-    cert, key = leaf["source"]
+def _supplied(provider: Provider, leaf: NewLeaf, cert: str, key: str) -> Pair:
     chain, content = load(_read(provider, HERE, cert)), _read(provider, HERE, key)
-    is_same = bool(chain) and describe(chain[0]).fingerprint == leaf["fingerprint"]
+    is_same = bool(chain) and describe(chain[0]).fingerprint == leaf.fingerprint
     if not is_same or public_key_of(content).pem != public_pem(chain[0]):
-        raise NodeError(f"{sanitize(cert, 300)} or its key has changed since the review", "make a new plan")
+        raise NodeError(
+            f"{sanitize(cert, 300)} or its key has changed since the review", "make a new plan", final=True
+        )
     return Pair(pem(*chain), content)
 
 
-def renew_with_kubeadm(node: str, args: Args, context: Context) -> dict[str, bytes]:
-    """Let kubeadm replace the files, after a backup. Args: ``kubeadm`` (names), ``paths``, ``backup``."""
-    kubeadm_on(context.provider, node).renew(args["kubeadm"], args["paths"], args["backup"])
+def _renew_with_kubeadm(node: str, args: NewFiles, context: Context) -> dict[str, bytes]:
+    """Let kubeadm replace the files, after a backup."""
+    kubeadm_on(context.provider, node).renew(args.kubeadm, args.paths, args.backup)
     if isinstance(context.provider, Credentialed):
         context.provider.renew_credentials()
     return {}
 
 
-def are_kubeadm_files_valid(node: str, args: Args, context: Context) -> CheckResult:
-    """Check that the renewed certificates have not expired, as with a wrong clock. Args: ``paths``."""
+def are_kubeadm_files_valid(node: str, args: NewFiles, context: Context) -> CheckResult:
+    """Check that the renewed certificates have not expired, as with a wrong clock."""
     pki = kubeadm_on(context.provider, node).read()
-    files = [file for file in (pki.files.values() if pki else ()) if file.path in args["paths"]]
+    files = [file for file in (pki.files.values() if pki else ()) if file.path in args.paths]
     until = min((leaf.not_valid_after_utc for file in files for leaf in load(file.pem)), default=utc_now())
     return CheckResult(until > utc_now(), f"{len(files)} new certificates on {node} last until {until:%F}")
 
@@ -119,31 +126,31 @@ def handshake(provider: Provider, url: str) -> bytes:
         return reader.certificate(HANDSHAKE_TIMEOUT)
 
 
-def is_served(_node: str, args: Args, context: Context) -> CheckResult:
-    """Check that each port presents the certificate in its file. Args: ``ports``, each node, URL, path."""
+def is_served(_node: str, args: NewFiles, context: Context) -> CheckResult:
+    """Check that each port presents the certificate in its file."""
     provider = context.provider
     waiting = [
         (node, url)
-        for node, url, path in args["ports"]
+        for node, url, path in args.ports
         if load(handshake(provider, url)) != load(_read(provider, node, path))[:1]
     ]
     if not waiting:
-        urls = " and ".join(sanitize(url) for _, url, _ in args["ports"])
+        urls = " and ".join(sanitize(url) for _, url, _ in args.ports)
         return CheckResult(True, f"a new handshake gets the new certificate at {urls}")
-    if isinstance(provider, Orchestrated):
-        for node in dict(waiting):
-            provider.refresh_mounts(node)
+    if traits(provider).mounts_files:
+        refresh_mounts(provider, dict(waiting))
         time.sleep(MOUNT_REFRESH_INTERVAL)
     return CheckResult(False, f"{sanitize(waiting[0][1])} still presents the old certificate")
 
 
-def change_here(files: Mapping[str, bytes] | None, args: Args, context: Context) -> str:
-    """Replace files on this machine, or with None restore them, and reload the credentials."""
+def change_here(args: ReplaceLocalFiles, context: Context) -> str:
+    """Replace files on this machine, or restore them, and reload the credentials."""
     here, name = files_of(context.provider, HERE), "this machine"
-    if files is None:
-        result = here.restore_files(name, args["paths"], args["backup"])
+    if args.args is UNSET:
+        result = here.restore_files(name, args.paths, args.backup)
     else:
-        result = f"this profile uses the new files; {here.replace_files(name, files, args['backup'])}"
+        files = new_files(HERE, args.args, context)
+        result = f"this profile uses the new files; {here.replace_files(name, files, args.backup)}"
     if isinstance(context.provider, Credentialed):
         context.provider.renew_credentials()
     return result
@@ -203,18 +210,13 @@ def bundle_file(provider: Provider) -> Path:
     return store_directory(provider) / "bundle.pem"
 
 
-def new_bundles(node: str, args: Args, context: Context) -> dict[str, bytes]:
-    """Return CA files that have the new CAs.
-
-    Args: ``bundles`` (paths), ``drop`` (whether to remove the old CAs), ``keys`` (for each CA to create, the
-    old certificate and the path for the new key), ``old`` (with ``keys``: all CAs that are replaced),
-    ``copies`` (optional: the node and path of each new key that this node gets at the same path).
-    """
+def _new_bundles(node: str, args: NewFiles, context: Context) -> dict[str, bytes]:
+    """Return CA files that have the new CAs."""
     provider, rotation, files = context.provider, Rotation.load(context.provider), {}
-    if args["keys"]:
+    if args.keys:
         # Forget an abandoned rotation of other CAs.
-        rotation = Rotation(cas={old: new for old, new in rotation.cas.items() if old in args["old"]})
-    for old, path in args["keys"]:
+        rotation = Rotation(cas={old: new for old, new in rotation.cas.items() if old in args.old})
+    for old, path in args.keys:
         # If this step is repeated, its CA may be in place already.
         key = files_of(provider, node).read_file(node, path) or b""
         if old not in rotation.cas or public_key_of(key).pem != public_pem(
@@ -224,25 +226,27 @@ def new_bundles(node: str, args: Args, context: Context) -> dict[str, bytes]:
             ca = make_ca(f"{provider.name[:32]} etcd CA {now:%Y-%m-%d} {secrets.token_hex(2)}", now, until)
             rotation.cas[old], files[path] = ca.cert.decode(), ca.key
             rotation.save(provider)
-    files |= {path: _read(provider, source, path) for source, path in args.get("copies", ())}
+    files |= {path: _read(provider, source, path) for source, path in args.copies}
     successors = {load(old.encode())[0]: load(new.encode())[0] for old, new in rotation.cas.items()}
     if not successors:
-        raise NodeError(f"{store_directory(provider)}: the state of the rotation is gone", "make a new plan")
-    for path in args["bundles"]:
+        raise NodeError(
+            f"{store_directory(provider)}: the state of the rotation is gone", "make a new plan", final=True
+        )
+    for path in args.bundles:
         present = load(_read(provider, node, path))
         # The new CA comes first, because openssl and kubeadm sign with the first certificate in a file.
         new = [successor for ca, successor in successors.items() if ca in present or successor in present]
-        others = [ca for ca in present if ca not in new and not (args["drop"] and ca in successors)]
+        others = [ca for ca in present if ca not in new and not (args.drop and ca in successors)]
         files[path] = pem(*new, *others)
     return files
 
 
-def record_round(args: Args, context: Context) -> str:
-    """Store that a round is complete. Args: ``round``, ``needs_restart``, ``message``."""
+def record_round(args: RecordRound, context: Context) -> str:
+    """Store that a round is complete."""
     rotation = Rotation.load(context.provider)
     # The state is missing only if the last step is being repeated.
     if rotation.cas:
-        rotation.rounds, rotation.needs_restart = args["round"], args.get("needs_restart", False)
-        rotation.has_restarted_neighbors = args.get("has_restarted_neighbors", False)
+        rotation.rounds, rotation.needs_restart = args.round, args.needs_restart
+        rotation.has_restarted_neighbors = args.has_restarted_neighbors
         rotation.save(context.provider)
-    return str(args["message"])
+    return args.message

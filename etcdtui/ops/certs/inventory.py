@@ -238,13 +238,15 @@ class Inventory:
         cas, done = list(cas), {leaf.file for leaf in replaced}
         done |= {file for file, leaf in self.copies.items() if leaf.file in done}
         others = [
-            f"{file} (until {chain[0].not_valid_after_utc:%Y-%m-%d})"
+            (file, chain[0].not_valid_after_utc)
             for file in self.files
             if file not in done and (chain := self.certificates(file)) and not describe(chain[0]).is_ca
             if file in self.leaves or trust_anchor(chain, cas)
         ]
-        lines = [f"not renewed: {other}" for other in others[:MAX_LISTED]]
+        lines = [f"not renewed: {file} (until {until:%Y-%m-%d})" for file, until in others[:MAX_LISTED]]
         if rest := others[MAX_LISTED:]:
-            directories = dict.fromkeys(posixpath.dirname(other) for other in rest)
+            directories = dict.fromkeys(
+                str(File(file.node, posixpath.dirname(file.path))) for file, _ in rest
+            )
             lines.append(f"not renewed: {len(rest)} more in {', '.join(directories)}")
         return tuple(lines)

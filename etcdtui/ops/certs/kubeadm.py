@@ -10,26 +10,35 @@ from dataclasses import replace
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.facts import CertificateFact, Problem, Role
+from etcdtui.model.notes import Note, effect, task
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops import dependents
+from etcdtui.ops.arguments.certs import (
+    NewFiles,
+    RestartControlPlane,
+    RestartKubelet,
+    StartEtcdPod,
+    TryKubectl,
+)
+from etcdtui.ops.arguments.cluster import HasQuorum
 from etcdtui.ops.certs.files import Rotation
 from etcdtui.ops.certs.inventory import File, tls_provider
-from etcdtui.ops.certs.renew import RECOVERY_WAIT, file_steps
+from etcdtui.ops.certs.renew import RECOVERY_WAIT, RENEW, ROTATE_CA, FileChange, file_steps
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan import Plan, Step, wait_step
 from etcdtui.ops.engine.service import read_dependents
-from etcdtui.ops.reconfigure import NodeChange
 from etcdtui.providers.certs.kubeadm import ETCD_CA, KUBELET, LEAVES, KubeadmFile, KubeadmPki, kubeadm_on
 from etcdtui.providers.certs.parse import describe, load, public_pem
+from etcdtui.suggestions import Command
 
 
 def plan_kubeadm_renewal(request: Request) -> Plan:
     """Renew the files of all nodes before the first restart, because an API server needs etcd's quorum."""
     if Rotation.load(request.provider).rounds == 1:
         problem = "kubeadm would sign with the new etcd CA, which clients may not trust yet"
-        raise GuardRefused(problem, "run round 2 of `etcdtui certs rotate-ca` first")
-    (pkis, left_out), notes = _read_hosts(request), list[str]()
+        raise GuardRefused(problem, "first run round 2 of the rotation", command=ROTATE_CA)
+    (pkis, left_out), notes = _read_hosts(request), list[Note]()
     can_recover = quorum_status(request.state).has_quorum or len(pkis) > len(left_out)
     renewed = {node: _renewable(node, pki, notes) for node, pki in pkis.items()}
     steps = [_renew_step(request, node, pkis[node], files) for node, files in renewed.items()]
@@ -41,24 +50,25 @@ def plan_kubeadm_renewal(request: Request) -> Plan:
     if left_out:
         names = sanitize(", ".join(left_out), 200)
         until = "" if can_recover else "kubectl fails until most control planes are renewed: "
-        notes.append(f"{AFTERWARDS}{until}run this for {names} too, unless you already have")
+        notes.append(task(f"{until}run this for {names} too, unless you already have"))
     outage = "one node at a time" if len(pkis) > 1 else "so its API server is down for a moment"
     copies = ", ".join(str(File(node, path)) for node, pki in pkis.items() for path in pki.admin_copies)
-    consequences = [
-        f"the control plane is restarted, {outage}; etcd and the workloads keep running",
-        "the old files are kept as *.before-ID; the CAs stay the same",
-        *([f"these copies of admin.conf get its new certificate: {copies}"] if copies else []),
+    notes = [
+        effect(f"the control plane is restarted, {outage}; etcd and the workloads keep running"),
+        effect("the old files are kept as *.before-ID; the CAs stay the same"),
+        *([effect(f"these copies of admin.conf get its new certificate: {copies}")] if copies else []),
         *notes,
-        f"{AFTERWARDS}replace your {'other ' if copies else ''}copies of /etc/kubernetes/admin.conf, such as "
-        "~/.kube/config: they still have the old certificate",
+        task(
+            f"replace your {'other ' if copies else ''}copies of /etc/kubernetes/admin.conf, such as "
+            "~/.kube/config: they still have the old certificate"
+        ),
     ]
     if any(KUBELET in files for files in renewed.values()):
-        consequences.append(
-            f"{AFTERWARDS}if `kubectl get nodes` shows a worker as NotReady, its kubelet's certificate "
-            "may have expired too: join it again"
-        )
-    title = f"renew kubeadm's certificates on {sanitize(', '.join(pkis), 200)}"
-    return make_plan(request, "certs-renew-kubeadm", title, tuple(steps), tuple(consequences), ())
+        cause = "its kubelet's certificate may have expired too"
+        notes.append(task(f"if `kubectl get nodes` shows a worker as NotReady, {cause}: join it again"))
+    subject = f"kubeadm's certificates on {sanitize(', '.join(pkis), 200)}"
+    title, closing = f"renew {subject}", f"Renewed {subject}"
+    return make_plan(request, "certs-renew-kubeadm", title, tuple(steps), notes, (), closing=closing)
 
 
 def _read_hosts(request: Request) -> tuple[dict[str, KubeadmPki], list[str]]:
@@ -69,13 +79,14 @@ def _read_hosts(request: Request) -> tuple[dict[str, KubeadmPki], list[str]]:
     ]
     nodes = sorted({row.node.name for row in rows if row.node and row.node.run_state is not RunState.UNKNOWN})
     if not nodes:
-        raise GuardRefused(f"{sanitize(state.name)}: no member's host is reachable", "run `etcdtui diagnose`")
+        problem = f"{sanitize(state.name)}: no member's host is reachable"
+        raise GuardRefused(problem, "find the cause", command=Command("diagnose"))
     with ThreadPoolExecutor(len(nodes)) as pool:
         read = pool.map(lambda node: kubeadm_on(request.provider, node).read(), nodes)
         pkis = {node: pki for node, pki in zip(nodes, read, strict=True) if pki and "apiserver" in pki.files}
     if not pkis:
         problem = f"{sanitize(request.state.name)}: no member's host has a kubeadm control plane"
-        raise UsageError(problem, "`etcdtui certs renew` renews etcd's certificates")
+        raise UsageError(problem, "renew only etcd's certificates", command=RENEW)
     for node, pki in pkis.items():
         if pki.unreadable:
             raise GuardRefused(f"{File(node, pki.unreadable[0])} is not readable", "use an account with sudo")
@@ -103,7 +114,7 @@ def _why_cannot_sign(pki: KubeadmPki, name: str) -> str:
     )
 
 
-def _renewable(node: str, pki: KubeadmPki, notes: list[str]) -> dict[str, KubeadmFile]:
+def _renewable(node: str, pki: KubeadmPki, notes: list[Note]) -> dict[str, KubeadmFile]:
     """Return the files to renew, and add to `notes`. Refuses if kubeadm cannot renew a file that is due."""
     files, skipped = {}, dict[str, list[str]]()
     for name, file in pki.leaves.items():
@@ -115,16 +126,15 @@ def _renewable(node: str, pki: KubeadmPki, notes: list[str]) -> dict[str, Kubead
         if not (reason := _why_cannot_sign(pki, ca)):
             files[name] = file
         elif problems or name == "apiserver":
-            hint = (
-                "run `etcdtui certs renew` first"
-                if ca == ETCD_CA
-                else "get a new certificate from a valid CA"
-            )
-            raise GuardRefused(f"kubeadm cannot renew {place}: {reason}", hint)
+            problem = f"kubeadm cannot renew {place}: {reason}"
+            if ca == ETCD_CA:
+                raise GuardRefused(problem, "first renew etcd's certificates", command=RENEW)
+            raise GuardRefused(problem, "get a new certificate from a valid CA")
         else:
             skipped.setdefault(reason, []).append(name)
     notes += (
-        f"not renewed on {sanitize(node)}: {', '.join(own)}: {reason}" for reason, own in skipped.items()
+        effect(f"not renewed on {sanitize(node)}: {', '.join(own)}: {reason}")
+        for reason, own in skipped.items()
     )
     return files
 
@@ -137,9 +147,9 @@ def _renew_step(request: Request, node: str, pki: KubeadmPki, files: Mapping[str
         names.append(KUBELET)
         calls.append(f"kubeadm kubeconfig user --org system:nodes, for {files[KUBELET].path}")
     paths = (*(path for file in files.values() for path in file.paths), *pki.admin_copies)
-    args = {"kubeadm": names, "paths": list(paths), "backup": request.plan_id}
+    args = NewFiles(kubeadm=tuple(names), paths=paths, backup=request.plan_id)
     title = f"renew the certificates of {sanitize(node)}"
-    (step,) = file_steps(request, [NodeChange(node, title, paths, "certs.files", "kubeadm.valid", args=args)])
+    (step,) = file_steps(request, [FileChange(node, title, paths, verifier="kubeadm.valid", args=args)])
     return replace(step, call=sanitize(f"{node}: back up {len(paths)} files; {'; '.join(calls)}", 1000))
 
 
@@ -149,20 +159,16 @@ def _start_steps(request: Request, renewed: Mapping[str, Mapping[str, KubeadmFil
         row, name = request.state.row_of_node(node), sanitize(node)
         if KUBELET in files:
             call = f"{name}: systemctl restart kubelet"
-            yield Step(
-                "kubeadm.restart-kubelet", {"node": node}, f"restart the kubelet of {name}", call, again=True
-            )
+            yield Step.of(RestartKubelet(node), f"restart the kubelet of {name}", call, again=True)
         if row is not None and not row.reading.answered:
             call = f"{name}: end the kubelet's back-off if etcd's static pod is not running"
-            yield Step(
-                "kubeadm.start-etcd", {"node": node}, f"make sure that etcd runs on {name}", call, again=True
-            )
+            yield Step.of(StartEtcdPod(node), f"make sure that etcd runs on {name}", call, again=True)
 
 
 def _restart_step(request: Request, node: str, pki: KubeadmPki) -> Step:
     title = f"restart the control plane of {sanitize(node)}"
     call = kubeadm_on(request.provider, node).describe_restart(pki.pods)
-    return Step("kubeadm.restart-pods", {"node": node, "pods": list(pki.pods)}, title, call, again=True)
+    return Step.of(RestartControlPlane(node, tuple(pki.pods)), title, call, again=True)
 
 
 def _recovery_steps(request: Request, pkis: Mapping[str, KubeadmPki]) -> Iterator[Step]:
@@ -170,7 +176,7 @@ def _recovery_steps(request: Request, pkis: Mapping[str, KubeadmPki]) -> Iterato
     # kubeadm does not renew a client certificate on this machine, so etcd may still reject etcdtui.
     own = tls_provider(request.provider).local_tls()
     if not quorum_status(request.state).has_quorum and not (own and own.cert):
-        yield wait_step("wait until etcd responds", Check("quorum"), RECOVERY_WAIT)
+        yield wait_step("wait until etcd responds", HasQuorum(), RECOVERY_WAIT)
     servers = read_dependents(request.provider, list(pkis))
     ready = {server.node for server in servers if server.is_ready}
     for node in sorted(pkis, key=lambda node: node in ready):
@@ -185,4 +191,4 @@ def _recovery_steps(request: Request, pkis: Mapping[str, KubeadmPki]) -> Iterato
         )
     for node in pkis:
         call = f"{sanitize(node)}: kubectl --kubeconfig admin.conf get --raw /api/v1/namespaces/kube-system"
-        yield Step("kubeadm.kubectl", {"node": node}, f"try kubectl on {sanitize(node)}", call, again=True)
+        yield Step.of(TryKubectl(node), f"try kubectl on {sanitize(node)}", call, again=True)

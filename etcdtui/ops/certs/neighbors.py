@@ -8,10 +8,12 @@ from collections.abc import Callable, Mapping, Sequence
 from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, NotOffered
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import EndpointStatus
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.certs import RestartNeighbor
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, report_progress, startable, stop
-from etcdtui.ops.engine.plan import Args, Step
-from etcdtui.ops.rolling.steps import SETTLE_TIMEOUT
+from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.rolling.steps import SETTLE_TIMEOUT, joined_call
 from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Provider
 from etcdtui.providers.certs.layout import TlsLayout
@@ -74,8 +76,8 @@ class _Neighbors(contextlib.ExitStack):
 
 def restart_steps(
     provider: Provider, layouts: Mapping[str, TlsLayout], *, is_offline: bool
-) -> tuple[list[Step], list[str]]:
-    """Return the steps and the lines for the review. Raises GuardRefused if a neighbor would be cut off.
+) -> tuple[list[Step], list[Note]]:
+    """Return the steps and the notes for the review. Raises GuardRefused if a neighbor would be cut off.
 
     Args:
         is_offline: whether the certificates have expired, so that no health can be checked.
@@ -84,9 +86,8 @@ def restart_steps(
     if not running:
         return [], []
     steps, places = [], list(running)
-    notes = [
-        f"another etcd shares these TLS files; restarted one at a time: {', '.join(map(_label, places))}"
-    ]
+    labels = ", ".join(map(_label, places))
+    notes = [effect(f"another etcd shares these TLS files; restarted one at a time: {labels}")]
     try:
         with _Neighbors(provider, places) as neighbors:
             for place, neighbor in running.items():
@@ -94,14 +95,11 @@ def restart_steps(
                     raise NodeError(f"{_label(place)} cannot be restarted: {sanitize(reason, 300)}")
             for place in places:
                 if not is_offline and len(neighbors.other_voters(place, neighbors.status(place))) < 2:
-                    notes.append(f"warning: the cluster of {_label(place)} has no quorum during its restart")
+                    notes.append(warning(f"the cluster of {_label(place)} has no quorum during its restart"))
                 (node, unit), service = place, startable(neighbors.provider(place))
-                peers = [] if is_offline else [list(other) for other in places]
-                call = f"{service.describe_stop(node)}; {service.describe_start(node)}"
-                args = {"node": node, "unit": unit, "neighbors": peers}
-                steps.append(
-                    Step("certs.restart-neighbor", args, f"restart {_label(place)}", call, again=True)
-                )
+                args = RestartNeighbor(node, unit, () if is_offline else tuple(places))
+                call = joined_call((service.describe_stop(node), service.describe_start(node)))
+                steps.append(Step.of(args, f"restart {_label(place)}", call, again=True))
     except NodeError as error:
         raise GuardRefused(
             f"another etcd shares these TLS files and would be cut off: {error.message}",
@@ -116,9 +114,8 @@ def _config_problem(provider: Provider, node: str) -> str:
     )
 
 
-def restart(args: Args, context: Context) -> str:
-    """Restart a neighbor. Args: ``node``, ``unit``, ``neighbors`` (all of them; empty skips the checks)."""
-    place, places = (args["node"], args["unit"]), [(node, unit) for node, unit in args["neighbors"]]
+def restart(args: RestartNeighbor, context: Context) -> str:
+    place, places = (args.node, args.unit), args.neighbors
     with _Neighbors(context.provider, places) as neighbors:
         provider = neighbors.provider(place)
         # After an interruption, the neighbor may be stopped already.

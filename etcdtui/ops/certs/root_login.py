@@ -18,9 +18,13 @@ from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.capabilities import DialsWithCertificate, HasApiClients
 from etcdtui.providers.certs.issue import common_name, reissue, sign_with
 from etcdtui.providers.certs.parse import load, trust_anchor
+from etcdtui.suggestions import Command
 from etcdtui.user_files import read_user_file
 
-_HINT = "give root's password with `etcdtui allow-api-servers --password-file FILE`"
+
+def _needs_password(reason: str) -> InputRefused:
+    command = Command("allow-api-servers", flags=("--password-file", "FILE"))
+    return InputRefused(f"only root can create users, and {reason}", "give root's password", command=command)
 
 
 def find_ca_key(request: Request, client: ApiClient) -> list[str]:
@@ -28,10 +32,10 @@ def find_ca_key(request: Request, client: ApiClient) -> list[str]:
     try:
         inventory = Inventory(request)
     except GuardRefused as error:
-        raise InputRefused(f"only root can create users, and {error.message}", _HINT) from None
+        raise _needs_password(error.message) from None
     ca = trust_anchor(load(client.certificate)[:1], load(client.trusted))
     if ca is None or (key := inventory.key_of(ca, client.node)) is None:
-        raise InputRefused("only root can create users, and the key of etcd's CA was not found", _HINT)
+        raise _needs_password("the key of etcd's CA was not found")
     return list(key)
 
 
@@ -40,10 +44,12 @@ def dial_as_root(context: Context, node: str, ca_key: Sequence[str]) -> EtcdWrit
     provider, key, row = context.provider, File(*ca_key), context.state().row_of_node(node)
     client = provider.api_client(node) if isinstance(provider, HasApiClients) else None
     if client is None or row is None or not isinstance(provider, DialsWithCertificate):
-        raise NodeError(f"{node}: its API server was not found", "make a new plan")
+        raise NodeError(f"{node}: its API server was not found", "make a new plan", final=True)
     chain = load(client.certificate)[:1]
     if (ca := trust_anchor(chain, load(client.trusted))) is None:
-        raise NodeError(f"{node}: the certificate of its API server has changed", "make a new plan")
+        raise NodeError(
+            f"{node}: the certificate of its API server has changed", "make a new plan", final=True
+        )
     if key.node == HERE:
         with os_errors(NodeError, str(key)):
             sign = partial(sign_with, read_user_file(Path(key.path)))

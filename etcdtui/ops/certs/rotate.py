@@ -4,20 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import Any
 
 from cryptography import x509
+from msgspec import structs
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.client_access import ApiClient
+from etcdtui.model.notes import Note, effect, task, warning
 from etcdtui.model.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.certs import NewFiles, RecordRound
+from etcdtui.ops.arguments.cluster import ClusterHealthy
+from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.certs import neighbors
 from etcdtui.ops.certs.files import Rotation, bundle_file
 from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Leaf, store_directory
 from etcdtui.ops.certs.renew import (
     KUBESPRAY_CLIENTS,
     RECOVERY_WAIT,
+    RENEW,
+    ROTATE_CA,
+    FileChange,
     add_repairs,
     copy_steps,
     file_steps,
@@ -28,22 +35,25 @@ from etcdtui.ops.certs.renew import (
 )
 from etcdtui.ops.dependents import labels, restart_steps
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.plan import AFTERWARDS, Check, Plan, Step, wait_step
+from etcdtui.ops.engine.plan import Plan, Step, wait_step
 from etcdtui.ops.engine.service import read_dependents
 from etcdtui.ops.lockout import api_clients
-from etcdtui.ops.reconfigure import VERB, NodeChange, Restart, change_steps
+from etcdtui.ops.reconfigure import change_steps
 from etcdtui.ops.restart_check import check_restart
-from etcdtui.ops.rolling.steps import order_sentences, plan_order
+from etcdtui.ops.rolling.steps import order_notes, plan_order
 from etcdtui.providers.certs.issue import CA_LIFETIME, utc_now
 from etcdtui.providers.certs.kubeadm import ETCD_CA
 from etcdtui.providers.certs.parse import describe, load, pem, public_pem, trust_anchor
-
-_AGAIN = "run `etcdtui certs rotate-ca` with"
+from etcdtui.suggestions import Command
 
 
 def plan_rotation(request: Request) -> Plan:
     """Plan the first round that is not complete, according to the stored progress and the files."""
     return _Planner(request).plan()
+
+
+def _next_round(condition: str, flag: str) -> Note:
+    return task(f"{condition}, then run the next round", replace(ROTATE_CA, flags=(flag,)))
 
 
 class _Planner:
@@ -61,7 +71,8 @@ class _Planner:
         is_running = bool(self.new and rotation.rounds)
         self.old = list(self.new if is_running else dict.fromkeys(filter(None, anchors)))
         if not self.old:
-            raise UsageError("no CA file has the issuer of the members' certificates", "run `etcdtui certs`")
+            problem = "no CA file has the issuer of the members' certificates"
+            raise UsageError(problem, "list them", command=Command("certs"))
         self.leaves = [leaf for leaf in inventory.leaves.values() if self._old_ca(leaf)]
         contents = [inventory.certificates(file) for file in inventory.member_cas]
         is_trusted = all(new in cas for cas in contents for old, new in self.new.items() if old in cas)
@@ -77,7 +88,7 @@ class _Planner:
             request.provider, inventory.layouts, is_offline=is_offline
         )
 
-    def _restart_neighbors(self, notes: list[str]) -> list[Step]:
+    def _restart_neighbors(self, notes: list[Note]) -> list[Step]:
         notes += self.neighbor_notes
         self.has_restarted_neighbors = bool(self.neighbor_steps)
         return self.neighbor_steps
@@ -99,23 +110,22 @@ class _Planner:
     def _trust_both(self) -> Plan:
         request, inventory = self.request, self.inventory
         if damaged := [leaf.file for leaf in inventory.leaves.values() if not leaf.chain]:
-            raise GuardRefused(f"{damaged[0]} is damaged", "run `etcdtui certs renew --from DIR` first")
-        keys, notes = dict[str, list[list[str]]](), []
+            renew = replace(RENEW, flags=("--from", "DIR"))
+            raise GuardRefused(f"{damaged[0]} is damaged", "first replace it", command=renew)
+        keys, notes = dict[str, list[tuple[str, str]]](), []
         if not self.new and any(map(request.options.get, ("clients_have_bundle", "clients_have_certs"))):
-            notes.append(
-                "warning: this starts a new rotation; to continue one, use the machine and the profile "
-                "that ran its round 1"
-            )
+            hint = "to continue one, use the machine and the profile that ran its round 1"
+            notes.append(warning(f"this starts a new rotation; {hint}"))
         new_keys = {old: key for old, new in self.new.items() if (key := inventory.key_of(new))}
         for number, old in enumerate(ca for ca in self.old if ca not in self.new):
             # Installers keep working if the new key takes the place of the old one.
             own = store_directory(request.provider) / f"ca-{request.plan_id}-{number}-key.pem"
             key = new_keys[old] = inventory.key_of(old) or File(HERE, str(own))
-            keys.setdefault(key.node, []).append([pem(old).decode(), key.path])
+            keys.setdefault(key.node, []).append((pem(old).decode(), key.path))
             until = max(utc_now() + CA_LIFETIME, old.not_valid_after_utc)
             subject = sanitize(describe(old).subject, 120)
             notes.append(
-                f"a new CA replaces {subject} and lasts until {until:%F}; its key is written to {key}"
+                effect(f"a new CA replaces {subject} and lasts until {until:%F}; its key is written to {key}")
             )
         creations = [self._bundle_change(node, keys=own_keys) for node, own_keys in keys.items()]
         for old, key in new_keys.items():
@@ -124,20 +134,24 @@ class _Planner:
         if self.is_offline:
             steps += file_steps(request, self._bundle_changes([*inventory.rows, HERE]))
             expired = "the CA has" if self.is_expired else "certificates that cannot be renewed have"
-            notes.append(f"{expired} expired, so no member is restarted before round 2")
+            notes.append(effect(f"{expired} expired, so no member is restarted before round 2"))
         else:
             restarts = self._rolling(notes, drop=False)
             steps += [*file_steps(request, self._bundle_changes([HERE])), *restarts]
             steps += self._restart_neighbors(notes)
             # If the first restart would be refused, refuse before anything is written.
-            steps[0] = replace(steps[0], guards=next(step.guards for step in restarts if step.verb == VERB))
+            steps[0] = replace(
+                steps[0], guards=next(step.guards for step in restarts if step.is_a(Reconfigure))
+            )
             steps += self._restart_clients(notes, "before round 2, or they lose access to etcd")
         needs = "the new CA and a certificate from it" if self.is_expired else "both CAs"
         bundle = bundle_file(request.provider)
-        after = f"give all clients {needs} ({bundle}), then {_AGAIN} --clients-have-bundle"
-        return self._plan("trust the old and the new CA", steps, notes, after)
+        after = _next_round(f"give all clients {needs} ({bundle})", "--clients-have-bundle")
+        return self._plan(
+            "trust the old and the new CA", "trusted the old and the new CA", steps, notes, after
+        )
 
-    def _key_copies(self, old: x509.Certificate, key: File, notes: list[str]) -> list[NodeChange]:
+    def _key_copies(self, old: x509.Certificate, key: File, notes: list[Note]) -> list[FileChange]:
         """Replace the copies of a CA key that kubeadm and kubespray may sign with on any of their hosts."""
         inventory, changes, stale = self.inventory, [], []
         for file, content in inventory.files.items():
@@ -152,24 +166,24 @@ class _Planner:
                     self._bundle_change(file.node),
                     f"copy the new CA and its key to {sanitize(file.node)}",
                 )
-                args = {**change.args, "copies": [list(key)]}
+                args = structs.replace(change.args, copies=(key,))
                 changes.append(replace(change, title=title, paths=(key.path, *change.paths), args=args))
             else:
                 stale.append(str(file))
         if stale:
             notes.append(
-                f"warning: the new key is not copied to {', '.join(stale)}: installers cannot sign with those"
+                warning(f"the new key is not copied to {', '.join(stale)}: installers cannot sign with those")
             )
         return changes
 
-    def _restart_clients(self, notes: list[str], when: str) -> Sequence[Step]:
+    def _restart_clients(self, notes: list[Note], when: str) -> Sequence[Step]:
         """Return the steps that make the API servers read the CA file again. Adds the others to `notes`."""
         servers = [d for d in read_dependents(self.request.provider, self.inventory.rows) if not d.is_pod]
         if restarted := labels(server for server in servers if server.can_restart):
-            notes.append(f"restarted one at a time, to read the CA file again: {restarted}")
+            notes.append(effect(f"restarted one at a time, to read the CA file again: {restarted}"))
         manual = "".join(f"{server.label} and " for server in servers if not server.can_restart)
         others = f"all {'other ' if servers else ''}clients that read the CA only at startup"
-        notes.append(f"{AFTERWARDS}restart {manual}{others}, such as Kubernetes API servers, {when}")
+        notes.append(task(f"restart {manual}{others}, such as Kubernetes API servers, {when}"))
         return restart_steps(self.request.provider, servers)
 
     def _api_clients(self) -> list[ApiClient]:
@@ -195,31 +209,31 @@ class _Planner:
                     f"put it next to the CA file, or into {store_directory(request.provider)} as ca-key.pem"
                 )
                 raise GuardRefused(f"found no key of the new CA {sanitize(describe(ca).subject)}", hint)
-            sources[leaf.file] = issued_by(ca, key)
+            sources[leaf.file] = issued_by(leaf, ca, key)
         repairs = add_repairs(request, inventory, sources)
         steps, notes = verified_steps(request, inventory, leaf_changes(request, inventory, sources))
         steps += copy_steps(request, inventory, inventory.leaves)
-        notes += (*repairs, *inventory.other_certificates(self.old, self.leaves))
+        notes += (*repairs, *map(effect, inventory.other_certificates(self.old, self.leaves)))
         if self.is_offline:
             # A restarted member cannot join members that trust only the old CA, so health is checked last.
             restarts = [self._bundle_change(node, drop=self.is_expired) for node in inventory.rows]
             steps += file_steps(request, self._bundle_changes([HERE], drop=self.is_expired), "-drop")
             steps += change_steps(request, restarts, Restart.OFFLINE, tag="-drop")
             steps += self._restart_neighbors(notes)
-            healthy = Check("cluster-healthy")
-            steps.append(wait_step("wait until all members are healthy", healthy, RECOVERY_WAIT))
+            steps.append(wait_step("wait until all members are healthy", ClusterHealthy(), RECOVERY_WAIT))
             steps += self._restart_clients(notes, "with the new CA")
-            notes.insert(0, "warning: all members are restarted, and writes fail until most of them are back")
+            notes.insert(0, warning("all members are restarted, and writes fail until most of them are back"))
         else:
-            notes.insert(0, "no member is restarted")
+            notes.insert(0, effect("no member is restarted"))
             if not self.has_restarted_neighbors:
                 steps[:0] = self._restart_neighbors(notes)
         if self.is_expired:
             self.round = 3
-            return self._plan("replace the certificates and drop the expired CA", steps, notes, "")
+            title = "replace the certificates and drop the expired CA"
+            return self._plan(title, "replaced the certificates and dropped the expired CA", steps, notes)
         keys = ", ".join(str(inventory.key_of(ca)) for ca in self.new.values())
-        after = f"give all clients certificates signed with {keys}, then {_AGAIN} --clients-have-certs"
-        return self._plan("replace the certificates", steps, notes, after)
+        after = _next_round(f"give all clients certificates signed with {keys}", "--clients-have-certs")
+        return self._plan("replace the certificates", "replaced the certificates", steps, notes, after)
 
     def _drop_old(self) -> Plan:
         if not self.request.options.get("clients_have_certs"):
@@ -231,43 +245,42 @@ class _Planner:
             if trust_anchor(load(client.certificate)[:1], self.old):
                 text = f"this would lock out {client.label}: its --etcd-certfile is of the old CA"
                 raise GuardRefused(text, "give it a certificate of the new CA")
-        notes = ["clients with a certificate of the old CA are rejected from now on"]
+        notes = [effect("clients with a certificate of the old CA are rejected from now on")]
         others = [ca for ca in self.inventory.certificates(*self.inventory.member_cas) if ca not in self.old]
         notes += (
-            f"warning: clients that present the old CA as an intermediate are still accepted, because "
-            f"{sanitize(describe(root).subject, 120)} stays trusted"
+            warning(
+                f"clients that present the old CA as an intermediate are still accepted, because "
+                f"{sanitize(describe(root).subject, 120)} stays trusted"
+            )
             for root in dict.fromkeys(trust_anchor([ca], others) for ca in self.old)
             if root is not None
         )
-        notes += (
-            f"warning: {line}"
-            for line in self.inventory.other_certificates(self.old, self.inventory.leaves.values())
-        )
+        notes += map(warning, self.inventory.other_certificates(self.old, self.inventory.leaves.values()))
         steps = [
             *self._rolling(notes, drop=True),
             *file_steps(self.request, self._bundle_changes([HERE], drop=True)),
             *self._restart_neighbors(notes),
             *self._restart_clients(notes, "with only the new CA, so that they stop trusting the old one"),
         ]
-        return self._plan("drop the old CA", steps, notes, "")
+        return self._plan("drop the old CA", "dropped the old CA", steps, notes)
 
-    def _rolling(self, notes: list[str], *, drop: bool) -> tuple[Step, ...]:
+    def _rolling(self, notes: list[Note], *, drop: bool) -> tuple[Step, ...]:
         """Return the steps that change the CA files and restart one member at a time. Adds to `notes`."""
         state, nodes = self.request.state, list(self.inventory.rows)
         if not quorum_status(state).has_quorum:
-            hint = "if certificates have expired, run `etcdtui certs renew` first"
-            raise GuardRefused(
-                f"this round restarts the members, but {quorum_status(state).sentence()}", hint
-            )
-        notes += (*order_sentences(plan_order(state)), *check_restart(self.request.provider, state, nodes))
+            problem = f"this round restarts the members, but {quorum_status(state).sentence()}"
+            raise GuardRefused(problem, "if certificates have expired, first renew them", command=RENEW)
+        notes += (*order_notes(plan_order(state)), *check_restart(self.request.provider, state, nodes))
         return change_steps(
             self.request, [self._bundle_change(node, drop=drop) for node in nodes], Restart.ROLLING
         )
 
-    def _bundle_changes(self, nodes: Iterable[str], *, drop: bool = False) -> list[NodeChange]:
+    def _bundle_changes(self, nodes: Iterable[str], *, drop: bool = False) -> list[FileChange]:
         return [change for node in nodes if (change := self._bundle_change(node, drop=drop)).paths]
 
-    def _bundle_change(self, node: str, *, drop: bool = False, keys: Sequence[list[str]] = ()) -> NodeChange:
+    def _bundle_change(
+        self, node: str, *, drop: bool = False, keys: Sequence[tuple[str, str]] = ()
+    ) -> FileChange:
         inventory, ours = self.inventory, {*self.old, *self.new.values()}
         shared = inventory.layouts[node].files if node and inventory.layouts[node].is_shared else ()
         bundles = [
@@ -275,30 +288,30 @@ class _Planner:
             for file in inventory.member_cas | inventory.client_cas
             if (file.node == node or file.path in shared) and ours & set(inventory.certificates(file))
         ]
-        args: dict[str, Any] = {"bundles": bundles, "drop": drop, "keys": list(keys)}
-        args["old"] = [pem(ca).decode() for ca in self.old if keys]
+        old = tuple(pem(ca).decode() for ca in self.old if keys)
+        args = NewFiles(bundles=tuple(bundles), drop=drop, keys=tuple(keys), old=old)
         what = "create the new CA" if keys else "drop the old CA" if drop else "trust the new CA"
         paths = (*(path for _, path in keys), *bundles)
-        return NodeChange(
-            node, f"{what} on {sanitize(node) or 'this machine'}", paths, "certs.files", args=args
-        )
+        return FileChange(node, f"{what} on {sanitize(node) or 'this machine'}", paths, args=args)
 
-    def _plan(self, title: str, steps: list[Step], notes: list[str], after: str) -> Plan:
-        message = f"round {self.round} of 3 is complete; {after or 'the CA is replaced'}"
+    def _plan(
+        self, title: str, closing: str, steps: list[Step], notes: list[Note], after: Note | None = None
+    ) -> Plan:
+        stage = f"round {self.round} of 3"
+        message = f"{stage} is complete; {after.sentence() if after else 'the CA is replaced'}"
         file = store_directory(self.request.provider) / "rotation.json"
-        args = {"round": self.round, "needs_restart": self.is_offline and self.round == 1, "message": message}
-        args["has_restarted_neighbors"] = self.has_restarted_neighbors
+        needs_restart = self.is_offline and self.round == 1
+        args = RecordRound(self.round, message, needs_restart, self.has_restarted_neighbors)
         if any(layout.replicated for layout in self.inventory.layouts.values()):
-            notes.append(AFTERWARDS + KUBESPRAY_CLIENTS)
-        steps.append(Step("certs.round", args, f"record round {self.round}", f"update {file}", again=True))
-        consequences = (*notes, *([f"afterwards, {after}"] if after else []))
-        title = f"rotate the CA, round {self.round} of 3: {title}"
+            notes.append(KUBESPRAY_CLIENTS)
+        steps.append(Step.of(args, f"record round {self.round}", f"update {file}", again=True))
         return make_plan(
             self.request,
             "certs-rotate-ca",
-            title,
+            f"rotate the CA, {stage}: {title}",
             tuple(steps),
-            consequences,
+            (*notes, after) if after else notes,
             (),
             dangerous=self.round == 3 or (self.round == 2 and self.is_offline),
+            closing=f"CA rotation, {stage}: {closing}",
         )

@@ -7,13 +7,14 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from pathlib import Path, PurePath
-from typing import Any
 
 from cryptography import x509
 
 from etcdtui.errors import UsageError
 from etcdtui.model.facts import Role
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.certs import CertificateDiffers, NewLeaf
 from etcdtui.ops.certs.inventory import File, InputRefused, Inventory, Leaf, read_public
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check
@@ -31,8 +32,8 @@ _ROLE_WORDS = {
 
 def supplied_files(
     request: Request, inventory: Inventory, leaves: Sequence[Leaf]
-) -> tuple[dict[File, dict[str, Any]], tuple[Check, ...], list[str]]:
-    """Return the source of each certificate, guards against risky differences, and lines for the review.
+) -> tuple[dict[File, NewLeaf], tuple[Check, ...], list[Note]]:
+    """Return the source of each certificate, guards against risky differences, and notes for the review.
 
     Raises InputRefused if a member's certificate has no replacement, or if a replacement would not work.
     """
@@ -60,18 +61,19 @@ def supplied_files(
             raise InputRefused(
                 f"{name} matches none of the unencrypted keys in {sanitize(str(directory), 300)}"
             )
-        notes.append(f"{leaf.file} is replaced by {name}")
+        notes.append(effect(f"{leaf.file} is replaced by {name}"))
         known = inventory.problems(leaf, leaf.chain, None) if leaf.chain else []
         for problem in inventory.problems(leaf, chain, time.time()):
             if problem.is_fatal:
                 raise InputRefused(f"{name} cannot replace {leaf.file}: it {problem.text}")
-            notes.append(f"warning: {name} {problem.text}")
+            notes.append(warning(f"{name} {problem.text}"))
         added = [problem.text for problem in inventory.problems(leaf, chain, None) if problem not in known]
         if public != public_pem(chain[0]):
             raise InputRefused(f"{name} has a key of its own, but {leaf.key} also serves another certificate")
         reasons = list(_differences(leaf, chain[0])) or added
-        guards += [Check("certs-differ", {"reason": f"{name} {text}"}) for text in reasons]
-        sources[leaf.file] = {"source": [str(path), str(key)], "fingerprint": describe(chain[0]).fingerprint}
+        guards += [Check.of(CertificateDiffers(f"{name} {text}")) for text in reasons]
+        source, fingerprint = (str(path), str(key)), describe(chain[0]).fingerprint
+        sources[leaf.file] = NewLeaf(leaf.file.path, leaf.key.path, source=source, fingerprint=fingerprint)
     for other in inventory.leaves.values():
         if (
             other.file not in sources

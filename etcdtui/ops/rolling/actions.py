@@ -9,6 +9,7 @@ from pathlib import Path
 from etcdtui import paths
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, State
+from etcdtui.model.notes import Note, effect
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import (
     DOWNGRADE_COMPAT_FLAG,
@@ -26,22 +27,31 @@ from etcdtui.model.upgrade import (
 )
 from etcdtui.model.versions import Version, first_fixed, parse_version
 from etcdtui.ops import nodes
+from etcdtui.ops.arguments.nodes import StartNode
+from etcdtui.ops.arguments.rolling import (
+    AllRunVersion,
+    CanDowngrade,
+    CanUpgrade,
+    CheckV2Store,
+    InstallVersion,
+    SwitchVersion,
+)
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
+from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
-from etcdtui.ops.rolling.checks import ALL_RUN, DOWNGRADE_GATES, UPGRADE_GATES, check_crls, check_settings
-from etcdtui.ops.rolling.images import IMAGE_FIELD, with_images
+from etcdtui.ops.rolling.checks import check_crls, check_settings
 from etcdtui.ops.rolling.installations import (
     COMMAND_FIELDS,
-    failure_sentences,
+    failure_notes,
     given_commands,
     with_installations,
 )
-from etcdtui.ops.rolling.steps import cancel_sentences, cancel_steps, enable_steps, stale_downgrade
+from etcdtui.ops.rolling.steps import cancel_notes, cancel_steps, enable_steps, stale_downgrade
 from etcdtui.ops.start_all import plan_start_all
+from etcdtui.ops.statefulset.rolling import IMAGE_FIELD, can_fetch, given_image, pull_steps
 from etcdtui.providers.capabilities import HasHosts, HasOfflineTools, has_hosts, is_managed, managed, on_hosts
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 
 PAUSE_FIELD = Field(
     name="pause",
@@ -112,7 +122,7 @@ def _pause(request: Request) -> float:
 
 def _check_restart(
     request: Request, rolling: rolling_steps.RollingPlan, *, changes_version: bool
-) -> tuple[str, ...]:
+) -> tuple[Note, ...]:
     names = [node.name for _, node in rolling.pairs]
     return check_restart(request.provider, request.state, names, changes_version=changes_version)
 
@@ -120,19 +130,21 @@ def _check_restart(
 def plan_rolling_restart(request: Request) -> Plan:
     """Plan to restart unhealthy nodes, then learners, followers and the leader."""
     rolling = rolling_steps.plan_order(request.state, _pause(request))
-    consequences = (
-        *rolling_steps.order_sentences(rolling),
+    notes = (
+        *rolling_steps.order_notes(rolling),
         *_check_restart(request, rolling, changes_version=False),
-        "if a step fails, the plan stops and the other nodes are not changed",
+        effect("if a step fails, the plan stops and the other nodes are not changed"),
     )
+    names = ", ".join(sanitize(node.name) for _, node in rolling.pairs)
     return make_plan(
         request,
         ROLLING_RESTART.id,
-        f"restart {', '.join(sanitize(node.name) for _, node in rolling.pairs)}, one at a time",
+        f"restart {names}, one at a time",
         rolling_steps.steps(request.provider, rolling),
-        consequences,
+        notes,
         tuple(row for row, _ in rolling.pairs),
         dangerous=rolling.transferee is None,
+        closing=f"Restarted {names}, one at a time",
     )
 
 
@@ -154,11 +166,11 @@ def is_stopped(request: Request) -> bool:
     """Return whether all nodes are stopped and the provider can start them individually."""
     known = request.state.nodes
     stopped = bool(known) and all(node.run_state.has_ended for node in known)
-    return stopped and not isinstance(request.provider, Orchestrated)
+    return stopped and not traits(request.provider).starts_in_order
 
 
 def _upgrade_while_stopped(
-    request: Request, version: str, checks: tuple[Step, ...], notes: tuple[str, ...]
+    request: Request, version: str, checks: tuple[Step, ...], notes: tuple[Note, ...]
 ) -> Plan:
     """Plan to switch all stopped nodes to a version and then start them.
 
@@ -170,19 +182,20 @@ def _upgrade_while_stopped(
     steps = [*checks]
     for node in request.state.nodes:
         before = provider.node_release(node.name)
-        undo = rolling_steps.switch_step(provider, node, before, None) if before in installed else None
-        steps.append(rolling_steps.switch_step(provider, node, version, undo))
+        undo = (
+            rolling_steps.switch_step(provider, SwitchVersion(node.name, before))
+            if before in installed
+            else None
+        )
+        steps.append(rolling_steps.switch_step(provider, SwitchVersion(node.name, version), undo))
     for step in plan_start_all(request).steps:
-        if step.verb == "node.start":
-            step = replace(step, call=provider.describe_start_with(step.args["node"], version))
+        if step.is_a(StartNode):
+            step = replace(step, call=provider.describe_start_with(step.node, version))
         steps.append(step)
-    gated = with_guard(tuple(steps), Check(UPGRADE_GATES, {"version": version, "stopped": True}))
-    consequences = (
-        *notes,
-        "all nodes are stopped: they are switched to the new version, then started together",
-    )
-    title = f"start {name} with etcd {version}"
-    return make_plan(request, UPGRADE.id, title, gated, consequences, (), dangerous=True)
+    gated = with_guard(steps, CanUpgrade(version, stopped=True))
+    notes += (effect("all nodes are stopped: they are switched to the new version, then started together"),)
+    title, closing = f"start {name} with etcd {version}", f"Started {name} with etcd {version}"
+    return make_plan(request, UPGRADE.id, title, gated, notes, (), dangerous=True, closing=closing)
 
 
 def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Version]:
@@ -197,17 +210,15 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
     if isinstance(provider, HasHosts):
         text = text.removeprefix("v")
     installed = [release.version for release in provider.releases()]
-    fetched = isinstance(provider, Orchestrated) and text != "" and provider.can_fetch(text)
+    fetched = can_fetch(request.provider, text)
     source = given_commands(request).install or _tarball(request)
     if text not in installed and not fetched and not (text and source):
         _require_switchable(request, text)
         problem = f"etcd {sanitize(text)} is not available" if text else "no other etcd is available"
-        more = (
-            "; or give its tarball as --release, which is copied to the hosts"
-            if isinstance(provider, HasHosts)
-            else ""
-        )
-        if not isinstance(provider, HasHosts | Orchestrated):
+        more = ""
+        if isinstance(provider, HasHosts):
+            more = "; or give its tarball as --release, which is copied to the hosts"
+        elif not traits(provider).runs_images:
             more = f"; unpack a release of etcd into a directory in {paths.cache_dir() / 'etcd'}"
         raise UsageError(problem, f"available: {', '.join(installed) or 'none'}{more}")
     version = parse_version(text)
@@ -238,9 +249,8 @@ def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
         return ()
     source, digest = _tarball(request), str(request.options.get("sha256") or "").lower()
     title = f"install etcd {version}" if source else f"check that etcd {version} is installed"
-    args = {"version": version, "source": source, "sha256": digest}
     call = provider.describe_install(version, source, digest)
-    return (Step(verb="release.install", args=args, title=title, call=call),)
+    return (Step.of(InstallVersion(version, source, digest), title, call),)
 
 
 def upgrade_choices(request: Request) -> tuple[str, ...]:
@@ -280,7 +290,7 @@ def _drops_v2(request: Request, target: Version) -> bool:
     return target[:2] == (3, 6) and low is not None and low < (3, 6, 0)
 
 
-V2_UNKNOWN = (
+V2_UNKNOWN = effect(
     "if --enable-v2 was ever set, run `etcdutl check v2store` on a copy of each member's data first: "
     "etcd 3.6 does not start on data that clients wrote through the v2 API"
 )
@@ -292,20 +302,28 @@ def _v2_checks(request: Request, names: Iterable[str], target: Version) -> tuple
     if not _drops_v2(request, target) or not isinstance(provider, HasOfflineTools):
         return ()
     return tuple(
-        Step(
-            verb="data.check-v2",
-            args={"node": name},
-            title=f"check that {sanitize(name)} holds no data of the v2 API",
-            call=provider.describe_v2_check(name),
+        Step.of(
+            CheckV2Store(name),
+            f"check that {sanitize(name)} holds no data of the v2 API",
+            provider.describe_v2_check(name),
         )
         for name in names
     )
 
 
-def _wait_for_version_step(text: str, rolling: rolling_steps.RollingPlan) -> Step:
-    """Return the step that waits until all members run a version and the cluster version matches it."""
-    check = Check(ALL_RUN, {"version": text, "apart": sorted(rolling.exclude)})
-    return wait_step(f"wait until the cluster has moved to etcd {text}", check, 60.0)
+def _rolling_steps(
+    request: Request, rolling: rolling_steps.RollingPlan, version: str, gates: AnyCheck, first: Iterable[Step]
+) -> tuple[Step, ...]:
+    """Return the steps that fetch a version, run `first`, change each node, and wait for the cluster."""
+    commands, image = given_commands(request), given_image(request, version)
+    steps = (
+        *_install_steps(request, version),
+        *first,
+        *rolling_steps.steps(request.provider, rolling, version, commands, image),
+    )
+    moved = AllRunVersion(version, tuple(sorted(rolling.exclude)))
+    wait = wait_step(f"wait until the cluster has moved to etcd {version}", moved, 60.0)
+    return (*pull_steps(steps), *with_guard(steps, gates), wait)
 
 
 def _require_gates(gates: Iterable[Gate]) -> None:
@@ -321,41 +339,32 @@ def plan_upgrade(request: Request) -> Plan:
     _require_gates(upgrade_gates(request.state, target))
     settings = check_settings(request, target)
     check_crls(request, target)
+    risks = map(effect, upgrade_notes(request.state, target))
     if is_stopped(request):
         names = [node.name for node in request.state.nodes]
         checks = (*_install_steps(request, text), *_v2_checks(request, names, target))
-        notes = (*settings, *upgrade_notes(request.state, target))
-        return _upgrade_while_stopped(request, text, checks, notes)
+        return _upgrade_while_stopped(request, text, checks, (*settings, *risks))
     rolling = _outdated(request, target)
     checks = _v2_checks(request, [node.name for _, node in rolling.pairs], target)
-    rolled = (
-        *_install_steps(request, text),
-        *checks,
-        *cancel_steps(request.state, target, rolling),
-        *rolling_steps.steps(request.provider, rolling, text, given_commands(request)),
-    )
-    steps = with_guard(rolled, Check(UPGRADE_GATES, {"version": text}))
-    consequences = (
-        *cancel_sentences(request.state, target),
+    first = (*checks, *cancel_steps(request.state, target, rolling))
+    steps = _rolling_steps(request, rolling, text, CanUpgrade(text), first)
+    notes = (
+        *cancel_notes(request.state, target),
         *settings,
         *((V2_UNKNOWN,) if _drops_v2(request, target) and not checks else ()),
-        *upgrade_notes(request.state, target),
-        *rolling_steps.order_sentences(rolling),
+        *risks,
+        *rolling_steps.order_notes(rolling),
         *_check_restart(request, rolling, changes_version=True),
-        *failure_sentences(given_commands(request)),
-        "save a snapshot first: once all members are upgraded, only a restore can revert it",
+        *failure_notes(given_commands(request)),
+        effect("save a snapshot first: once all members are upgraded, only a restore can revert it"),
         *nodes.owner_remarks(request.provider),
     )
+    change = f"{sanitize(request.state.name)} to etcd {text}"
+    rows, closing = tuple(row for row, _ in rolling.pairs), f"Upgraded {change}"
     plan = make_plan(
-        request,
-        UPGRADE.id,
-        f"upgrade {sanitize(request.state.name)} to etcd {text}",
-        (*steps, _wait_for_version_step(text, rolling)),
-        consequences,
-        tuple(row for row, _ in rolling.pairs),
-        dangerous=True,
+        request, UPGRADE.id, f"upgrade {change}", steps, notes, rows, dangerous=True, closing=closing
     )
-    return with_images(with_installations(plan, request, target), request, text)
+    return with_installations(plan, request, target)
 
 
 UPGRADE = Action(
@@ -402,34 +411,25 @@ def plan_downgrade(request: Request) -> Plan:
     _require_gates(downgrade_gates(request.state, target))
     settings = check_settings(request, target)
     rolling = _outdated(request, target)
-    steps = (
-        *_install_steps(request, text),
-        *cancel_steps(request.state, target, rolling),
-        *(enable_steps(target) if needs_api(request.state, target) else ()),
-        *rolling_steps.steps(request.provider, rolling, text, given_commands(request)),
+    enable = enable_steps(target) if needs_api(request.state, target) else ()
+    first = (*cancel_steps(request.state, target, rolling), *enable)
+    steps = _rolling_steps(request, rolling, text, CanDowngrade(text), first)
+    notes = (
+        *settings,
+        *cancel_notes(request.state, target),
+        *map(effect, _downgrade_sentences(request.state, target)),
+        *rolling_steps.order_notes(rolling),
+        *_check_restart(request, rolling, changes_version=True),
+        *(failure_notes(commands) if (commands := given_commands(request)).install else ()),
+        effect("save a snapshot first, in case the older etcd does not start on the data"),
+        *nodes.owner_remarks(request.provider),
     )
+    change = f"{sanitize(request.state.name)} to etcd {text}"
+    rows, closing = tuple(row for row, _ in rolling.pairs), f"Downgraded {change}"
     plan = make_plan(
-        request,
-        DOWNGRADE.id,
-        f"downgrade {sanitize(request.state.name)} to etcd {text}",
-        (
-            *with_guard(steps, Check(DOWNGRADE_GATES, {"version": text})),
-            _wait_for_version_step(text, rolling),
-        ),
-        (
-            *settings,
-            *cancel_sentences(request.state, target),
-            *_downgrade_sentences(request.state, target),
-            *rolling_steps.order_sentences(rolling),
-            *_check_restart(request, rolling, changes_version=True),
-            *(failure_sentences(commands) if (commands := given_commands(request)).install else ()),
-            "save a snapshot first, in case the older etcd does not start on the data",
-            *nodes.owner_remarks(request.provider),
-        ),
-        tuple(row for row, _ in rolling.pairs),
-        dangerous=True,
+        request, DOWNGRADE.id, f"downgrade {change}", steps, notes, rows, dangerous=True, closing=closing
     )
-    return with_images(with_installations(plan, request, target), request, text)
+    return with_installations(plan, request, target)
 
 
 def _downgrade_sentences(state: ClusterState, target: Version) -> tuple[str, ...]:
@@ -477,20 +477,13 @@ def plan_move_leader(request: Request) -> Plan:
         raise AlreadyDone(f"{name} leads already")
     if row.state is State.LEARNER or not row.is_voter:
         raise UsageError(f"{name} is a learner: it cannot lead", "promote it first")
-    # With ``from`` set to None, the checks accept only the target as the new leader.
-    args = {"from": None, "target": row.member_id}
-    step = replace(
-        rolling_steps.move_step(leader, row),
-        args=args,
-        guards=(Check("leader-target", args),),
-        verify=Check("leader-moved", args),
+    step = rolling_steps.move_step(leader, row, is_exact=True)
+    notes = (
+        effect(f"{name} leads instead of {sanitize(leader.name)}, in a new term"),
+        effect("writes pause briefly during the transfer; nothing is restarted"),
     )
-    consequences = (
-        f"{name} leads instead of {sanitize(leader.name)}, in a new term",
-        "writes pause briefly during the transfer; nothing is restarted",
-    )
-    title = f"move leadership from {sanitize(leader.name)} to {name}"
-    return make_plan(request, MOVE_LEADER.id, title, (step,), consequences, (leader, row))
+    closing = f"Moved leadership from {sanitize(leader.name)} to {name}"
+    return make_plan(request, MOVE_LEADER.id, step.title, (step,), notes, (leader, row), closing=closing)
 
 
 MOVE_LEADER = Action(

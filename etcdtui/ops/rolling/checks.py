@@ -7,6 +7,7 @@ from collections.abc import Mapping
 
 from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
+from etcdtui.model.notes import Note, warning
 from etcdtui.model.quorum import TRANSFER_LAG, is_healthy_voter, quorum_status, raft_lag
 from etcdtui.model.settings.setting import Setting, variable_of
 from etcdtui.model.settings.versions import ignored, refused
@@ -23,9 +24,22 @@ from etcdtui.model.upgrade import (
     version_gates,
 )
 from etcdtui.model.versions import Version, minor_version, parse_version
+from etcdtui.ops.arguments.rolling import (
+    AllRunVersion,
+    CanDowngrade,
+    CanLead,
+    CanSwitchBack,
+    CanUpgrade,
+    DowngradeReady,
+    HealthyAgain,
+    LeaderMoved,
+    OthersHealthy,
+    Restarted,
+    Transfer,
+    VersionSwitched,
+)
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail
-from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
 from etcdtui.providers.capabilities import managed
 from etcdtui.providers.node_config import HasNodeConfig
@@ -37,17 +51,15 @@ NODE_FAILURE_GRACE = 20.0
 # -- leadership ----------------------------------------------------------------------------
 
 
-def leads(args: Args, state: ClusterState) -> bool:
-    """Return whether the transfer described by the ``leader.move`` arguments has happened."""
-    leader, source = state.leader_id, args.get("from")
-    if leader is None:
-        return False
-    return leader == args["target"] or (source is not None and leader != source)
+def leads(transfer: Transfer, state: ClusterState) -> bool:
+    """Return whether a transfer has happened."""
+    leader = state.leader_id
+    return leader is not None and (leader == transfer.target or transfer.source not in (None, leader))
 
 
-@verification("leader-moved")
-def _leader_moved(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the target is the leader. Takes the arguments of ``leader.move``."""
+@verification(LeaderMoved)
+def _leader_moved(args: LeaderMoved, state: ClusterState) -> CheckResult:
+    """Check that the target is the leader."""
     leader = state.leader_id
     if leader is None:
         return CheckResult(False, "no leader is known yet")
@@ -55,16 +67,13 @@ def _leader_moved(args: Args, state: ClusterState) -> CheckResult:
     return CheckResult(leads(args, state), text)
 
 
-@guard("leader-target")
-def _leader_target(args: Args, state: ClusterState) -> Answer:
-    """Check that the target is a healthy voter in sync with the leader.
-
-    Takes the arguments of ``leader.move``.
-    """
+@guard(CanLead)
+def _leader_target(args: CanLead, state: ClusterState) -> Answer:
+    """Check that the target is a healthy voter in sync with the leader."""
     if leads(args, state):
         return Answer(True, f"{sanitize(state.label(state.leader_id))} leads already")
-    row, leader = state.row_of_member(args["target"]), state.leader_row
-    name = sanitize(state.label(args["target"]))
+    row, leader = state.row_of_member(args.target), state.leader_row
+    name = sanitize(state.label(args.target))
     if row is None or not is_healthy_voter(state, row):
         return Answer(False, f"{name} is not a healthy voter and cannot lead")
     if leader is None or not leader.reading.answered:
@@ -78,18 +87,18 @@ def _leader_target(args: Args, state: ClusterState) -> Answer:
 # -- releases ------------------------------------------------------------------------------
 
 
-@verification("release-switched")
-def _switched(args: Args, state: ClusterState) -> CheckResult:
-    """Check that the stopped node will start with the given version. Args: ``node``, ``version``."""
-    node = state.node(args["node"])
+@verification(VersionSwitched)
+def _switched(args: VersionSwitched, state: ClusterState) -> CheckResult:
+    """Check that the stopped node will start with the given version."""
+    node = state.node(args.node)
     if node is None:
-        return CheckResult(False, f"node {sanitize(args['node'])} is not listed")
+        return CheckResult(False, f"node {sanitize(args.node)} is not listed")
     if node.run_state.has_process:
         return CheckResult(True, f"{sanitize(node.name)} is running; its next start uses the new version")
     if not node.etcd_version:
         return CheckResult(True, f"the version of {sanitize(node.name)} is checked when it starts")
     text = f"{sanitize(node.name)} will start with {sanitize(node.etcd_version)}"
-    return CheckResult(node.etcd_version == args["version"], text)
+    return CheckResult(node.etcd_version == args.version, text)
 
 
 # -- settling ------------------------------------------------------------------------------
@@ -116,77 +125,73 @@ def is_healthy(state: ClusterState, row: EndpointRow) -> bool:
     return is_healthy_voter(state, row)
 
 
-@guard("others-well")
-def _others_healthy(args: Args, state: ClusterState) -> Answer:
-    """Check that all members are healthy. Args: ``apart``, IDs of members to ignore."""
+@guard(OthersHealthy)
+def _others_healthy(args: OthersHealthy, state: ClusterState) -> Answer:
+    """Check that all members are healthy."""
     if not state.members_known:
         return Answer(False, "the member list is unknown, so the members' health cannot be checked", True)
-    if unhealthy := unhealthy_members(state, set(args["apart"])):
+    if unhealthy := unhealthy_members(state, set(args.apart)):
         return Answer(False, f"not all members are healthy: {', '.join(unhealthy)}", True)
     return Answer(True, f"all other members are healthy: {quorum_status(state).sentence()}")
 
 
-@verification("settled")
-def _healthy_again(args: Args, state: ClusterState) -> CheckResult:
+@verification(HealthyAgain)
+def _healthy_again(args: HealthyAgain, state: ClusterState) -> CheckResult:
     """Check that a member and all others have been continuously healthy for some seconds.
 
     etcd treats a member as connected only after 5 s (``server/etcdserver/cluster_util.go``).
-
-    Args: ``node``, ``member`` (ID or None), ``apart`` (IDs of members to ignore), ``hold`` in seconds,
-    ``version`` that the member must run (or None); optionally ``run``, the `Node.run` that must have exited.
     """
-    node = state.node(args["node"])
-    if args.get("run") and (not_yet := _not_renewed(args, node)):
+    node = state.node(args.node)
+    if args.run and (not_yet := _not_renewed(args, node)):
         return not_yet
     if node is not None and node.run_state.has_ended:
         return CheckResult(False, describe_node(node), lost=True, stable_for=3.0)
-    member = args.get("member")
-    row = state.row_of_member(member) if member is not None else state.row_of_node(args["node"])
-    name = sanitize(row.name if row is not None else args["node"])
+    row = _row_of(args, state)
+    name = sanitize(row.name if row is not None else args.node)
     if row is None or not is_healthy(state, row):
         condition = f"{row.state} {sanitize(row.reading.reason)}".strip() if row is not None else "not there"
         return CheckResult(False, f"{name} is not healthy yet: {condition}")
-    status, wanted = row.reading.status, args.get("version")
+    status, wanted = row.reading.status, args.version
     if wanted and status is not None and parse_version(status.version) != parse_version(wanted):
         return CheckResult(
             False, f"{name} runs etcd {sanitize(status.version)}, not {wanted}", lost=True, stable_for=3.0
         )
-    if unhealthy := unhealthy_members(state, {*args["apart"], row.member_id or 0}):
+    if unhealthy := unhealthy_members(state, {*args.apart, row.member_id or 0}):
         return CheckResult(False, f"{name} is healthy; {', '.join(unhealthy)}")
-    stable_for = float(args["hold"])
     version = f" with etcd {sanitize(status.version)}" if status is not None else ""
     others = ", and so are the others" if len(state.members) > 1 else ""
-    text = f"{name} is healthy{version} for {stable_for:g} s{others}: {quorum_status(state).sentence()}"
-    return CheckResult(True, text, stable_for=stable_for)
+    text = f"{name} is healthy{version} for {args.hold:g} s{others}: {quorum_status(state).sentence()}"
+    return CheckResult(True, text, stable_for=args.hold)
 
 
-def _not_renewed(args: Args, node: Node | None) -> CheckResult | None:
+def _row_of(args: HealthyAgain | Restarted, state: ClusterState) -> EndpointRow | None:
+    return state.row_of_node(args.node) if args.member is None else state.row_of_member(args.member)
+
+
+def _not_renewed(args: HealthyAgain | Restarted, node: Node | None) -> CheckResult | None:
     """Return a failed result until the service manager has restarted the node, then None."""
-    name, detail = sanitize(args["node"]), node_detail(node) if node is not None else ""
+    name, detail = sanitize(args.node), node_detail(node) if node is not None else ""
     if node is None or node.run_state is RunState.STOPPED:
         return CheckResult(False, f"{name} is not there yet{detail}")
-    if node.run == args["run"]:
+    if node.run == args.run:
         return CheckResult(False, f"{name} has not been restarted yet{detail}")
     if node.run_state is RunState.FAILED:
         return CheckResult(False, f"{name} has failed{detail}", lost=True, stable_for=NODE_FAILURE_GRACE)
     return None if node.run_state is RunState.RUNNING else CheckResult(False, describe_node(node))
 
 
-@verification("renewed")
-def _upgraded(args: Args, state: ClusterState) -> CheckResult:
+@verification(Restarted)
+def _upgraded(args: Restarted, state: ClusterState) -> CheckResult:
     """Check that the node was restarted, and that its member is healthy and in sync with the leader.
 
     While too few members are running for a quorum, no member can be healthy, so a process that stays up
     passes.
-
-    Args: ``node``, ``member`` (ID or None); ``run``, the `Node.run` that must have exited.
     """
-    node = state.node(args["node"])
+    node = state.node(args.node)
     if not_yet := _not_renewed(args, node):
         return not_yet
-    member = args.get("member")
-    row = state.row_of_member(member) if member is not None else state.row_of_node(args["node"])
-    name, leader = sanitize(row.name if row is not None else args["node"]), state.leader_row
+    row = _row_of(args, state)
+    name, leader = sanitize(row.name if row is not None else args.node), state.leader_row
     if row is None or not is_healthy(state, row):
         up, quorum = running_voters(state)
         if up < quorum:
@@ -203,85 +208,73 @@ def _upgraded(args: Args, state: ClusterState) -> CheckResult:
     )
 
 
-UPGRADE_GATES = "upgrade-gates"
-DOWNGRADE_GATES = "downgrade-gates"
-ALL_RUN = "all-run"
-
-
-@verification(ALL_RUN)
-def _all_run(args: Args, state: ClusterState) -> CheckResult:
-    """Check that all members run the given minor version, and that no downgrade is in progress.
-
-    Args: ``version``; ``apart``, IDs of members to ignore.
-    """
-    minor = minor_version(args["version"])
+@verification(AllRunVersion)
+def _all_run(args: AllRunVersion, state: ClusterState) -> CheckResult:
+    """Check that all members run the given minor version, and that no downgrade is in progress."""
+    minor = minor_version(args.version)
     for member in state.members:
-        if member.id in args["apart"]:
+        if member.id in args.apart:
             continue
         row = state.row_of_member(member.id)
         status = row.reading.status if row is not None and row.reading.answered else None
         name = sanitize(state.label(member.id))
         if status is None or minor_version(status.version) != minor:
-            return CheckResult(False, f"{name} does not answer with etcd {args['version']} yet")
+            return CheckResult(False, f"{name} does not answer with etcd {args.version} yet")
         if (stored := minor_version(status.storage_version or "")) and stored != minor:
             return CheckResult(
                 False, f"{name} still stores data in the format of {sanitize(status.storage_version or '')}"
             )
         if status.downgrade_enabled:
             return CheckResult(False, f"{name} reports that the downgrade is still in progress")
-    return CheckResult(True, f"all members run etcd {args['version']}, and the cluster has moved to it")
+    return CheckResult(True, f"all members run etcd {args.version}, and the cluster has moved to it")
 
 
 # -- the downgrade API of 3.6 and newer ----------------------------------------------------
 
 
-@verification("downgrade-ready")
-def _ready(args: Args, state: ClusterState) -> CheckResult:
-    """Check that all members have enabled the downgrade and converted their data.
-
-    Args: ``version``, major and minor; ``enabled``, False to wait until a cancellation has taken effect;
-    ``apart``, IDs of members to ignore.
-    """
-    wanted = minor_version(args["version"])
+@verification(DowngradeReady)
+def _ready(args: DowngradeReady, state: ClusterState) -> CheckResult:
+    """Check that all members have enabled the downgrade and converted their data."""
+    wanted = minor_version(args.version)
     for row in state.rows:
         status = row.reading.status
-        if row.member is None or row.member.id in args.get("apart", ()):
+        if row.member is None or row.member.id in args.apart:
             continue
         name = sanitize(row.name)
         if status is None or not row.reading.answered:
             return CheckResult(False, f"{name} does not answer")
-        if bool(status.downgrade_enabled) is not args["enabled"]:
+        if bool(status.downgrade_enabled) is not args.enabled:
             return CheckResult(
-                False, f"{name} reports that the downgrade is {'not ' if args['enabled'] else ''}enabled"
+                False, f"{name} reports that the downgrade is {'not ' if args.enabled else ''}enabled"
             )
-        if args["enabled"] and minor_version(status.storage_version or "") != wanted:
+        if args.enabled and minor_version(status.storage_version or "") != wanted:
             return CheckResult(
                 False, f"{name} still stores data in the format of {sanitize(status.storage_version or '?')}"
             )
     return CheckResult(
-        True, f"all members are ready to run etcd {args['version']}" if args["enabled"] else "cancelled"
+        True, f"all members are ready to run etcd {args.version}" if args.enabled else "cancelled"
     )
 
 
 # -- gates ---------------------------------------------------------------------------------
 
 
-@guard(UPGRADE_GATES)
-def _upgrade_gates(args: Args, state: ClusterState) -> Answer:
-    """Check the preconditions of an upgrade. Args: ``version``; ``stopped``, True if no node runs."""
-    gates = version_gates if args.get("stopped") else upgrade_gates
+@guard(CanUpgrade)
+def _upgrade_gates(args: CanUpgrade, state: ClusterState) -> Answer:
+    """Check the preconditions of an upgrade."""
+    gates = version_gates if args.stopped else upgrade_gates
     return _evaluated(gates(state, _version(args)))
 
 
-@guard(DOWNGRADE_GATES)
-def _downgrade_gates(args: Args, state: ClusterState) -> Answer:
-    """Check the preconditions of a downgrade. Args: ``version``."""
+@guard(CanDowngrade)
+def _downgrade_gates(args: CanDowngrade, state: ClusterState) -> Answer:
+    """Check the preconditions of a downgrade."""
     return _evaluated(downgrade_gates(state, _version(args)))
 
 
-@guard("way-back")
-def _can_switch_back(args: Args, state: ClusterState) -> Answer:
-    """Check that a member can go back to an older version. Args: ``version``.
+@guard(CanSwitchBack)
+def _can_switch_back(args: CanSwitchBack, state: ClusterState) -> Answer:
+    """Check that a member can go back to an older version.
 
     The cluster version is raised a few seconds after all members run a higher minor version. From then on,
     etcd rejects older members (``server/etcdserver/cluster_util.go``, isCompatibleWithCluster).
@@ -290,18 +283,18 @@ def _can_switch_back(args: Args, state: ClusterState) -> Answer:
     silent = any(row.member and not row.reading.answered for row in state.rows)
     enabled = parse_version(downgrade_target(state))
     if low is None or silent or low.minor <= wanted.minor:
-        return Answer(True, f"the cluster still accepts members with etcd {sanitize(args['version'])}")
+        return Answer(True, f"the cluster still accepts members with etcd {sanitize(args.version)}")
     if enabled is not None and enabled.minor == wanted.minor:
         return Answer(True, f"a downgrade to etcd {wanted.minor} is enabled")
     return Answer(
         False,
-        f"every member runs etcd {low.minor}, so the cluster no longer accepts {sanitize(args['version'])}: "
+        f"every member runs etcd {low.minor}, so the cluster no longer accepts {sanitize(args.version)}: "
         "finish the upgrade, or restore a snapshot into a new cluster",
     )
 
 
-def _version(args: Args) -> Version:
-    return parse_version(args["version"]) or Version()
+def _version(args: CanUpgrade | CanDowngrade | CanSwitchBack) -> Version:
+    return parse_version(args.version) or Version()
 
 
 def _evaluated(gates: tuple[Gate, ...]) -> Answer:
@@ -311,7 +304,7 @@ def _evaluated(gates: tuple[Gate, ...]) -> Answer:
     return Answer(True, "; ".join(gate.text for gate in gates))
 
 
-def check_settings(request: Request, target: Version) -> tuple[str, ...]:
+def check_settings(request: Request, target: Version) -> tuple[Note, ...]:
     """Check that the target version accepts all nodes' settings, and warn about any that it ignores.
 
     Raises GuardRefused if the target version would not start because of an unknown setting.
@@ -325,7 +318,7 @@ def check_settings(request: Request, target: Version) -> tuple[str, ...]:
             "remove or rename them, and restart the nodes first",
         )
     text = _by_nodes({name: ignored(settings, target) for name, settings in given.items()})
-    return (f"warning: etcd {to} ignores settings of {text}",) if text else ()
+    return (warning(f"etcd {to} ignores settings of {text}"),) if text else ()
 
 
 def check_crls(request: Request, target: Version) -> None:

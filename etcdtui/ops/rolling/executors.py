@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from etcdtui.errors import (
     DeadlineExceeded,
     GuardRefused,
@@ -13,14 +15,25 @@ from etcdtui.errors import (
     Unreachable,
 )
 from etcdtui.etcd.api import EtcdWriter
+from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import minor_version
+from etcdtui.ops.arguments.nodes import QuorumAfterLoss, StartNode
+from etcdtui.ops.arguments.rolling import (
+    CancelDowngrade,
+    CheckV2Store,
+    EnableDowngrade,
+    InstallVersion,
+    MoveLeader,
+    RestartWithVersion,
+    SwitchVersion,
+    ValidateDowngrade,
+)
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
-    EXECUTORS,
     Context,
-    Lock,
+    execute,
     executor,
     raise_if_cancelled,
     report_progress,
@@ -28,22 +41,17 @@ from etcdtui.ops.engine.executors import (
     stop,
 )
 from etcdtui.ops.engine.guards import evaluate
-from etcdtui.ops.engine.plan import Args, Check
+from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling.checks import leads
+from etcdtui.ops.statefulset.rolling import upgrade_pod
 from etcdtui.polling import wait_until
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import installations, managed, offline_tools, on_hosts
-from etcdtui.providers.orchestrated import orchestrated
 
 
-@executor("leader.move", Lock.CLUSTER)
-def _move_leader(args: Args, context: Context) -> str:
-    """Call Maintenance.MoveLeader on the leader.
-
-    Args: ``target`` (member ID), ``from`` (member ID or None). If ``from`` is set, the step is satisfied as
-    soon as any other member is the leader.
-    """
+@executor(MoveLeader)
+def _move_leader(args: MoveLeader, context: Context) -> str:
     state = context.fresh()
     if leads(args, state):
         return f"{sanitize(state.label(state.leader_id))} leads already"
@@ -51,57 +59,45 @@ def _move_leader(args: Args, context: Context) -> str:
     if leader is None:
         raise Refused("no leader to transfer leadership from", "wait for an election")
     try:
-        context.writer(leader).move_leader(args["target"], CALL_TIMEOUT)
+        context.writer(leader).move_leader(args.target, CALL_TIMEOUT)
     except (DeadlineExceeded, Unreachable, Refused):
         # The transfer may have succeeded even though the response was lost or an election interfered.
         if not leads(args, context.fresh()):
             raise
-    return f"leadership moved from {sanitize(state.label(leader))} to {sanitize(state.label(args['target']))}"
+    return f"leadership moved from {sanitize(state.label(leader))} to {sanitize(state.label(args.target))}"
 
 
 # -- releases ------------------------------------------------------------------------------
 
 
-@executor("release.switch")
-def _switch(args: Args, context: Context) -> str:
-    """Switch a node to another etcd version.
-
-    Args: ``node``, ``version``, ``start`` (whether to start the node again if the switch fails).
-    """
+@executor(SwitchVersion)
+def _switch(args: SwitchVersion, context: Context) -> StepResult | str:
     provider = managed(context.provider)
     try:
-        return provider.switch_release(args["node"], args.get("image") or args["version"])
+        return provider.switch_release(args.node, args.image or args.version)
     except ProviderError as error:
-        if not args.get("start"):
+        if not args.start:
             raise
-        raise NodeError(
-            f"{error.message}; {provider.start_node(args['node'])} as before", error.hint
-        ) from None
+        message = f"{error.message}; {provider.start_node(args.node)} as before"
+        raise NodeError(message, error.hint, command=error.command, final=error.final) from None
 
 
-@executor("release.install")
-def _install(args: Args, context: Context) -> str:
-    """Install an etcd version on the nodes that lack it.
-
-    Args: ``version``, and the tarball's ``source`` and ``sha256`` (both may be empty).
-    """
+@executor(InstallVersion)
+def _install(args: InstallVersion, context: Context) -> StepResult | str:
     provider = on_hosts(context.provider)
-    return provider.install_release(args["version"], args["source"], args["sha256"], report_progress)
+    return provider.install_release(args.version, args.source, args.sha256, report_progress)
 
 
-@executor("node.renew")
-def _upgrade(args: Args, context: Context) -> str:
-    """Restart a node with another etcd. Args: ``node``, ``version``; optionally ``image`` or ``command``."""
-    if "command" in args:
-        return _upgrade_with_command(args, context)
-    return orchestrated(context.provider).upgrade_node(args["node"], args.get("image") or args["version"])
+@executor(RestartWithVersion)
+def _upgrade(args: RestartWithVersion, context: Context) -> StepResult | str:
+    return _upgrade_with_command(args, context) if args.command else upgrade_pod(context.provider, args)
 
 
-def _upgrade_with_command(args: Args, context: Context) -> str:
+def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepResult:
     """Run the command while etcd is up, so that a slow or failed download costs no vote."""
-    node = args["node"]
+    node = args.node
     installation = installations(context.provider).installation(node)
-    quorum = Check("quorum-after-loss", {"nodes": [node], "doing": "restarting"})
+    quorum = QuorumAfterLoss(nodes=(node,), doing="restarting")
     is_overridden = not evaluate(quorum, context.state()).ok
 
     def waiting(text: str) -> None:
@@ -112,23 +108,27 @@ def _upgrade_with_command(args: Args, context: Context) -> str:
             problem = f"cancelled, but the command keeps running on {sanitize(node)} and may restart etcd"
             raise OutcomeUnknown(problem, "resuming the plan waits for it") from None
 
-    installed = installation.run_command(args["command"], args["version"], waiting)
+    installed = StepResult.of(installation.run_command(args.command, args.version, waiting))
     if installation.runs_installed_binary():
-        return f"{installed}, which is running already"
+        return replace(installed, text=f"{installed.text}, which is running already")
     # The command may have changed the settings, and another member may have failed while it ran.
     check_restart(context.provider, context.settled(fresh=True), [node])
     if not is_overridden and not wait_until(lambda: evaluate(quorum, context.fresh()).ok, CALL_TIMEOUT, 0.5):
         reason = evaluate(quorum, context.state()).reason
-        raise GuardRefused(f"{installed}, but {reason}", "resume the plan when the others are healthy")
+        raise GuardRefused(f"{installed.text}, but {reason}", "resume the plan when the others are healthy")
     stop(startable(context.provider), node, STOP_TIMEOUT)
+    return installed.then(start_again(node, context))
+
+
+def start_again(node: str, context: Context) -> StepResult:
+    """Start a node that the current step has stopped, with the checks of its data."""
     context.fresh()
-    return f"{installed}; {EXECUTORS['node.start'](args, context)}"
+    return execute(Step.of(StartNode(node), "", ""), context)
 
 
-@executor("data.check-v2", Lock.NONE)
-def _check_v2(args: Args, context: Context) -> str:
-    """Check that a node holds no data of the v2 API. Args: ``node``."""
-    return offline_tools(context.provider).check_v2_store(args["node"])
+@executor(CheckV2Store)
+def _check_v2(args: CheckV2Store, context: Context) -> StepResult | str:
+    return offline_tools(context.provider).check_v2_store(args.node)
 
 
 # -- the downgrade API of 3.6 and newer ----------------------------------------------------
@@ -152,28 +152,28 @@ def _enabled_downgrade(context: Context) -> str:
     return downgrade_target(state)
 
 
-@executor("downgrade.validate", Lock.CLUSTER)
-def _validate(args: Args, context: Context) -> str:
-    """Call Maintenance.Downgrade VALIDATE, which changes nothing. Args: ``version``."""
+@executor(ValidateDowngrade)
+def _validate(args: ValidateDowngrade, context: Context) -> str:
+    """Call Maintenance.Downgrade VALIDATE, which changes nothing."""
     if target := _enabled_downgrade(context):
         return f"a downgrade to {sanitize(target)} is enabled already"
-    version = _leader(context).downgrade("validate", args["version"], CALL_TIMEOUT)
-    return f"the cluster, at version {sanitize(version)}, can be downgraded to {args['version']}"
+    version = _leader(context).downgrade("validate", args.version, CALL_TIMEOUT)
+    return f"the cluster, at version {sanitize(version)}, can be downgraded to {args.version}"
 
 
-@executor("downgrade.enable", Lock.CLUSTER)
-def _enable(args: Args, context: Context) -> str:
-    """Call Maintenance.Downgrade ENABLE. Args: ``version`` (major.minor)."""
+@executor(EnableDowngrade)
+def _enable(args: EnableDowngrade, context: Context) -> str:
+    """Call Maintenance.Downgrade ENABLE."""
     if target := _enabled_downgrade(context):
-        if minor_version(target) == minor_version(args["version"]):
+        if minor_version(target) == minor_version(args.version):
             return f"the downgrade to {sanitize(target)} is enabled already"
         raise Refused(f"a downgrade to {sanitize(target)} is enabled", "finish it, or cancel it")
-    _leader(context).downgrade("enable", args["version"], CALL_TIMEOUT)
-    return f"the downgrade to {args['version']} is enabled"
+    _leader(context).downgrade("enable", args.version, CALL_TIMEOUT)
+    return f"the downgrade to {args.version} is enabled"
 
 
-@executor("downgrade.cancel", Lock.CLUSTER)
-def _cancel(_args: Args, context: Context) -> str:
+@executor(CancelDowngrade)
+def _cancel(_args: CancelDowngrade, context: Context) -> str:
     """Call Maintenance.Downgrade CANCEL on a member that reports the downgrade (it has the newer version)."""
     if not _enabled_downgrade(context):
         return "no downgrade is enabled"

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from typing import NamedTuple
 
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note, effect, task, warning
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import Version, parse_version
+from etcdtui.ops.arguments.rolling import RestartWithVersion, SharesBinary, SwitchVersion
 from etcdtui.ops.engine.action import Field, Kind, Request
 from etcdtui.ops.engine.audit import without_secrets
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import AFTERWARDS, Args, Check, Plan, with_guard
-from etcdtui.ops.engine.plan_migration import notes_of
+from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.providers.capabilities import HasInstallations, has_hosts, installations
 
 MAX_COMMAND_LENGTH = 700
@@ -67,20 +69,28 @@ def given_commands(request: Request) -> Commands:
     return commands
 
 
-def failure_sentences(commands: Commands) -> tuple[str, ...]:
+def failure_notes(commands: Commands) -> Iterator[Note]:
     """Describe when the plan stops, and how to go back."""
     if not commands.install:
-        return ("if a step fails, the plan stops; undoing it switches the node back to its previous version",)
-    return (
+        yield effect(
+            "if a step fails, the plan stops; undoing it switches the node back to its previous version"
+        )
+        return
+    yield effect(
         "the command runs as root and cannot prompt; if it fails or installs another version, the plan stops "
-        "at that host",
-        "the package may restart etcd before its version can be checked, so name the exact version in the "
-        "command",
-        f"undoing the plan runs `{commands.undo}`"
-        if commands.undo
-        else "warning: without --undo-command this plan cannot be undone; to go back, make a new plan with a "
-        "command for the previous version",
+        "at that host"
     )
+    yield effect(
+        "the package may restart etcd before its version can be checked, so name the exact version in the "
+        "command"
+    )
+    if commands.undo:
+        yield effect(f"undoing the plan runs `{commands.undo}`")
+    else:
+        yield warning(
+            "without --undo-command this plan cannot be undone; to go back, make a new plan with a "
+            "command for the previous version"
+        )
 
 
 def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
@@ -89,8 +99,8 @@ def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
     # A diagnosis has no reader. It only asks whether the action is possible.
     if not isinstance(provider, HasInstallations) or request.reader is None:
         return plan
-    changing = (step for step in plan.steps if step.verb in ("release.switch", "node.renew"))
-    hosts = {name: provider.installation(name) for name in sorted(step.args["node"] for step in changing)}
+    changing = sorted(step.node for step in plan.steps if step.is_a(SwitchVersion, RestartWithVersion))
+    hosts = {name: provider.installation(name) for name in changing}
     with ThreadPoolExecutor(thread_name_prefix="etcdtui-release") as pool:
         users = list(pool.map(lambda host: host.other_users(), hosts.values()))
         tasks = list(pool.map(lambda host: host.task_after_change(str(target)), hosts.values()))
@@ -103,7 +113,7 @@ def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
         if runs == target:
             continue
         text = f"{service} on {', '.join(names)} uses the same binary"
-        warnings.append(f"warning: {text}, and gets etcd {target} at its next start; it was not checked")
+        warnings.append(warning(f"{text}, and gets etcd {target} at its next start; it was not checked"))
         setting = f"`unit: {service}`" if service.endswith(".service") else "its `pid_file`"
         tasks.append(f"run the same {plan.action} for {service}, with a profile that has {setting}")
         if runs is not None and target[1] - runs[1] not in (0, 1):
@@ -111,15 +121,15 @@ def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
                 "upgrade it first" if runs < target else "if you override this, downgrade it right afterwards"
             )
             reason = f"{text} and runs etcd {runs}, so it cannot restart with {target}; {way}"
-            steps = with_guard(steps, Check("shared-binary", {"reason": reason}))
-    afterwards = (AFTERWARDS + task for task in dict.fromkeys(tasks) if task)
-    return replace(plan, steps=steps, notes=notes_of((*warnings, *plan.consequences, *afterwards)))
+            steps = with_guard(steps, SharesBinary(reason))
+    afterwards = (task(text) for text in dict.fromkeys(tasks) if text)
+    return replace(plan, steps=steps, notes=(*warnings, *plan.notes, *afterwards))
 
 
-@guard("shared-binary")
-def _shared_binary(args: Args, _state: ClusterState) -> Answer:
-    """Refuse a binary on which another etcd would fail. Args: ``reason``.
+@guard(SharesBinary)
+def _shared_binary(args: SharesBinary, _state: ClusterState) -> Answer:
+    """Refuse a binary on which another etcd would fail.
 
     It can be overridden, because one of two clusters has to be downgraded first.
     """
-    return Answer(False, args["reason"], True)
+    return Answer(False, args.reason, True)

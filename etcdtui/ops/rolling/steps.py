@@ -2,31 +2,48 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.quorum import quorum_status, transferee
 from etcdtui.model.text import sanitize
 from etcdtui.model.upgrade import downgrade_target
 from etcdtui.model.versions import Version, minor_version
 from etcdtui.ops import nodes
+from etcdtui.ops.arguments.nodes import NodeStopped
+from etcdtui.ops.arguments.rolling import (
+    CancelDowngrade,
+    CanLead,
+    CanSwitchBack,
+    DowngradeReady,
+    EnableDowngrade,
+    HealthyAgain,
+    LeaderMoved,
+    MoveLeader,
+    OthersHealthy,
+    RestartWithVersion,
+    SwitchVersion,
+    ValidateDowngrade,
+    VersionSwitched,
+)
 from etcdtui.ops.engine.action import require_member_list
 from etcdtui.ops.engine.executors import startable
-from etcdtui.ops.engine.plan import Check, Step
+from etcdtui.ops.engine.plan import Check, Step, checks
 from etcdtui.ops.rolling import executors  # noqa: F401  # registers the verbs of these steps
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.rolling.installations import Commands
-from etcdtui.providers.base import Provider, RestartsInPlace
+from etcdtui.ops.statefulset import rolling as pods
+from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import ManagesNodes, installations, managed
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.traits import traits
 
 MIN_HEALTHY_PERIOD = 5.0
 """Seconds that the cluster must stay healthy between nodes. etcd counts a member as connected after 5 s."""
 SETTLE_TIMEOUT = 120.0
 """Timeout in seconds for a started member and the whole cluster to become healthy."""
-PULL_TIMEOUT = 300.0
-"""Replaces `SETTLE_TIMEOUT` for a pod with a new image, which may have to be pulled first."""
 
 Pair = tuple[EndpointRow, Node]
 """A member and the node it runs on."""
@@ -91,20 +108,56 @@ def _rank(state: ClusterState, row: EndpointRow) -> int:
     return 1 if row.state is State.LEARNER else 2
 
 
-def steps(
-    provider: Provider, rolling: RollingPlan, version: str = "", commands: Commands | None = None
-) -> tuple[Step, ...]:
-    """Return the steps for all nodes. If `version` is set, each node is also switched to that version."""
-    plan_steps: list[Step] = []
+@dataclass(frozen=True, slots=True)
+class Turn:
+    """The restart of one node in a rolling change."""
+
+    row: EndpointRow
+    node: Node
+    exclude: tuple[int, ...]
+    """IDs of other members that do not have to be healthy during the restart."""
+    stable_for: float
+    transfer: tuple[Step, ...]
+    """For the leader: the step that first moves leadership away."""
+
+    def guards(self, doing: str) -> tuple[Check, ...]:
+        others = tuple(sorted({*self.exclude, self.row.member_id or 0}))
+        return checks(nodes.loss([(self.row, self.node)], doing), OthersHealthy(others))
+
+    def settled(self, version: str, run: str | None = None) -> Check:
+        member = self.row.member_id
+        return Check.of(
+            HealthyAgain(self.node.name, member, self.exclude, self.stable_for, version or None, run)
+        )
+
+
+def turns(rolling: RollingPlan) -> Iterator[Turn]:
     for number, (row, node) in enumerate(rolling.pairs):
         # Unhealthy members that are restarted later do not have to be healthy yet.
         later = rolling.broken & {row.member_id for row, _ in rolling.pairs[number:]}
-        exclude = sorted(rolling.exclude | later)
-        if row.state is State.LEADER and rolling.transferee is not None:
-            plan_steps.append(move_step(row, rolling.transferee))
-        change = _NodeChange(provider, row, node, exclude, rolling.stable_for)
-        plan_steps += [_pin_to_member(step, row.member_id) for step in change.steps(version, commands)]
+        target = rolling.transferee if row.state is State.LEADER else None
+        transfer = (move_step(row, target),) if target is not None else ()
+        yield Turn(row, node, tuple(sorted(rolling.exclude | later)), rolling.stable_for, transfer)
+
+
+def steps(
+    provider: Provider,
+    rolling: RollingPlan,
+    version: str = "",
+    commands: Commands | None = None,
+    image: str = "",
+) -> tuple[Step, ...]:
+    """Return the steps for all nodes. If `version` is set, each node is also switched to that version."""
+    plan_steps: list[Step] = []
+    for turn in turns(rolling):
+        node_steps = _NodeChange(provider, turn).steps(version, commands, image)
+        plan_steps += (*turn.transfer, *(_pin_to_member(step, turn.row.member_id) for step in node_steps))
     return tuple(plan_steps)
+
+
+def joined_call(parts: Sequence[str]) -> str:
+    """Return the call of a step that consists of several operations."""
+    return "; ".join(parts)
 
 
 def _pin_to_member(step: Step, member: int | None) -> Step:
@@ -113,16 +166,19 @@ def _pin_to_member(step: Step, member: int | None) -> Step:
     return replace(step, args={**step.args, "member": member}, undo=undo)
 
 
-def move_step(leader: EndpointRow, target: EndpointRow) -> Step:
-    """Return the step that transfers leadership to a voter, unless leadership has already moved."""
-    args = {"from": leader.member_id, "target": target.member_id}
-    return Step(
-        verb="leader.move",
-        args=args,
-        title=f"move leadership from {sanitize(leader.name)} to {sanitize(target.name)}",
-        call=f"Maintenance.MoveLeader(targetID={target.member_id or 0:x}) to {sanitize(leader.endpoint)}",
-        guards=(Check("leader-target", args),),
-        verify=Check("leader-moved", args),
+def move_step(leader: EndpointRow, target: EndpointRow, *, is_exact: bool = False) -> Step:
+    """Return the step that transfers leadership to a voter.
+
+    Args:
+        is_exact: accept only the target as the new leader. Otherwise any other member will do.
+    """
+    ids = None if is_exact else leader.member_id, target.member_id or 0
+    return Step.of(
+        MoveLeader(*ids),
+        f"move leadership from {sanitize(leader.name)} to {sanitize(target.name)}",
+        f"Maintenance.MoveLeader(targetID={ids[1]:x}) to {sanitize(leader.endpoint)}",
+        guards=(CanLead(*ids),),
+        verify=LeaderMoved(*ids),
         verify_timeout=15.0,
     )
 
@@ -132,172 +188,132 @@ class _NodeChange:
     """Builds the steps that restart one node, optionally with another etcd version."""
 
     provider: Provider
-    row: EndpointRow
-    node: Node
-    exclude: list[int]
-    """IDs of other members that do not have to be healthy during the restart."""
-    stable_for: float
+    turn: Turn
 
-    def steps(self, version: str, commands: Commands | None) -> list[Step]:
+    def steps(self, version: str, commands: Commands | None, image: str) -> list[Step]:
         """Return one step for a pod, a static pod or a command. Otherwise stop, switch and start."""
-        provider, node = self.provider, self.node
-        if isinstance(provider, Orchestrated) and node.run_state is not RunState.STOPPED:
-            return [self._upgrade(provider, version) if version else self._restart(provider)]
+        provider, turn, node = self.provider, self.turn, self.turn.node
         running = not node.run_state.has_ended
-        if running and not version and nodes.restarts_in_place(provider, node):
-            return [self._restart(provider)]
-        node_steps = [self._stop(self._guards("stopping"), self._start())] if running else []
+        # A controller restarts a failed node too.
+        is_controlled = traits(provider).restarts_nodes and node.run_state is not RunState.STOPPED
+        if not version and (running or is_controlled) and nodes.restarts_in_place(provider, node):
+            settled = turn.settled("", node.run)
+            return [nodes.restart_step(provider, turn.row, node, turn.guards("restarting"), settled)]
+        if is_controlled:
+            return [self._upgrade_pod(version, image)]
+        stops = [self._stop(turn.guards("stopping"), self._start())] if running else []
         if not version:
-            return [*node_steps, self._start()]
+            return [*stops, self._start()]
         releases = managed(provider)
         before = releases.node_release(node.name)
         if commands and commands.install and before != version:
             return [self._install(commands, version, before)]
-        undo = switch_step(releases, node, before, None) if before else None
-        node_steps.append(switch_step(releases, node, version, undo, start=running))
+        old_image, image = pods.images(provider, node.name, version, image)
+        undo = switch_step(releases, SwitchVersion(node.name, before, image=old_image)) if before else None
+        switch = switch_step(releases, SwitchVersion(node.name, version, image=image, start=running), undo)
         # To switch back, the node must be stopped again.
-        guards = (*([_can_switch_back(before)] if before else []), self._guards("stopping")[0])
-        return [*node_steps, self._start(version, self._stop(guards, None))]
-
-    def _guards(self, doing: str) -> tuple[Check, Check]:
-        others = sorted({*self.exclude, self.row.member_id or 0})
-        return nodes.loss([(self.row, self.node)], doing), Check("others-well", {"apart": others})
-
-    def _settled(self, version: str, **more: str | None) -> Check:
-        args = {
-            "node": self.node.name,
-            "member": self.row.member_id,
-            "apart": self.exclude,
-            "hold": self.stable_for,
-            "version": version or None,
-        }
-        return Check("settled", {**args, **more})
+        guards = checks(*([CanSwitchBack(before)] if before else []), turn.guards("stopping")[0])
+        return [*stops, switch, self._start(version, self._stop(guards, None))]
 
     def _start(self, version: str = "", undo: Step | None = None) -> Step:
-        name = self.node.name
+        name = self.turn.node.name
         if version:
-            call = f"with etcd {version}: {managed(self.provider).describe_start_with(name, version)}"
+            call = managed(self.provider).describe_start_with(name, version)
         else:
             call = startable(self.provider).describe_start(name)
-        return replace(nodes.bare_start(name, call, self._settled(version), SETTLE_TIMEOUT), undo=undo)
+        return replace(nodes.bare_start(name, call, self.turn.settled(version), SETTLE_TIMEOUT), undo=undo)
 
     def _stop(self, guards: tuple[Check, ...], undo: Step | None) -> Step:
-        call = startable(self.provider).describe_stop(self.node.name)
-        return replace(nodes.bare_stop(self.row, self.node, call), guards=guards, undo=undo)
-
-    def _restart(self, provider: RestartsInPlace) -> Step:
-        settled = self._settled("", run=self.node.run)
-        return nodes.restart_step(provider, self.row, self.node, self._guards("restarting"), settled)
+        call = startable(self.provider).describe_stop(self.turn.node.name)
+        return replace(nodes.bare_stop(self.turn.row, self.turn.node, call), guards=guards, undo=undo)
 
     def _install(self, commands: Commands, version: str, before: str) -> Step:
         step = self._command_step(commands.install, version)
         # An earlier command may have installed a version that the member never ran.
-        before = status.version if (status := self.row.reading.answer) else before
+        before = status.version if (status := self.turn.row.reading.answer) else before
         if not commands.undo or not before:
             return step
         undo = self._command_step(commands.undo, before)
-        return replace(step, undo=replace(undo, guards=(_can_switch_back(before), undo.guards[0])))
+        return replace(step, undo=replace(undo, guards=checks(CanSwitchBack(before), undo.guards[0])))
 
     def _command_step(self, command: str, version: str) -> Step:
-        call = installations(self.provider).installation(self.node.name).describe_command(command)
-        return Step(
-            verb="node.renew",
-            args={"node": self.node.name, "version": version, "command": command},
-            title=f"install etcd {sanitize(version)} on {sanitize(self.node.name)}",
-            call=f"{call}; restart etcd unless the command did",
-            guards=self._guards("restarting"),
-            verify=self._settled(version),
+        name = self.turn.node.name
+        call = installations(self.provider).installation(name).describe_command(command)
+        return Step.of(
+            RestartWithVersion(name, version, command=command),
+            f"install etcd {sanitize(version)} on {sanitize(name)}",
+            joined_call((call, "restart etcd unless the command did")),
+            guards=self.turn.guards("restarting"),
+            verify=self.turn.settled(version),
             verify_timeout=SETTLE_TIMEOUT,
             # The command may have failed after it restarted etcd.
             again=True,
         )
 
-    def _upgrade(self, provider: Orchestrated, version: str) -> Step:
+    def _upgrade_pod(self, version: str, image: str) -> Step:
         """Return a single step that switches the version and restarts, so that its undo is also one step."""
-        before = managed(self.provider).node_release(self.node.name)
-        undo = None
-        if before and before != version:
-            undo = self._upgrade_step(provider, before)
-            undo = replace(undo, guards=(_can_switch_back(before), *undo.guards))
-        status = self.row.reading.status
-        run = None if status is not None and status.version == version else self.node.run
-        step = self._upgrade_step(provider, version)
-        return replace(step, verify=self._settled(version, run=run), undo=undo)
-
-    def _upgrade_step(self, provider: Orchestrated, version: str) -> Step:
-        return Step(
-            verb="node.renew",
-            args={"node": self.node.name, "version": version},
-            title=f"restart {sanitize(self.node.name)} with etcd {sanitize(version)}",
-            call=provider.describe_upgrade(self.node.name, version),
-            guards=self._guards("restarting"),
-            verify=self._settled(version),
-            verify_timeout=PULL_TIMEOUT,
-        )
+        provider, turn, name = self.provider, self.turn, self.turn.node.name
+        before, guards = managed(provider).node_release(name), turn.guards("restarting")
+        old_image, image = pods.images(provider, name, version, image)
+        status = turn.row.reading.status
+        run = None if status is not None and status.version == version else turn.node.run
+        change = RestartWithVersion(name, version, image=image)
+        step = pods.upgrade_step(provider, change, guards, turn.settled(version, run))
+        if not before or before == version:
+            return step
+        back = RestartWithVersion(name, before, image=old_image)
+        undo = pods.upgrade_step(provider, back, (CanSwitchBack(before), *guards), turn.settled(before))
+        return replace(step, undo=undo)
 
 
-def _can_switch_back(version: str) -> Check:
-    return Check("way-back", {"version": version})
-
-
-def switch_step(
-    provider: ManagesNodes, node: Node, version: str, undo: Step | None, *, start: bool = False
-) -> Step:
-    """Return the step that sets the etcd version for a stopped node's next start.
-
-    Args:
-        start: start the node with its old version if the switch fails.
-    """
-    args = {"node": node.name, "version": version}
-    return Step(
-        verb="release.switch",
-        args={**args, "start": True} if start else args,
-        title=f"switch {sanitize(node.name)} to etcd {sanitize(version)}",
-        call=provider.describe_switch(node.name, version),
-        guards=(Check("node-stopped", {"node": node.name}),),
-        verify=Check("release-switched", args),
+def switch_step(provider: ManagesNodes, args: SwitchVersion, undo: Step | None = None) -> Step:
+    """Return the step that sets the etcd version for a stopped node's next start."""
+    return Step.of(
+        args,
+        f"switch {sanitize(args.node)} to etcd {sanitize(args.version)}",
+        provider.describe_switch(args.node, args.image or args.version),
+        guards=(NodeStopped(args.node),),
+        verify=VersionSwitched(args.node, args.version),
         undo=undo,
         # Always repeat this step on resume, because not every provider can report a stopped node's version.
         again=True,
     )
 
 
-def order_sentences(rolling: RollingPlan) -> tuple[str, ...]:
-    """Describe the node order and its effect on the cluster, for the review."""
+def order_notes(rolling: RollingPlan) -> Iterator[Note]:
+    """Describe the node order and its effect on the cluster."""
     if not rolling.pairs:
-        return ("no node is restarted",)
+        yield effect("no node is restarted")
+        return
     text = f"one node at a time: {', '.join(sanitize(node.name) for _, node in rolling.pairs)}"
-    consequences = [f"{text}; the cluster must be healthy for {rolling.stable_for:g} s in between"]
+    yield effect(f"{text}; the cluster must be healthy for {rolling.stable_for:g} s in between")
     leader = next((row for row, _ in rolling.pairs if row.state is State.LEADER), None)
     if leader is not None and rolling.transferee is not None:
-        consequences.append(
+        yield effect(
             f"{sanitize(leader.name)} is the leader and comes last: leadership is transferred to "
             f"{sanitize(rolling.transferee.name)} first"
         )
     elif leader is not None:
-        consequences.append(
-            f"warning: {sanitize(leader.name)} is the leader and no other voter can take over: "
+        yield warning(
+            f"{sanitize(leader.name)} is the leader and no other voter can take over: "
             "the cluster rejects writes while it is restarted"
         )
-    return tuple(consequences)
 
 
 def enable_steps(target: Version) -> tuple[Step, ...]:
     """Return the steps that validate and enable a downgrade. etcd finishes the downgrade automatically."""
     version = str(target.minor)
     return (
-        Step(
-            verb="downgrade.validate",
-            args={"version": version},
-            title=f"check that etcd allows a downgrade to {version}",
-            call=f"Maintenance.Downgrade(VALIDATE, {version})",
+        Step.of(
+            ValidateDowngrade(version),
+            f"check that etcd allows a downgrade to {version}",
+            f"Maintenance.Downgrade(VALIDATE, {version})",
         ),
-        Step(
-            verb="downgrade.enable",
-            args={"version": version},
-            title=f"enable the downgrade to {version}",
-            call=f"Maintenance.Downgrade(ENABLE, {version})",
-            verify=Check("downgrade-ready", {"version": version, "enabled": True}),
+        Step.of(
+            EnableDowngrade(version),
+            f"enable the downgrade to {version}",
+            f"Maintenance.Downgrade(ENABLE, {version})",
+            verify=DowngradeReady(version, enabled=True),
             verify_timeout=READY_TIMEOUT,
             undo=_cancel_step(version, []),
         ),
@@ -319,19 +335,14 @@ def cancel_steps(state: ClusterState, target: Version, rolling: RollingPlan) -> 
     return (_cancel_step(enabled, sorted(rolling.exclude | rolling.broken)),) if enabled else ()
 
 
-def cancel_sentences(state: ClusterState, target: Version) -> tuple[str, ...]:
-    """Return the review text for `cancel_steps`."""
-    if not (enabled := stale_downgrade(state, target)):
-        return ()
-    return (f"a downgrade to {sanitize(enabled)} is still enabled: it will be cancelled first",)
+def cancel_notes(state: ClusterState, target: Version) -> Iterator[Note]:
+    """Describe `cancel_steps`."""
+    if enabled := stale_downgrade(state, target):
+        yield effect(f"a downgrade to {sanitize(enabled)} is still enabled: it will be cancelled first")
 
 
 def _cancel_step(version: str, exclude: list[int]) -> Step:
     version = str(minor_version(version)) or version
-    return Step(
-        verb="downgrade.cancel",
-        args={},
-        title=f"cancel the downgrade to {sanitize(version)}",
-        call="Maintenance.Downgrade(CANCEL)",
-        verify=Check("downgrade-ready", {"version": version, "enabled": False, "apart": exclude}),
-    )
+    title = f"cancel the downgrade to {sanitize(version)}"
+    verify = DowngradeReady(version, enabled=False, apart=tuple(exclude))
+    return Step.of(CancelDowngrade(), title, "Maintenance.Downgrade(CANCEL)", verify=verify)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Container, Iterable, Iterator, Sequence
 
+from rich.cells import cell_len
 from textual.binding import Binding
 
 from etcdtui.model.facts import CertificateFact
@@ -20,9 +21,9 @@ from etcdtui.runtime.member_config import (
     settings_report,
 )
 from etcdtui.runtime.session import Session
-from etcdtui.ui.listing import Entry, text_of
+from etcdtui.ui.listing import Entry
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span, cut, fitted
+from etcdtui.ui.spans import Line, Span, cut, fitted, width_of
 from etcdtui.ui.threads import run
 
 
@@ -110,26 +111,26 @@ class SettingsScreen(ConfigPanel):
         names = dict.fromkeys((*differing, *tuned, *configured))
         settings = [list(report.rows_of(name, with_defaults=True)) for name in names]
         width = self.app.size.width
-        cells = [
-            (rows[0].name, cut(_distinct(map(_value_text, rows)), max(20, width // 3))) for rows in settings
-        ]
+        value_width = max(20, width // 3)
+        cells = [(rows[0].name, cut(_distinct(map(_value_text, rows)), value_width)) for rows in settings]
         entries = [_note(f"{name}: {reason}", "bad") for name, reason in report.errors.items()]
         entries += [] if report.has_sources else [_note(ONLY_QUOTA)]
         for number, (rows, line) in enumerate(zip(settings, _columns(cells), strict=True)):
             differs, source = rows[0].name in differing, _distinct(row.source for row in rows)
             tone = "warn" if differs or any(row.running for row in rows) else ""
-            spans = fitted(
-                (Span(f"{'*' if differs else ' '} {line}  ", tone), Span(source, "dim")), width - 5
-            )
+            spans = (Span(f"{'*' if differs else ' '} {line}  ", tone), Span(source, "dim"))
             more = tuple(
-                (Span(f"    {row.members}: {_value_text(row)}  "), Span(row.source, "dim")) for row in rows
+                (Span(f"    {row.label}: {_value_text(row)}  "), Span(row.source, "dim")) for row in rows
             )
-            is_whole = len(rows) == 1 and "…" not in text_of(spans)
+            fits = width_of(spans) <= width - 5 and cell_len(_value_text(rows[0])) <= value_width
             words = " ".join(row.value for row in rows)
-            entries.append(Entry((spans,), str(number), words, () if is_whole else more))
+            entries.append(
+                Entry(
+                    (fitted(spans, width - 5),), str(number), words, () if fits and len(rows) == 1 else more
+                )
+            )
         self._rows = [
-            next((row for row in rows if self._member in row.members.split(", ")), rows[0])
-            for rows in settings
+            next((row for row in rows if self._member in row.members), rows[0]) for rows in settings
         ]
         return entries
 
@@ -138,7 +139,7 @@ class SettingsScreen(ConfigPanel):
         if self.selected.isdecimal():
             row = self._rows[int(self.selected)]
             if row.name not in TYPES and row.name.endswith("-urls") and "change-address" in self._actions:
-                self.action_begin("change-address", ("addresses", f"{row.members.split(',')[0]}="))
+                self.action_begin("change-address", ("addresses", f"{row.members[0]}="))
             else:
                 self.action_begin(
                     "settings-set", ("settings", f"{row.name}={_with_unit(row.name, row.value)}")

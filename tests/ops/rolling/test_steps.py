@@ -9,8 +9,10 @@ import pytest
 
 from etcdtui.errors import NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, RunState
+from etcdtui.model.notes import NoteKind
 from etcdtui.ops.engine.plan import Check, Step
-from etcdtui.ops.rolling.steps import order_sentences, plan_order, steps
+from etcdtui.ops.rolling.steps import order_notes, plan_order, steps
+from etcdtui.ops.statefulset.rolling import pull_steps
 from etcdtui.providers.base import Provider
 from tests.model.test_membership import seen
 from tests.ops.members.test_checks import with_node
@@ -52,6 +54,9 @@ class Pods(Releases, OrchestratedProvider):
     def describe_upgrade(self, node: str, version: str) -> str:
         return f"restart {node} with {version}"
 
+    def node_image(self, node: str, version: str = "") -> str:
+        return f"etcd:{version or self.release}"
+
 
 class Hosts(Releases, ManagingProvider):
     """A fake provider that stops and starts nodes separately."""
@@ -90,11 +95,14 @@ def test_pods_are_upgraded_by_one_undoable_call_each() -> None:
     step = plan[0]
     # The step records the member ID, because another member may run on the node when it is undone.
     args = {"node": "n2", "member": 2}
-    assert (step.call, step.args) == ("restart n2 with 3.5.9", {**args, "version": "3.5.9"})
+    assert (step.call, step.args) == (
+        "restart n2 with etcd:3.5.9",
+        {**args, "version": "3.5.9", "image": "etcd:3.5.9"},
+    )
     assert [guard.args.get("apart") for guard in step.guards] == [None, [2]]
     assert step.verify is not None and step.undo is not None and step.undo.verify is not None
     assert (step.verify.args["version"], step.verify.args["run"]) == ("3.5.9", "run 2")
-    assert step.undo.args == {**args, "version": "3.5.1"}
+    assert step.undo.args == {**args, "version": "3.5.1", "image": "etcd:3.5.1"}
     assert step.undo.guards[0] == Check("way-back", {"version": "3.5.1"})
     assert step.undo.verify.args["version"] == "3.5.1"
     # There is no undo if the previous version is unknown or the same.
@@ -130,13 +138,22 @@ def test_rolling_change_needs_managed_nodes_and_a_capable_provider() -> None:
     assert plan_order(seen(3), 5.0).stable_for == 5.0
 
 
+def test_review_and_step_name_the_same_image() -> None:
+    planned = steps(Pods(), plan_order(seen(1)), "3.5.9", image="mirror/etcd:3.5.9")
+    (step,), (pull,) = planned, pull_steps(planned)
+    assert step.args["image"] == pull.args["image"] == "mirror/etcd:3.5.9"
+    assert step.call == "restart n1 with mirror/etcd:3.5.9"
+    assert (step.undo.args["image"], step.undo.call) == ("etcd:3.5.1", "restart n1 with etcd:3.5.1")
+
+
 def test_review_shows_the_order_and_the_interim_leader() -> None:
-    order, leader = order_sentences(plan_order(seen(3)))
-    assert order == "one node at a time: n2, n3, n1; the cluster must be healthy for 5 s in between"
-    assert leader == "n1 is the leader and comes last: leadership is transferred to n2 first"
-    assert "no other voter can take over" in order_sentences(plan_order(seen(1)))[1]
+    order, leader = order_notes(plan_order(seen(3)))
+    assert order.text == "one node at a time: n2, n3, n1; the cluster must be healthy for 5 s in between"
+    assert leader.text == "n1 is the leader and comes last: leadership is transferred to n2 first"
+    _, alone = order_notes(plan_order(seen(1)))
+    assert alone.kind is NoteKind.WARNING and "no other voter can take over" in alone.text
     away = tuple(replace(row, node=None) if row.name == "n1" else row for row in seen(3).rows)
-    assert len(order_sentences(plan_order(replace(seen(3), rows=away)))) == 1
+    assert len(list(order_notes(plan_order(replace(seen(3), rows=away))))) == 1
 
 
 def test_undo_of_a_host_upgrade_has_the_version_and_quorum_guards() -> None:

@@ -1,0 +1,108 @@
+"""Restarts and version changes of pods. A new image is pulled before any pod is deleted."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from etcdtui.errors import UsageError
+from etcdtui.model.cluster import Node, RunState
+from etcdtui.model.notes import StepResult
+from etcdtui.model.text import sanitize
+from etcdtui.ops import nodes
+from etcdtui.ops.arguments.cluster import Settled
+from etcdtui.ops.arguments.rolling import PullImage, RestartWithVersion, SwitchVersion
+from etcdtui.ops.engine.action import Field, Kind, Request
+from etcdtui.ops.engine.executors import Context, executor, startable
+from etcdtui.ops.engine.plan import AnyCheck, Step
+from etcdtui.providers.base import Provider
+from etcdtui.providers.orchestrated import Orchestrated, orchestrated
+from etcdtui.providers.traits import traits
+
+PULL_TIMEOUT = 300.0
+"""Timeout in seconds for a pod with a new image to become healthy. The image may have to be pulled first."""
+IMAGE_FIELD = Field(
+    name="image",
+    label="Image",
+    kind=Kind.TEXT,
+    help="REPOSITORY:TAG; by default the current image, with the version replaced in its tag",
+    offered=lambda provider: traits(provider).runs_images,
+)
+
+
+def can_fetch(provider: Provider, version: str) -> bool:
+    """Return whether a version can be run although it is not installed."""
+    return isinstance(provider, Orchestrated) and version != "" and provider.can_fetch(version)
+
+
+def given_image(request: Request, version: str) -> str:
+    """Return the validated option ``--image``, or an empty string. Raises UsageError."""
+    given = str(request.options.get("image") or "")
+    if given and not traits(request.provider).runs_images:
+        raise UsageError("--image: this cluster does not run in a StatefulSet", "omit the flag")
+    if given and not re.fullmatch(rf"[\w./:-]+:v?{re.escape(version)}(?!\d)[\w.-]*", given, re.ASCII):
+        hint = f"expected REPOSITORY:TAG, with a tag that starts with {version}"
+        raise UsageError(f"--image {sanitize(given, 200)}: not an image of etcd {version}", hint)
+    return given
+
+
+def images(provider: Provider, node: str, version: str, given: str) -> tuple[str, str]:
+    """Return a node's current image and its image for a version. Both are empty if it runs no image."""
+    if not isinstance(provider, Orchestrated):
+        return "", ""
+    # This refuses a StatefulSet whose version cannot be changed, even if an image is given.
+    derived = provider.node_image(node, version)
+    return provider.node_image(node), given or derived
+
+
+def pull_steps(steps: Iterable[Step]) -> tuple[Step, ...]:
+    """Return the steps that pull the images which these steps set, one for each StatefulSet."""
+    pulls: dict[str, PullImage] = {}
+    for step in steps:
+        if (change := step.args_of(RestartWithVersion) or step.args_of(SwitchVersion)) and change.image:
+            pull = PullImage(change.node, change.image, change.version)
+            pulls.setdefault(change.node.rpartition("-")[0], pull)
+    call = "POST a pod that runs `etcd --version` on each member's Kubernetes node; DELETE it"
+    return tuple(
+        Step.of(pull, f"check that {sanitize(pull.image, 200)} can be pulled", call)
+        for pull in pulls.values()
+    )
+
+
+@executor(PullImage)
+def _pull(args: PullImage, context: Context) -> str:
+    return orchestrated(context.provider).pull_image(args.beside, args.image, args.version)
+
+
+def upgrade_step(
+    provider: Provider, args: RestartWithVersion, guards: Iterable[AnyCheck], verify: AnyCheck
+) -> Step:
+    """Return the step that sets a pod's image and restarts it."""
+    title = f"restart {sanitize(args.node)} with etcd {sanitize(args.version)}"
+    call = orchestrated(provider).describe_upgrade(args.node, args.image or args.version)
+    return Step.of(args, title, call, guards=guards, verify=verify, verify_timeout=PULL_TIMEOUT)
+
+
+def upgrade_pod(provider: Provider, args: RestartWithVersion) -> StepResult | str:
+    return orchestrated(provider).upgrade_node(args.node, args.image or args.version)
+
+
+def restart_call(provider: Provider, node: Node) -> str:
+    """Describe `restart_pod`. Refuses a pod that loses its data or its member when it is deleted."""
+    return nodes.restart_step(orchestrated(provider), None, node, (), Settled()).call
+
+
+def restart_pod(context: Context, name: str) -> str:
+    """Restart a pod, or start it if it is stopped. Return the `Node.run` that has to exit, if any."""
+    node = context.fresh().node(name)
+    if node is None or node.run_state is RunState.STOPPED:
+        startable(context.provider).start_node(name)
+        return ""
+    orchestrated(context.provider).restart_node(name)
+    return node.run
+
+
+def refresh_mounts(provider: Provider, names: Iterable[str]) -> None:
+    """Ask the kubelets to update the mounted files of these pods now."""
+    for name in names:
+        orchestrated(provider).refresh_mounts(name)
