@@ -5,12 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.ops import reconfigure
+from etcdtui.model.notes import NoteKind, Topic
+from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.dependent_plans import retires_node, started_nodes
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider
-from etcdtui.providers.owned import ADVICE_FOLLOWS, HELM_ADVICE, HasOwner
+from etcdtui.providers.owned import HasOwner
 
 
 def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
@@ -18,11 +19,12 @@ def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> 
     if not isinstance(provider, HasOwner):
         return plan
     added = [name for name in started_nodes(plan.steps) if state.node(name) is None]
-    removed = [step.args["node"] for step in plan.steps if retires_node(step)]
-    versions = [step.args["version"] for step in plan.steps if step.verb in ("node.renew", "release.switch")]
-    if not (added or removed or versions or any(step.verb == reconfigure.VERB for step in plan.steps)):
+    removed = [step.node for step in plan.steps if retires_node(step)]
+    changes = (step.args_of(RestartWithVersion) or step.args_of(SwitchVersion) for step in plan.steps)
+    versions = [change.version for change in changes if change is not None]
+    if not (added or removed or versions or any(step.is_a(Reconfigure) for step in plan.steps)):
         return plan
-    lines = provider.revert_warnings(added, removed, versions[-1] if versions else "")
-    warnings = [line for line in lines if line != ADVICE_FOLLOWS]
-    others = [line for line in plan.consequences if not (warnings and line.endswith(HELM_ADVICE))]
-    return replace(plan, notes=notes_of((*warnings, *others, *([ADVICE_FOLLOWS] if lines else ()))))
+    notes = provider.revert_warnings(added, removed, versions[-1] if versions else "")
+    warnings = [note for note in notes if note.kind is NoteKind.WARNING]
+    others = [note for note in plan.notes if not (warnings and note.topic is Topic.OWNER)]
+    return replace(plan, notes=(*warnings, *others, *(note for note in notes if note not in warnings)))

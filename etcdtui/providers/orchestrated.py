@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
+from etcdtui.model.notes import Note
 from etcdtui.providers.base import Provider, RestartsInPlace
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
@@ -60,10 +61,10 @@ class Orchestrated(RestartsInPlace, Protocol):
     def return_blocked_reason(self, node: str) -> str:
         """Return the reason the orchestrator would not restart a node that stops now; empty if it would."""
 
-    def owner_remarks(self) -> tuple[str, ...]:
+    def owner_remarks(self) -> tuple[Note, ...]:
         """Return warnings about other tools that manage the nodes and may revert changes."""
 
-    def removal_remark(self) -> str:
+    def removal_notes(self) -> tuple[Note, ...]:
         """Describe the effect of a removal on the node's volumes."""
 
     def plan_halt(self, node: str) -> Operation:
@@ -118,11 +119,14 @@ class Orchestrated(RestartsInPlace, Protocol):
     def plan_min_available(self, nodes: int) -> Operation:
         """Set the number of nodes that must stay available during a drain."""
 
-    def budget_remarks(self, nodes: int) -> tuple[str, ...]:
+    def budget_notes(self, nodes: int) -> tuple[Note, ...]:
         """Return warnings about third-party disruption budgets that do not suit this number of nodes."""
 
-    def resize_remark(self, members: int) -> str:
-        """Describe the profile change needed for this number of members; empty if none is needed."""
+    def resize_notes(self, members: int) -> tuple[Note, ...]:
+        """Return the profile change for this number of members, and the `owner_remarks`.
+
+        Raises ProviderError if an autoscaler would revert the change.
+        """
 
     def plan_resize(self, members: int) -> Operation | None:
         """Update the settings of all nodes for this number of members; None if the profile has none."""
@@ -157,6 +161,9 @@ class Orchestrated(RestartsInPlace, Protocol):
         interrupted or the data is damaged.
         """
 
+    def budget_remarks(self, nodes: int) -> tuple[str, ...]: ...  # transitional
+    def removal_remark(self) -> str: ...  # transitional
+    def resize_remark(self, members: int) -> str: ...  # transitional
     def describe_stop_all(self) -> str: ...  # transitional
     def stop_all(self) -> str: ...  # transitional
     def describe_start_all(self) -> str: ...  # transitional

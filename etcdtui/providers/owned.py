@@ -5,17 +5,14 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Protocol, runtime_checkable
 
-ADVICE_FOLLOWS = "the result shows how to keep the change"
-"""The line in `Plan.consequences` that makes the runner call `HasOwner.tasks_to_keep`."""
-HELM_ADVICE = "change its values too, or the next `helm upgrade` reverts the change"
-"""The end of the general warning about Helm, which a specific one replaces."""
+from etcdtui.model.notes import Note
 
 
 @runtime_checkable
 class HasOwner(Protocol):
     """A provider that returns control to the owner of its objects after each plan."""
 
-    def end_plan(self) -> tuple[str, ...]:
+    def end_plan(self) -> tuple[Note, ...]:
         """Revert temporary changes, and return the tasks that are left to the operator.
 
         Runs after a plan with any outcome, while its locks are held. It must rely only on the objects,
@@ -24,8 +21,8 @@ class HasOwner(Protocol):
 
     def revert_warnings(
         self, added: Collection[str], removed: Collection[str], version: str
-    ) -> tuple[str, ...]:
-        """Return warnings about the owner's next apply, and `ADVICE_FOLLOWS`. Empty without an owner.
+    ) -> tuple[Note, ...]:
+        """Return warnings about the owner's next apply, and a `Topic.KEEP_CHANGE`. Empty without an owner.
 
         Args:
             added: the nodes that a plan adds.
@@ -33,5 +30,5 @@ class HasOwner(Protocol):
             version: the etcd version that it installs, if any.
         """
 
-    def tasks_to_keep(self) -> tuple[str, ...]:
+    def tasks_to_keep(self) -> tuple[Note, ...]:
         """Return the changes that the owner's source needs to match the cluster. Raises ProviderError."""

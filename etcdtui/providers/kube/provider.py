@@ -23,6 +23,7 @@ from etcdtui.model.dependents import Dependent
 from etcdtui.model.events import Event, Severity
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
+from etcdtui.model.notes import Note
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import LoginPrompter
 from etcdtui.providers.capabilities import managed
@@ -434,9 +435,9 @@ class KubeProvider(KubePods, OldNames):
     loss_reason = _delegate(lambda kube: kube.lifecycle.loss_reason)
     return_blocked_reason = _delegate(lambda kube: kube.lifecycle.return_blocked_reason)
     owner_remarks = _delegate(lambda kube: kube.lifecycle.owner_remarks, concat_unique)
-    removal_remark = _delegate(lambda kube: kube.lifecycle.removal_remark, join_texts)
+    removal_notes = _delegate(lambda kube: kube.lifecycle.removal_notes, concat_unique)
 
-    budget_remarks = _delegate(lambda kube: kube.budgets.budget_remarks, lambda _: ())
+    budget_notes = _delegate(lambda kube: kube.budgets.budget_notes, lambda _: ())
     min_available = _delegate(lambda kube: kube.budgets.min_available, discard_results)
     plan_min_available = _delegate(lambda kube: kube.budgets.plan_min_available)
 
@@ -636,7 +637,7 @@ class KubeProvider(KubePods, OldNames):
             findings if read_only or self._reader is None else (*findings, *self.data_dir.restore_findings())
         )
 
-    def end_plan(self) -> tuple[str, ...]:
+    def end_plan(self) -> tuple[Note, ...]:
         """See `HasOwner.end_plan`."""
         from etcdtui.providers.kube.statefulset.handover import hand_over
 
@@ -651,24 +652,20 @@ class KubeProvider(KubePods, OldNames):
 
     def revert_warnings(
         self, added: Collection[str], removed: Collection[str], version: str
-    ) -> tuple[str, ...]:
+    ) -> tuple[Note, ...]:
         return concat_unique(
             [kube._owner_advice().revert_warnings(added, removed, version) for kube in self.siblings.all()]
         )
 
-    def tasks_to_keep(self) -> tuple[str, ...]:
+    def tasks_to_keep(self) -> tuple[Note, ...]:
         return concat_unique([kube._owner_advice().tasks_to_keep() for kube in self.siblings.all()])
 
     def dependents(self, node: str) -> tuple[Dependent, ...]:
         return pod_readiness(self.siblings.of(node).refresh(), node)
 
-    def resize_remark(self, members: int) -> str:
-        """Return a note about other managers of the StatefulSet.
-
-        Raises ProviderError if scaling would be reverted.
-        """
+    def resize_notes(self, members: int) -> tuple[Note, ...]:
         self.lifecycle.require_kept(members)
-        return "; ".join(self.owner_remarks())
+        return self.owner_remarks()
 
     def plan_resize(self, members: int) -> Operation | None:
         """Return None, because the profile has no node settings to update."""

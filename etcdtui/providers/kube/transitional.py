@@ -20,6 +20,15 @@ def _text(operation: Operation | None) -> str:
 
 
 class OldNames:
+    def budget_remarks(self: Any, nodes: int) -> tuple[str, ...]:
+        return tuple(note.text for note in self.budget_notes(nodes))
+
+    def removal_remark(self: Any) -> str:
+        return "; ".join(note.text for note in self.removal_notes())
+
+    def resize_remark(self: Any, members: int) -> str:
+        return "; ".join(f"warning: {note.text}" for note in self.resize_notes(members))
+
     def describe_start_with(self: Any, node: str, version: str) -> str:
         return described(self.plan_start(node, version))
 

@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Topic, effect, warning
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.owner_plans import with_owner_warnings
 from etcdtui.providers.kube.statefulset.helm_release import parse_release
@@ -21,7 +22,7 @@ from etcdtui.providers.kube.statefulset.update_strategy import (
     with_on_delete,
     without_join_settings,
 )
-from etcdtui.providers.owned import ADVICE_FOLLOWS, HasOwner
+from etcdtui.providers.owned import HasOwner
 
 CHART = {"ETCD_ON_K8S": "yes", "ETCD_LOG_LEVEL": "info", "ETCD_CLUSTER_DOMAIN": "d", "ETCD_AUTO_TLS": "true"}
 PARTITION = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
@@ -175,13 +176,14 @@ def test_root_password_is_traced_to_its_secret(fields, expected):
     )
 
 
-@pytest.mark.parametrize("specific", [(), ("warning: the next `helm upgrade` would downgrade etcd",)])
+@pytest.mark.parametrize("specific", [(), (warning("the next `helm upgrade` would downgrade etcd"),)])
 def test_specific_helm_warning_replaces_the_general_one(specific):
-    general = (owners_of({"annotations": {"meta.helm.sh/release-name": "db"}})[0].sentence(),)
+    general = (owners_of({"annotations": {"meta.helm.sh/release-name": "db"}})[0].note(),)
+    advice = effect("advice follows", topic=Topic.KEEP_CHANGE)
     provider = create_autospec(HasOwner, instance=True)
-    provider.revert_warnings.return_value = (*specific, ADVICE_FOLLOWS)
+    provider.revert_warnings.return_value = (*specific, advice)
     step = Step("release.switch", {"node": "db-0", "version": "3.6.5"}, "", "")
     plan = with_owner_warnings(
-        Plan("p", "upgrade", "", "db", 1, (step,), general), provider, ClusterState("db")
+        Plan("p", "upgrade", "", "db", 1, (step,), notes=general), provider, ClusterState("db")
     )
-    assert plan.consequences == (*(specific or general), ADVICE_FOLLOWS)
+    assert plan.notes == (*(specific or general), advice)

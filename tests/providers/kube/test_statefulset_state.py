@@ -249,9 +249,9 @@ def test_other_managers_are_named_with_advice(
     provider: KubeProvider, meta: dict[str, Any], owner: str, way: str
 ) -> None:
     seen(provider, read_set(manifest("config-files", metadata=meta)))
-    output = " ".join(provider.owner_remarks())
+    output = " ".join(note.text for note in provider.owner_remarks())
     assert (owner in output and way in output) if owner else output == ""
-    assert provider.resize_remark(5) == output
+    assert provider.resize_notes(5) == provider.owner_remarks()
 
 
 def test_scaling_outside_the_autoscaler_range_is_refused(provider: KubeProvider) -> None:
@@ -266,8 +266,8 @@ def test_scaling_outside_the_autoscaler_range_is_refused(provider: KubeProvider)
     state = seen(provider, read_set(manifest("config-files")), autoscaler=scaler)
     for replicas in (2, 5):
         with pytest.raises(ProviderError, match=f"it would revert scaling to {replicas} .*delete hpa hpa"):
-            provider.resize_remark(replicas)
-    assert provider.resize_remark(4) == ""
+            provider.resize_notes(replicas)
+    assert provider.resize_notes(4) == ()
     assert any("ignores etcd membership" in f.message for f in drift(state, ClusterState("t")))
 
 

@@ -6,6 +6,7 @@ import json
 from typing import Any
 
 from etcdtui.errors import ProviderError
+from etcdtui.model.notes import Note, effect
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
@@ -55,7 +56,7 @@ class Budgets:
             f"set minAvailable of PodDisruptionBudget {name} to {nodes}", perform, lines_of(request)
         )
 
-    def budget_remarks(self, nodes: int) -> tuple[str, ...]:
+    def budget_notes(self, nodes: int) -> tuple[Note, ...]:
         state, quorum, remarks = self._client.state(), quorum_of(nodes), []
         for budget in state.budgets or ():
             ours, spec = is_ours(budget), budget.get("spec") or {}
@@ -81,7 +82,7 @@ class Budgets:
             remarks.append(
                 f"{text}: kubectl -n {state.etcd.namespace} patch pdb {name} --type merge -p '{patch}'"
             )
-        return tuple(remarks)
+        return tuple(map(effect, remarks))
 
     def _own_budget(self) -> Json | None:
         return next((b for b in self._client.state().budgets or () if is_ours(b)), None)

@@ -10,6 +10,7 @@ import contextlib
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.formats import read_annotations, with_format
+from etcdtui.model.notes import Note, task
 from etcdtui.polling import attempts
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.statefulset.image_scripts import EXEC_TIMEOUT, ImageScripts, running_containers
@@ -56,7 +57,7 @@ class DisasterRecovery:
         if not (node and len(others) > 1 and self._succeeds(others, f"[ ! -e {_MARKER} ] && {_IS_HEALTHY}")):
             self._set("no", value)
 
-    def resume(self) -> tuple[str, ...]:
+    def resume(self) -> tuple[Note, ...]:
         """Turn it on again if all pods are healthy. Otherwise return a note for the operator."""
         reader = self._client.reader()
         if not (value := read_annotations(reader.api.get(reader.set_path)).get(SUSPENDED)):
@@ -66,11 +67,12 @@ class DisasterRecovery:
             n for n in running_containers(state) if "deletionTimestamp" not in state.pods[n]["metadata"]
         ]
         if len(staying) < state.etcd.size or not self._succeeds(staying, f"{_IS_HEALTHY} && rm -f {_MARKER}"):
-            return (
+            text = (
                 f"{DISASTER_RECOVERY} stays off until a plan finishes with all pods healthy. "
                 "Do not run helm upgrade before then: "
-                "starting pods would replace their data with the chart's last snapshot",
+                "starting pods would replace their data with the chart's last snapshot"
             )
+            return (task(text),)
         self._set(str(value), None)
         return ()
 

@@ -6,7 +6,7 @@ import contextlib
 import json
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.text import sanitize
+from etcdtui.model.notes import Note, task
 from etcdtui.polling import attempts
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
@@ -19,6 +19,7 @@ from etcdtui.providers.kube.statefulset.update_strategy import (
     suspended_strategy,
     without_join_settings,
 )
+from etcdtui.suggestions import Command
 
 REVISION_LABEL = "controller-revision-hash"
 CONTROLLER_TIMEOUT = 30.0
@@ -26,7 +27,7 @@ CONTROLLER_TIMEOUT = 30.0
 _FORGET_STRATEGY = {"metadata": {"annotations": {SAVED_STRATEGY: None}}}
 
 
-def hand_over(client: KubeProviderBase) -> tuple[str, ...]:
+def hand_over(client: KubeProviderBase) -> tuple[Note, ...]:
     """Return the StatefulSet to its owner, and return the operator's tasks. Raises ProviderError."""
     reader, tasks = client.reader(), []
     data = reader.api.find(reader.set_path)
@@ -40,10 +41,11 @@ def hand_over(client: KubeProviderBase) -> tuple[str, ...]:
             reader.api.patch(
                 reader.set_path, {"metadata": {"annotations": {SAVED_STRATEGY: json.dumps(strategy)}}}
             )
-            tasks.append(
+            text = (
                 f"StatefulSet {reader.name} keeps updateStrategy OnDelete: {error.message}. To restore it, "
-                "resume or undo an unfinished plan, or run `etcdtui rolling-restart PROFILE`"
+                "resume or undo an unfinished plan, or restart the pods"
             )
+            tasks.append(task(text, Command("rolling-restart")))
     elif SAVED_STRATEGY in (data["metadata"].get("annotations") or {}):
         reader.api.patch(reader.set_path, _FORGET_STRATEGY)
     client.update_object(reader.set_path, release_patch)
@@ -57,7 +59,7 @@ def hand_over(client: KubeProviderBase) -> tuple[str, ...]:
             if error.status not in (403, 404):
                 raise
     _release_budgets(client)
-    return tuple(map(sanitize, tasks))
+    return tuple(tasks)
 
 
 def _release_budgets(client: KubeProviderBase) -> None:

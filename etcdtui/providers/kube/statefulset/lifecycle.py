@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.formats import with_format
-from etcdtui.model.notes import StepResult
+from etcdtui.model.notes import Note, StepResult, effect
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.versions import version_key
 from etcdtui.providers.base import STOP_TIMEOUT
@@ -60,7 +60,7 @@ class Lifecycle:
         self.pre_stop = PreStop(client, self.scripts)
         self._disaster_recovery = DisasterRecovery(client, self.scripts)
 
-    def resume_scripts(self) -> tuple[str, ...]:
+    def resume_scripts(self) -> tuple[Note, ...]:
         """Let the image's scripts act again after a plan, and return notes for the operator."""
         if not self._client.state().etcd.joins_itself:
             return ()
@@ -367,13 +367,15 @@ class Lifecycle:
         if scaler is not None and scaler.would_revert(replicas):
             raise ProviderError(f"{scaler.sentence()}: it would revert scaling to {replicas}", scaler.way)
 
-    def owner_remarks(self) -> tuple[str, ...]:
-        return tuple(owner.sentence() for owner in self._client.state().etcd.owners)
+    def owner_remarks(self) -> tuple[Note, ...]:
+        return tuple(owner.note() for owner in self._client.state().etcd.owners)
 
-    def removal_remark(self) -> str:
+    def removal_notes(self) -> tuple[Note, ...]:
         if self._client.state().etcd.deletes_pvcs:
-            return "Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"
-        return "their PVCs are kept, and deleted when nodes with these names are added again"
+            return (
+                effect("Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"),
+            )
+        return (effect("their PVCs are kept, and deleted when nodes with these names are added again"),)
 
     # -- versions --------------------------------------------------------------------------
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 import shlex
 from collections.abc import Collection, Iterator
 
+from etcdtui.model.notes import Note, Topic, effect, task, warning
 from etcdtui.model.quorum import quorum_of
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import plural
 from etcdtui.model.versions import version_key
 from etcdtui.providers.kube.statefulset.field_owners import is_bootstrapped, managers_of
 from etcdtui.providers.kube.statefulset.helm_release import read_release
@@ -15,7 +16,6 @@ from etcdtui.providers.kube.statefulset.lifecycle import image_version
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import referenced_objects
 from etcdtui.providers.kube.statefulset.spec import read_set
-from etcdtui.providers.owned import ADVICE_FOLLOWS
 
 
 class OwnerAdvice:
@@ -28,10 +28,9 @@ class OwnerAdvice:
         self._release = read_release(reader.api, data["metadata"])
         self._source = self._apply = ""
         if self._etcd.owners:
-            owner = self._etcd.owners[0].name
-            is_helm = owner.startswith("Helm")
-            self._source = f"the {'values' if is_helm else 'source'} of {owner}"
-            self._apply = "`helm upgrade`" if is_helm else "sync"
+            owner = self._etcd.owners[0]
+            self._source = f"the {'values' if owner.is_helm else 'source'} of {owner.name}"
+            self._apply = "`helm upgrade`" if owner.is_helm else "sync"
         elif {"kubectl", "kubectl-client-side-apply"} & managers_of(data, "spec") and not is_bootstrapped(
             data
         ):
@@ -39,16 +38,17 @@ class OwnerAdvice:
 
     def revert_warnings(
         self, added: Collection[str], removed: Collection[str], version: str
-    ) -> tuple[str, ...]:
+    ) -> tuple[Note, ...]:
         """See `HasOwner.revert_warnings`."""
         if not self._source:
             return ()
         etcd = self._etcd
         pods = {*etcd.wanted, *etcd.stopped, *added} - set(removed)
         size = sum(etcd.ordinal(pod) is not None for pod in pods)
-        return (*map(sanitize, self._warnings(size, version or image_version(etcd.image))), ADVICE_FOLLOWS)
+        advice = effect("the result shows how to keep the change", topic=Topic.KEEP_CHANGE)
+        return (*self._warnings(size, version or image_version(etcd.image)), advice)
 
-    def tasks_to_keep(self) -> tuple[str, ...]:
+    def tasks_to_keep(self) -> tuple[Note, ...]:
         """See `HasOwner.tasks_to_keep`."""
         if not self._source:
             return ()
@@ -69,21 +69,21 @@ class OwnerAdvice:
                 f"copy any other changed settings there too. With fewer replicas or an older image, the next "
                 f"{self._apply} would remove members or downgrade etcd"
             )
-        return tuple(map(sanitize, (*tasks, *self._warnings(etcd.size, image_version(etcd.image)))))
+        return (*map(task, tasks), *self._warnings(etcd.size, image_version(etcd.image)))
 
-    def _warnings(self, size: int, version: str) -> Iterator[str]:
+    def _warnings(self, size: int, version: str) -> Iterator[Note]:
         """Yield the damage that the owner's next apply would do to a cluster of this size and version."""
         release, etcd = self._release, self._etcd
         replicas = release.replicas if release else etcd.size
         old = image_version(str(release.container.get("image")) if release else etcd.image)
-        start = f"warning: unless you update {self._source}, the next {self._apply} would"
+        start = f"unless you update {self._source}, the next {self._apply} would"
         if replicas is not None and replicas < size:
             quorum = ", and may break the quorum" if replicas < quorum_of(size) else ""
-            yield f"{start} remove {size - replicas} of {plural(size, 'member')}{quorum}"
+            yield warning(f"{start} remove {size - replicas} of {plural(size, 'member')}{quorum}")
         elif replicas is not None and replicas > size:
-            yield f"{start} start {plural(replicas - size, 'removed pod')} again"
+            yield warning(f"{start} start {plural(replicas - size, 'removed pod')} again")
         if old and version and version_key(old) < version_key(version):
-            yield f"{start} downgrade etcd from {version} to {old}"
+            yield warning(f"{start} downgrade etcd from {version} to {old}")
 
     def _changed_files(self) -> Iterator[str]:
         """Name the keys of the release's ConfigMaps and Secrets that have other contents now."""

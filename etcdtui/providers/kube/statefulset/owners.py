@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from etcdtui.model.notes import Note, Topic, warning
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.statefulset.resources import MANAGER, Json
-from etcdtui.providers.owned import HELM_ADVICE
 
 _ARGO, _FLUX = "argocd.argoproj.io", "toolkit.fluxcd.io"
 
@@ -19,9 +19,12 @@ class Owner:
     name: str
     way: str
     """Advice on making the change permanent."""
+    is_helm: bool = False
+    """Whether it is a Helm release that no other tool manages."""
 
-    def sentence(self) -> str:
-        return f"warning: {self.name} manages this StatefulSet and may revert the change: {self.way}"
+    def note(self) -> Note:
+        text = f"{self.name} manages this StatefulSet and may revert the change: {self.way}"
+        return warning(text, topic=Topic.OWNER if self.is_helm else Topic.NONE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,7 +64,8 @@ def owners_of(meta: Json) -> tuple[Owner, ...]:
             owners.append(Owner(f"Flux {kind} {name}", advice))
     release = sanitize(annotations.get("meta.helm.sh/release-name", ""))
     if release and not owners:
-        owners.append(Owner(f"Helm release {release}", HELM_ADVICE))
+        advice = "change its values too, or the next `helm upgrade` reverts the change"
+        owners.append(Owner(f"Helm release {release}", advice, is_helm=True))
     return tuple(owners)
 
 

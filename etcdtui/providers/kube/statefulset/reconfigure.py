@@ -15,6 +15,7 @@ from typing import Any
 
 from etcdtui.errors import NodeError
 from etcdtui.model.formats import read_annotations, with_format
+from etcdtui.model.notes import Note, effect
 from etcdtui.model.settings.arguments import changed_flags, parse_flags
 from etcdtui.model.settings.config_file import changed_file, load_or_empty
 from etcdtui.model.settings.scripts import changed_script, script_values
@@ -131,12 +132,14 @@ class Reconfiguration:
         settings = read_config(self._client, node, is_static=True).settings
         return {name: setting.value for name, setting in settings.values.items()}
 
-    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
+    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[Note, ...]:
         del node
         etcd = self._client.state().etcd
-        notes = [owner.sentence() for owner in etcd.owners]
+        notes = [owner.note() for owner in etcd.owners]
         if not etcd.on_delete and any(edit.path.startswith(_SET) for edit in edits):
-            notes.append("updateStrategy is OnDelete during the plan: a RollingUpdate ignores etcd's health")
+            notes.append(
+                effect("updateStrategy is OnDelete during the plan: a RollingUpdate ignores etcd's health")
+            )
         return tuple(notes)
 
     def _edits(self, node: str, changes: Changes) -> dict[str, tuple[str | None, str | None]]:

@@ -17,6 +17,7 @@ from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.resources import Json, mount_at, sources_at
 from etcdtui.providers.kube.statefulset.secret_tls import tls_in_secret, without_backups
 from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
+from etcdtui.suggestions import Command
 
 REFRESH_INTERVAL = 2.0
 
@@ -79,7 +80,8 @@ def _sources(statefulset: Json, path: str) -> list[tuple[str, str]]:
     if mount.get("subPath") or mount.get("subPathExpr"):
         raise GuardRefused(
             f"{sanitize(path, 200)} is mounted with subPath, so running pods would never see a new file",
-            "mount the whole volume, or update the Secret yourself and run `etcdtui rolling-restart`",
+            "mount the whole volume, or update the Secret yourself and restart the pods",
+            command=Command("rolling-restart"),
         )
     return sources_at(statefulset, path)
 
