@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
-from etcdtui.model.notes import Note
+from etcdtui.model.notes import Note, StepResult
 from etcdtui.providers.base import Provider, RestartsInPlace
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
@@ -145,22 +145,22 @@ class Orchestrated(RestartsInPlace, Protocol):
     def plan_replace_volume(self, node: str, uids: Mapping[str, str]) -> Operation:
         """Delete the volumes with these UIDs and wait until the node starts with new ones."""
 
-    def describe_dry_run(self) -> str:
-        """Describe `dry_run`."""
-
-    def dry_run(self) -> str:
+    def plan_dry_run(self) -> Operation:
         """Check everything that a restore needs, and clean up."""
 
-    def describe_read_database(self, node: str) -> str:
-        """Return the calls that `read_database` makes, for the review."""
+    def plan_read_database(
+        self, node: str, save: Callable[[int, Iterator[bytes]], StepResult | str]
+    ) -> Operation:
+        """Pass the size in bytes and the contents of a stopped node's database to `save`.
 
-    def read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
-        """Return the size in bytes and the contents of a stopped node's database.
-
-        Raises ProviderError if the node is running or has no data. The iterator raises it if the transfer is
+        It fails if the node is running or has no data. The iterator raises ProviderError if the transfer is
         interrupted or the data is damaged.
         """
 
+    def describe_dry_run(self) -> str: ...  # transitional
+    def dry_run(self) -> str: ...  # transitional
+    def describe_read_database(self, node: str) -> str: ...  # transitional
+    def read_database(self, node: str) -> tuple[int, Iterator[bytes]]: ...  # transitional
     def budget_remarks(self, nodes: int) -> tuple[str, ...]: ...  # transitional
     def removal_remark(self) -> str: ...  # transitional
     def resize_remark(self, members: int) -> str: ...  # transitional

@@ -473,21 +473,26 @@ class KubeProvider(KubePods, OldNames):
     nodes_locked = _delegate(lambda kube: kube.lease.nodes_locked)
     lock_nodes = _delegate(lambda kube: kube.lease.lock_nodes)
 
-    describe_archive = _delegate(lambda kube: kube.data_dir.describe_archive)
-    archive = _delegate(lambda kube: kube.data_dir.archive)
+    plan_archive = _delegate(lambda kube: kube.data_dir.plan_archive)
     inspect_data = _delegate(lambda kube: kube.data_dir.inspect_data)
     data_files = _delegate(lambda kube: kube.data_dir.data_files)
     scratch_etcd = _delegate(lambda kube: kube.data_dir.scratch_etcd)
     write_data_file = _delegate(lambda kube: kube.data_dir.write_data_file)
-    describe_unarchive = _delegate(lambda kube: kube.data_dir.describe_unarchive)
-    unarchive = _delegate(lambda kube: kube.data_dir.unarchive)
+    plan_unarchive = _delegate(lambda kube: kube.data_dir.plan_unarchive)
     restore_disks = _delegate(lambda kube: kube.data_dir.restore_disks)
-    describe_dry_run = _delegate(lambda kube: kube.data_dir.describe_dry_run, join_texts)
-    dry_run = _delegate(lambda kube: kube.data_dir.dry_run, join_texts)
-    describe_restore = _delegate(lambda kube: kube.data_dir.describe_restore)
-    restore_node = _delegate(lambda kube: kube.data_dir.restore_node)
-    describe_read_database = _delegate(lambda kube: kube.data_dir.describe_read_database)
-    read_database = _delegate(lambda kube: kube.data_dir.read_database)
+    plan_dry_run = _delegate(lambda kube: kube.data_dir.plan_dry_run, join_operations)
+    plan_restore = _delegate(lambda kube: kube.data_dir.plan_restore)
+    plan_read_database = _delegate(lambda kube: kube.data_dir.plan_read_database)
+    describe_archive = _delegate(lambda kube: kube.data_dir.describe_archive)  # transitional
+    archive = _delegate(lambda kube: kube.data_dir.archive)  # transitional
+    describe_unarchive = _delegate(lambda kube: kube.data_dir.describe_unarchive)  # transitional
+    unarchive = _delegate(lambda kube: kube.data_dir.unarchive)  # transitional
+    describe_dry_run = _delegate(lambda kube: kube.data_dir.describe_dry_run, join_texts)  # transitional
+    dry_run = _delegate(lambda kube: kube.data_dir.dry_run, join_texts)  # transitional
+    describe_restore = _delegate(lambda kube: kube.data_dir.describe_restore)  # transitional
+    restore_node = _delegate(lambda kube: kube.data_dir.restore_node)  # transitional
+    describe_read_database = _delegate(lambda kube: kube.data_dir.describe_read_database)  # transitional
+    read_database = _delegate(lambda kube: kube.data_dir.read_database)  # transitional
 
     def describe_start(self, node: str) -> str:
         return described(self.plan_start(node))  # transitional: checked(...).summary

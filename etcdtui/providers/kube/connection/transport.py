@@ -98,9 +98,8 @@ def reason_of(error: Exception) -> str:
     if isinstance(error, urllib3.exceptions.ProxyError):
         return f"its proxy: {reason_of(error.original_error)}"
     if isinstance(error, urllib3.exceptions.NewConnectionError):
-        return sanitize(
-            re.sub(r"^\[Errno -?\d+\] ", "", str(error).rpartition(": ")[2]), 200
-        )  # text of urllib3
+        reason = re.sub(r"^\[Errno -?\d+\] ", "", str(error).rpartition(": ")[2])  # text of urllib3
+        return sanitize(reason, 200)
     if isinstance(error, urllib3.exceptions.ConnectTimeoutError | urllib3.exceptions.ReadTimeoutError):
         return "no answer in time"
     return sanitize(str(error), 200) or type(error).__name__

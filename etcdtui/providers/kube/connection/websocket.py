@@ -96,7 +96,6 @@ def _bad_status(status: int, body: bytes | None, path: str) -> str:
 
 STDIN, STDOUT, STDERR, STATUS = 0, 1, 2, 3
 """Channel numbers of the ``v4.channel.k8s.io`` protocol."""
-COMMAND_NOT_FOUND = "command not found in the pod"
 _DATA_OPCODES = (1, 2)
 """Opcodes of text and binary frames (RFC 6455, 11.8)."""
 MAX_OUTPUT = 16 << 20
@@ -257,5 +256,5 @@ def exit_code(raw: bytes, what: str) -> int:
     except (ValueError, KeyError, TypeError):
         reason = text or "the connection closed without an exit status"
     if "not found" in reason:  # text of Kubernetes
-        raise CommandNotFound(f"{what}: {COMMAND_NOT_FOUND}")
+        raise CommandNotFound(f"{what}: command not found in the pod")
     raise NodeError(f"{what}: {sanitize(reason, 160)}")

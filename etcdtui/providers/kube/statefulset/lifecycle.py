@@ -259,9 +259,6 @@ class Lifecycle:
         summary = f"{self.scale_summary(0)}, and record its size of {etcd.size} in {STOPPED_FROM}{remarks}"
         return CheckedOperation(summary, perform, lines_of(request, *deletions.values()), check=check)
 
-    def describe_stop_all(self) -> None:  # transitional
-        self.plan_stop_all().check()
-
     def _require_all_stoppable(self, state: StatefulSetState) -> None:
         etcd = state.etcd
         self.require_kept_pvcs(etcd)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import re
 import threading
 import time
 from collections.abc import Callable, Iterable
@@ -357,9 +356,3 @@ class KubeProviderBase(LoggedIn):
                 self._runs[pod] = run
         for callback in tuple(self._callbacks):
             callback()
-
-
-def short_call(method: str, path: str, body: str = "") -> str:
-    """Format an API request for the review."""
-    shown = re.sub(r"^/apis?/", "", path)
-    return f"{method} {shown}" + (f" {body}" if body else "")
