@@ -93,7 +93,8 @@ def test_stop_all_saves_the_replica_count_for_start_all(console: Console, three:
 def test_killed_pod_is_recreated(console: Console, three: Place) -> None:
     before = three.pods()["etcd-1"]["metadata"]["uid"]
     # With a grace period of 0, Kubernetes could start the new pod while the old one is still running.
-    assert '"gracePeriodSeconds": 1' in console.prepare("kill-node", "etcd-1").steps[0].call
+    kill = console.prepare("kill-node", "etcd-1").steps[0]
+    assert '"gracePeriodSeconds": 1' in " ".join((kill.call, *kill.commands))
     console.do("kill-node", "etcd-1")
     three.wait_ready(3)
     console.from_now()

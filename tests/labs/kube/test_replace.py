@@ -34,9 +34,8 @@ def test_member_with_lost_data_is_replaced_on_a_new_pvc(place: Place, tmp_path: 
         wait_until(broken, "it fails", 90, 0.3)
         plan = console.prepare("replace-member", "etcd-1")
         assert any("will be deleted" in sentence for sentence in plan.consequences)
-        assert any(
-            s.verb == "node.empty" and "DELETE" in s.call and "data-etcd-1" in s.call for s in plan.steps
-        )
+        (shown,) = (" ".join((s.call, *s.commands)) for s in plan.steps if s.verb == "node.empty")
+        assert "DELETE" in shown and "persistentvolumeclaims/data-etcd-1" in shown
         result = console.session.execute(plan)
         assert result.outcome.value == "done", result.message
         assert names(place) == ["etcd-0", "etcd-1", "etcd-2"] and len(place.ready()) >= 2

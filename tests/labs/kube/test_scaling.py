@@ -45,7 +45,8 @@ def test_scale_up_uses_learners_and_scale_down_can_remove_the_leader(place: Plac
         assert len(stale) == 2
         # A separate step deletes a removed member's data before its pod name is reused.
         again = console.prepare("scale", voters=2)
-        assert again.steps[0].verb == "node.discard" and "DELETE" in again.steps[0].call
+        discard = again.steps[0]
+        assert discard.verb == "node.discard" and "DELETE" in " ".join((discard.call, *discard.commands))
         console.do("scale", voters=2)
         assert names(place) == ["etcd-0", "etcd-1"]
         assert pvcs(place) == ["data-etcd-0", "data-etcd-1", "data-etcd-2"]
