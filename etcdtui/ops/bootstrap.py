@@ -32,7 +32,6 @@ from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, evaluate, guard
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
-from etcdtui.ops.statefulset.bootstrap import resized_steps as resized_steps  # transitional
 from etcdtui.providers.base import Authenticated, Provider
 from etcdtui.providers.bootstrap import Bootstrappable, BootstrapStep
 from etcdtui.suggestions import Command

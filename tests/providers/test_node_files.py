@@ -17,7 +17,8 @@ from etcdtui.errors import NodeError
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
 from etcdtui.providers.ssh.host import static_pod
-from etcdtui.providers.ssh.host.files import Files, InstallRecord
+from etcdtui.providers.ssh.host.files import UNDO, UNDO_FILES, Files, InstallRecord
+from etcdtui.providers.ssh.host.writer import WRITER
 
 KEY = b"-----BEGIN PRIVATE KEY-----\n\x00\xff"
 
@@ -111,7 +112,7 @@ def test_write_and_undo_keep_links_and_attributes(tmp_path, writer, kind):
     assert (real.read_text(), link.samefile(real), attributes(real)) == ("new", True, before)
 
     if writer == "bootstrap":
-        record.undo_files("", [str(link)])
+        assert not run(["sh", "-c", UNDO + WRITER + UNDO_FILES, "sh", record.path, "", str(link)]).code
     else:
         on_host(tmp_path).restore_files("n1", [link.name], "id")
         assert [file.read_text() for file in tmp_path.glob("*.undone-id")] == ["new"]

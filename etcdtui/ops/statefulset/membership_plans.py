@@ -31,7 +31,7 @@ from etcdtui.ops.arguments.members import (
 )
 from etcdtui.ops.arguments.nodes import DataIsOlder, NodeRunState
 from etcdtui.ops.arguments.rolling import OthersHealthy
-from etcdtui.ops.bootstrap import resized_steps
+from etcdtui.ops.statefulset.bootstrap import resized_steps
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
 from etcdtui.ops.maintenance.compare import compare_step

@@ -166,6 +166,3 @@ class Setup:
         )
         joins = "".join(f", and to add it to {unit}" for unit in units)
         yield f"run kubespray's cluster.yml to give the API servers the new endpoint{joins}"
-
-    def run(self) -> str:  # transitional
-        return self._plan_install().run().text

@@ -717,9 +717,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         # With a `bootstrap` section, `plan_prepare` installs everything.
         return HostSetup() if self.profile.bootstrap else self._setup(node, ca_key, taken).describe()
 
-    def set_up(self, node: NewNode, ca_key: str) -> str:
-        return self._setup(node, ca_key, ()).run()
-
     def blank_node(self, peer_urls: Collection[str]) -> NewNode | None:
         return self._provisioning.blank(peer_urls)
 

@@ -187,7 +187,7 @@ Paths must not contain spaces.
 """
 
 # The content is passed on stdin so that private keys never appear in a command line.
-_WRITE = r"""
+WRITE = r"""
 set -e
 path=$1 size=$2 mode=$3 owner=$4 backup=$5
 file=$(real "$path"); part=$file.etcdtui-part
@@ -212,7 +212,7 @@ fi
 commit "$part" "$file"
 echo written
 """
-_DROP = r"""
+UNDO = r"""
 set -e
 record=$1; shift
 [ -e "$record" ] || { echo "no unfinished bootstrap is recorded"; exit 0; }
@@ -233,7 +233,7 @@ aside() {
     echo "data moved to $to"
 }
 """
-_FILES = r"""
+UNDO_FILES = r"""
 unit=$1; shift
 if [ -n "$unit" ] && noted "file $unit" && [ -e "$unit" ]; then
     systemctl disable --quiet "$(basename "$unit")" || :
@@ -253,7 +253,7 @@ done
 [ -z "$unit" ] || systemctl daemon-reload
 finish
 """
-_DATA = r"""
+UNDO_DATA = r"""
 data=$1
 if noted "data $data"; then
     if [ -d "$data" ]; then rmdir -- "$data" 2>/dev/null && echo "removed $data" || aside "$data"; fi
@@ -269,7 +269,7 @@ elif noted "held $data"; then
 fi
 finish
 """
-_LINK = r"""
+UNDO_LINK = r"""
 link=$1 target=$2
 was=$(sed -n "s|^link $link ||p" "$record" | head -n 1)
 if [ -n "$was" ]; then
@@ -319,7 +319,7 @@ class InstallRecord:
         """
         data = text.encode()
         args = [path, str(len(data)), f"{mode:o}", owner, backup]
-        return self.script(WRITER + _WRITE, *args, about=path, stdin=data, timeout=timeout) == "written"
+        return self.script(WRITER + WRITE, *args, about=path, stdin=data, timeout=timeout) == "written"
 
     def has(self, line: str) -> bool:
         """Return whether the record contains a line."""
@@ -331,31 +331,7 @@ class InstallRecord:
 
     def drop(self, line: str) -> None:
         """Remove a line from the record after its change has been undone."""
-        self._undo('drop "$1"; finish', line)
-
-    def close(self) -> None:
-        """Delete the record. The bootstrap can no longer be undone afterwards."""
-        self._checked(["rm", "-f", "--", self.path])
-
-    def undo_files(self, unit: str, files: Sequence[str]) -> str:
-        """Delete the files that were created and restore the files that were replaced.
-
-        Args:
-            unit: the systemd unit file among them, which is disabled first. Empty if there is none.
-        """
-        return self._undo(WRITER + _FILES, unit, *files, timeout=120)
-
-    def undo_data(self, data: str) -> str:
-        """Move the data directory aside, or delete it if it is empty. etcd must be stopped."""
-        return self._undo(_DATA, data, timeout=60)
-
-    def undo_link(self, link: str, target: str) -> str:
-        """Restore the symlink's previous target, unless the link has been changed since the bootstrap."""
-        return self._undo(_LINK, link, target)
-
-    def _undo(self, text: str, *args: str, **options: Any) -> str:
-        lines = self._checked(["sh", "-c", _DROP + text, "sh", self.path, *args], **options).splitlines()
-        return f"{self._name}: {', '.join(lines) or 'nothing was created'}"
+        self._checked(["sh", "-c", UNDO + 'drop "$1"; finish', "sh", self.path, line])
 
     def _checked(self, argv: Sequence[str], about: str = "", **options: Any) -> str:
         what = f"{self._name}: {about}" if about else self._name

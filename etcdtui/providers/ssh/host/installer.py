@@ -10,7 +10,7 @@ import shlex
 from collections.abc import Collection, Iterable, Mapping
 
 from etcdtui.providers.ssh.connection.shell import HostCommand, Shell, script
-from etcdtui.providers.ssh.host.files import _WRITE as WRITE
+from etcdtui.providers.ssh.host.files import WRITE
 from etcdtui.providers.ssh.host.files import NOTE
 from etcdtui.providers.ssh.host.writer import WRITER
 
