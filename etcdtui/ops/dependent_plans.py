@@ -193,7 +193,7 @@ def _after_rebuild(
         rejoin = (
             provider.tasks_after_removal(min(started), lost) if isinstance(provider, HasControlPlane) else ()
         )
-        tasks += map(task, (*provider.tasks_after_rebuild(min(started), ()), *rejoin))
+        tasks += map(task, (provider.task_after_rebuild(min(started)), *rejoin))
         replaced |= {Topic.SCALE_BACK} if stopped or rejoin else set()
     kept = [note for note in plan.notes if note.topic not in replaced]
     return [*kept, *(replace(note, topic=Topic.REBUILD) for note in tasks)]

@@ -25,6 +25,7 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.verifications import running_voters
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import ControlsDependents, HasDependents
+from etcdtui.providers.operation import Operation, joined
 from etcdtui.suggestions import Command
 
 CHECK_INTERVAL = 0.5
@@ -84,7 +85,7 @@ def restart_steps(provider: Provider, dependents: Sequence[Dependent]) -> tuple[
     steps: list[Step] = []
     for dependent in sorted(dependents, key=lambda dependent: dependent.is_ready):
         if dependent.can_restart:
-            call = _controlling(provider).describe_restart_dependents(dependent.node)
+            call = _controlling(provider).plan_restart_dependents(dependent.node)
             restart = Step.of(RestartDependents(dependent.node), f"restart {dependent.label}", call)
             steps += [restart, wait_step([dependent])]
     return tuple(steps)
@@ -93,7 +94,7 @@ def restart_steps(provider: Provider, dependents: Sequence[Dependent]) -> tuple[
 def reset_step(provider: ControlsDependents, dependents: Sequence[Dependent]) -> Step:
     """Return the step that makes dependents drop their caches, because etcd's data was replaced."""
     nodes = list(dict.fromkeys(dependent.node for dependent in dependents))
-    call = "; ".join(map(provider.describe_reset_dependents, nodes))
+    call = joined([provider.plan_reset_dependents(node) for node in nodes])
     return Step.of(ResetDependents(tuple(nodes)), f"restart {labels(dependents)} and its clients", call)
 
 
@@ -104,9 +105,9 @@ def _controlling(provider: Provider) -> ControlsDependents:
 
 
 @executor(RestartDependents)
-def _restart(args: RestartDependents, context: Context) -> str:
+def _restart(args: RestartDependents, context: Context) -> Operation:
     """Restart the dependents of a node."""
-    return _controlling(context.provider).restart_dependents(args.node)
+    return _controlling(context.provider).plan_restart_dependents(args.node)
 
 
 @executor(ResetDependents)
@@ -115,7 +116,7 @@ def _reset(args: ResetDependents, context: Context) -> StepResult:
 
     def reset(node: str) -> StepResult:
         try:
-            return StepResult.of(provider.reset_dependents(node))
+            return provider.plan_reset_dependents(node).run()
         except EtcdtuiError as error:
             # A failed step would leave etcd stopped.
             todo = task(f"restart etcd's clients on {node}, which may have cached the old data: {error}")
@@ -178,7 +179,10 @@ class _Watch:
         report_progress(f"restarting {self.latest.label}: {sanitize(self.latest.detail, 240)}")
         self.starts += 1
         try:
-            (provider.restart_dependents if self.latest.run else provider.start_dependents)(self.latest.node)
+            if self.latest.run:
+                provider.plan_restart_dependents(self.latest.node).run()
+            else:
+                provider.start_dependents(self.latest.node)
         except EtcdtuiError as error:
             self.starts = MAX_STARTS
             report_progress(sanitize(error.message))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import Any, TypeGuard
+from typing import TypeGuard
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
@@ -40,6 +40,7 @@ from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.statefulset import nodes as pods
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, RestartsInPlace, StartStop
 from etcdtui.providers.data_dir import largest
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command, is_plain_word
@@ -64,13 +65,6 @@ def can_start(provider: Provider) -> bool:
 
 def can_kill(provider: Provider) -> bool:
     return isinstance(provider, Killable) and isinstance(provider, HasNodes)
-
-
-def ids(row: EndpointRow | None, node: Node) -> dict[str, Any]:  # transitional
-    return {"node": node.name, "member": member_of(row)}
-
-
-owner_remarks = pods.owner_remarks  # transitional
 
 
 def member_of(row: EndpointRow | None) -> int | None:
@@ -99,6 +93,12 @@ def kept_data(provider: object, row: EndpointRow | None, node: Node, way: str = 
 REPLACE = "replace the member instead"
 
 
+def require_kept_data(provider: object, node: Node) -> None:
+    """Raise GuardRefused if a restart may lose the node's data."""
+    if why := pods.loss_reason(provider, node.name):
+        raise GuardRefused(f"{sanitize(node.name)}: {why}; {REPLACE}")
+
+
 @guard(KeepsData)
 def _keeps_data(args: KeepsData, state: ClusterState) -> Answer:
     """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum."""
@@ -121,12 +121,12 @@ def start_step(
     healthy = MemberHealthy(node.name, member_of(row))
     running = NodeRunState(node.name, member_of(row), states=(RunState.RUNNING,))
     timeout = RENEW_TIMEOUT if traits(provider).restarts_nodes else START_TIMEOUT
-    call = startable(provider).describe_start(node.name)
+    call = startable(provider).plan_start(node.name)
     start = bare_start(node.name, call, healthy if wait else running, timeout)
     return replace(start, guards=checks(NodeStopped(node.name))) if guard else start
 
 
-def bare_start(node: str, call: str, verify: AnyCheck, timeout: float) -> Step:
+def bare_start(node: str, call: Operation | str, verify: AnyCheck, timeout: float) -> Step:
     """Return the step that starts a node, without guards and undo."""
     return Step.of(StartNode(node), f"start {sanitize(node)}", call, verify=verify, verify_timeout=timeout)
 
@@ -142,12 +142,12 @@ def with_data(start: Step, check: StartCheck) -> Step:
 
 def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: Iterable[AnyCheck]) -> Step:
     """Return the step that stops a node gracefully; undoing it starts the node."""
-    stop = bare_stop(row, node, startable(provider).describe_stop(node.name))
+    stop = bare_stop(row, node, startable(provider).plan_stop(node.name))
     verify = Check.of(MemberDown(node.name, member_of(row), node.pid))
     return replace(stop, guards=checks(*guards), verify=verify, undo=start_step(provider, row, node))
 
 
-def bare_stop(row: EndpointRow | None, node: Node, call: str = "") -> Step:
+def bare_stop(row: EndpointRow | None, node: Node, call: Operation | str = "") -> Step:
     """Return the step that stops a node regardless of its current pid, without guards or undo."""
     return Step.of(
         StopNode(node.name, STOP_TIMEOUT),
@@ -169,7 +169,7 @@ def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
         if moves_data and (node := state.node(step.node)) is not None and node.run_state.has_process:
             if traits(provider).starts_in_order:
                 return replace(plan, steps=(stop_all_step(provider, NodesStopped(), None), *plan.steps))
-            call = startable(provider).describe_stop(step.node)
+            call = startable(provider).plan_stop(step.node)
             stops.append(bare_stop(state.row_of_node(step.node), node, call))
         if not step.is_a(StageRestore):
             known.add(step.node)
@@ -180,7 +180,7 @@ def restarts_in_place(provider: object, node: Node) -> TypeGuard[RestartsInPlace
     """Return whether a single step restarts the node, as for pods and static pods."""
     if traits(provider).restarts_nodes:
         return True
-    return isinstance(provider, RestartsInPlace) and bool(provider.describe_restart(node.name))
+    return isinstance(provider, RestartsInPlace) and provider.plan_restart(node.name) is not None
 
 
 def restart_step(
@@ -198,35 +198,29 @@ def restart_step(
     Raises GuardRefused if `verify` is given and a restart loses the node's data, because such a plan would
     wipe one member after another.
     """
-    kept = kept_data(provider, row, node, REPLACE)
-    if kept and verify is not None:
-        raise GuardRefused(KeepsData.read(kept[0].args).reason)
+    if verify is not None:
+        require_kept_data(provider, node)
     return Step.of(
         RestartNode(node.name, node.run),
         f"restart {sanitize(node.name)}",
-        provider.describe_restart(node.name),
-        guards=(*guards, *kept),
+        provider.plan_restart(node.name) or "",
+        guards=(*guards, *kept_data(provider, row, node, REPLACE)),
         verify=verify or Restarted(node.name, member_of(row), node.run),
         verify_timeout=RENEW_TIMEOUT,
     )
 
 
-def start_all_step(provider: Any) -> Step:  # transitional: Provider
+def start_all_step(provider: Provider) -> Step:
     """Return the step that starts all nodes with a single provider call."""
-    call = orchestrated(provider).describe_start_all()
+    call = orchestrated(provider).plan_start_all()
     return Step.of(StartAll(), "start all nodes", call, verify=ClusterHealthy(), verify_timeout=RENEW_TIMEOUT)
 
 
-def stop_all_step(
-    provider: Any, verify: NodesDown | NodesStopped | str, undo: Step | None
-) -> Step:  # transitional
+def stop_all_step(provider: Provider, verify: NodesDown | NodesStopped, undo: Step | None) -> Step:
     """Return the step that stops all nodes with a single provider call."""
-    call, check = (
-        orchestrated(provider).describe_stop_all(),
-        Check(verify) if isinstance(verify, str) else verify,
-    )
+    call = orchestrated(provider).plan_stop_all()
     return Step.of(
-        StopAll(), "stop all nodes", call, verify=check, verify_timeout=STOP_ALL_TIMEOUT, undo=undo
+        StopAll(), "stop all nodes", call, verify=verify, verify_timeout=STOP_ALL_TIMEOUT, undo=undo
     )
 
 
@@ -253,10 +247,6 @@ def budget_note(state: ClusterState, row: EndpointRow, then: str = "then") -> No
     if not after.has_quorum:
         return warning(f"{text}, quorum is {after.quorum}: the cluster rejects writes")
     return effect(f"{text}, failure tolerance {after.failure_tolerance}")
-
-
-def budget_sentence(state: ClusterState, row: EndpointRow, then: str = "then") -> str:  # transitional
-    return budget_note(state, row, then).labelled()
 
 
 def _start_again(state: ClusterState, stopping: Iterable[Node]) -> Note:
@@ -417,7 +407,7 @@ def plan_kill_node(request: Request) -> Plan:
     step = Step.of(
         KillNode(node.name),
         f"kill -9 {sanitize(node.name)}",
-        killable(provider).describe_kill(node.name),
+        killable(provider).plan_kill(node.name),
         guards=(
             NodeRunning(node.name),
             loss([(row, node)], "killing"),

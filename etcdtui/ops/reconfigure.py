@@ -34,9 +34,9 @@ from etcdtui.ops.rolling.executors import start_again
 from etcdtui.ops.statefulset import rolling as pods
 from etcdtui.providers.base import STOP_TIMEOUT, Credentialed
 from etcdtui.providers.capabilities import managed
+from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.traits import traits
 
-VERB = Reconfigure.verb  # transitional
 CHECK_INTERVAL = 0.2
 STARTUP_PERIOD = 2.0
 """Seconds that a process must keep running to count as started, if etcd's API cannot be asked."""
@@ -117,8 +117,8 @@ def _step(
     before, after = _restart_calls(request, change.node) if args.restarts else ([], [])
     paths = sanitize(", ".join((*change.settings_paths, *change.paths)), 1000)
 
-    def call(verb: str) -> str:
-        return rolling_steps.joined_call((*before, *([f"{verb} {paths}"] if paths else []), *after))
+    def call(verb: str) -> Operation:
+        return joined((*before, *([f"{verb} {paths}"] if paths else []), *after))
 
     title = f"restore the previous files of {sanitize(change.node)}"
     undo = Step.of(structs.replace(args, undo=True), title, call("restore"), guards=guards, again=True)
@@ -129,12 +129,12 @@ def _step(
     return Step.of(args, change.title, call("back up and replace"), guards=guards, undo=undo, again=True)
 
 
-def _restart_calls(request: Request, name: str) -> tuple[list[str], list[str]]:
+def _restart_calls(request: Request, name: str) -> tuple[list[Operation], list[Operation]]:
     """Return the calls before and after the edit."""
     provider, node = request.provider, request.state.node(name)
     if traits(provider).restarts_nodes:
-        return [], [pods.restart_call(provider, node)] if node else []
-    return [startable(provider).describe_stop(name)], [startable(provider).describe_start(name)]
+        return [], [pods.restart_operation(provider, node)] if node else []
+    return [startable(provider).plan_stop(name)], [startable(provider).plan_start(name)]
 
 
 @executor(Reconfigure)

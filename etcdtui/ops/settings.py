@@ -183,7 +183,7 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
         *v2_warnings,
         *rolling_steps.order_notes(rolling),
         *review_lines(provider, edits),
-        *values.change_warnings(changes, max((status.db_size for status in state.answers), default=0)),
+        *map(warning, values.change_warnings(changes, max((s.db_size for s in state.answers), default=0))),
         *profile_notes,
         *alarm_notes,
         *check_restart(provider, state, edits, changed=changes),

@@ -20,6 +20,7 @@ from etcdtui.model.cluster import ClusterState, Member, Node
 if TYPE_CHECKING:
     from etcdtui.model.events import Event
     from etcdtui.model.health import Finding
+    from etcdtui.providers.operation import Operation
 
 
 STOP_TIMEOUT = 90.0
@@ -213,7 +214,8 @@ class PermissionChecked(Protocol):
 class StartStop(Protocol):
     """A provider that can start and stop etcd on a node.
 
-    The ``describe_*`` methods return the exact command, file or API call for the review and change nothing.
+    The ``describe_*`` methods return a line for the review and change nothing. To show the exact commands
+    too, also implement `PlansStartStop`, which plans then use instead.
     """
 
     def describe_start(self, node: str) -> str:
@@ -233,25 +235,28 @@ class StartStop(Protocol):
 
 
 @runtime_checkable
+class PlansStartStop(Protocol):
+    """The operations of `StartStop`."""
+
+    def plan_start(self, node: str, version: str = "") -> Operation:
+        """Start etcd. For a review, `version` is the version that an earlier step will set."""
+
+    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
+        """Stop etcd gracefully, and wait for it to exit."""
+
+
+@runtime_checkable
 class RestartsInPlace(Protocol):
     """A provider with nodes whose service manager starts etcd again after it has exited."""
 
-    def describe_restart(self, node: str) -> str:
-        """Describe `restart_node`; empty if this node has to be stopped and started instead."""
-
-    def restart_node(self, node: str) -> str:
-        """Stop etcd gracefully, and let the service manager start it again."""
+    def plan_restart(self, node: str) -> Operation | None:
+        """Stop etcd gracefully, and let its service manager start it. None if the node has no such manager."""
 
 
 @runtime_checkable
 class Killable(Protocol):
-    """A provider that can kill etcd on a node with SIGKILL."""
-
-    def describe_kill(self, node: str) -> str:
-        """Describe `kill_node`."""
-
-    def kill_node(self, node: str) -> str:
-        """Kill etcd with SIGKILL and return a result message."""
+    def plan_kill(self, node: str) -> Operation:
+        """Kill etcd with SIGKILL."""
 
 
 @runtime_checkable

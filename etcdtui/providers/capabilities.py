@@ -12,9 +12,11 @@ from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.base import HasNodes, Provider, StartStop
 from etcdtui.providers.node_files import FileEdit, HasNodeFiles
+from etcdtui.providers.operation import Operation
 
 if TYPE_CHECKING:
     from etcdtui.etcd.api import EtcdWriter
@@ -68,10 +70,7 @@ class ManagesNodes(HasNodes, StartStop, HasNodeFiles, Protocol):
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
         """Return names and URLs for `count` new nodes, without changing anything. Raises ProviderError."""
 
-    def describe_prepare(self, node: NewNode) -> str:
-        """Describe `prepare_node`."""
-
-    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
         """Write the settings that etcd needs to join: name, URLs, ``--initial-cluster-state existing``.
 
         Idempotent. The node may have belonged to another member before. Raises NodeError if its data
@@ -81,37 +80,23 @@ class ManagesNodes(HasNodes, StartStop, HasNodeFiles, Protocol):
             initial_cluster: comma-separated peer URLs by member name, including the new member.
         """
 
-    def describe_decommission(self, node: str) -> str:
-        """Describe `decommission_node`."""
-
-    def decommission_node(self, node: str) -> str:
+    def plan_decommission(self, node: str) -> Operation:
         """Archive the data of a stopped node and remove it from the node list. Idempotent."""
 
-    def describe_archive_old_data(self, node: str) -> str:
-        """Describe `archive_old_data`."""
+    def plan_archive_old_data(self, node: str, stamp: str = "") -> Operation:
+        """Archive a stopped node's data, if it has any, under a time stamp; by default the current time."""
 
-    def archive_old_data(self, node: str) -> str:
-        """Archive a stopped node's data under a timestamped name and return its location.
-
-        Idempotent: does nothing if there is no data.
-        """
-
-    def describe_require_data(self, node: str) -> str:
-        """Describe `require_data`; empty if the node has no settings of its own."""
-
-    def require_data(self, node: str) -> str:
+    def plan_require_data(self, node: str) -> Operation | None:
         """Reduce a joined member's ``--initial-cluster`` to itself, from its next start on. Idempotent.
 
         A new member lists the other members in order to join. While it does, it can also start with an empty
         disk. It then votes under its old identity, without the writes that it acknowledged.
+        Returns None if the node has no settings of its own.
         """
 
     # -- data ------------------------------------------------------------------------------
 
-    def describe_archive(self, node: str, archive_id: str) -> str:
-        """Describe `archive`."""
-
-    def archive(self, node: str, archive_id: str) -> str:
+    def plan_archive(self, node: str, archive_id: str) -> Operation:
         """Archive the data next to its directory, together with the node's start settings.
 
         The empty node then has the cluster state ``existing`` until it is restored, prepared or unarchived,
@@ -119,23 +104,16 @@ class ManagesNodes(HasNodes, StartStop, HasNodeFiles, Protocol):
         the archive already exists and the node has different data.
         """
 
-    def describe_unarchive(self, node: str, archive_id: str) -> str:
-        """Describe `unarchive`."""
-
-    def unarchive(self, node: str, archive_id: str) -> str:
+    def plan_unarchive(self, node: str, archive_id: str) -> Operation:
         """Move the data back and restore the start settings. Idempotent; does nothing without an archive.
 
         Raises NodeError if the node is running or has different data.
         """
 
-    def describe_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
-    ) -> str:
-        """Return the command that is equivalent to `restore_node` with the same arguments."""
-
-    def restore_node(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
+    def plan_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0,
+        staged: bool = False,
+    ) -> Operation:  # fmt: skip
         """Restore into the node's empty data directory with ``etcdutl`` (3.5 and newer) or ``etcdctl``.
 
         Args:
@@ -144,6 +122,7 @@ class ManagesNodes(HasNodes, StartStop, HasNodeFiles, Protocol):
             token: the new ``--initial-cluster-token``, which the node uses from then on.
             bump: the value for ``--bump-revision`` (with ``--mark-compacted``), if the tool supports it; 0
                 for no bump.
+            staged: whether `HasHosts.plan_stage_restore` has run.
         """
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
@@ -175,7 +154,7 @@ class ManagesNodes(HasNodes, StartStop, HasNodeFiles, Protocol):
     def running_settings(self, node: str) -> Mapping[str, str] | None:
         """Return the settings that the running process was started with, or None if none is running."""
 
-    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
+    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[Note, ...]:
         """Return notes for the review, such as the tools that may overwrite the edits."""
 
     # -- versions --------------------------------------------------------------------------
@@ -189,13 +168,7 @@ class ManagesNodes(HasNodes, StartStop, HasNodeFiles, Protocol):
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         """Return the settings of the node's etcd, and where each is defined. May block for some seconds."""
 
-    def describe_switch(self, node: str, version: str) -> str:
-        """Describe `switch_release`."""
-
-    def describe_start_with(self, node: str, version: str) -> str:
-        """Describe starting the node with this version."""
-
-    def switch_release(self, node: str, version: str) -> str:
+    def plan_switch(self, node: str, version: str) -> Operation:
         """Make the node start with this version from now on. Idempotent."""
 
 
@@ -208,26 +181,23 @@ class HasOfflineTools(Protocol):
     """A provider that can run etcd and etcdutl directly on a node's data directory."""
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
-        """Return the method that `copy_archived` will use, without changing anything.
+        """Return the method that `plan_copy` will use, without changing anything.
 
         Raises NodeError if the data or a required binary is missing, or if writes could be lost.
         """
 
-    def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:
-        """Describe `copy_archived`, given the result of `check_force_new`."""
-
-    def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
+    def plan_copy(
+        self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0, sole: SoleMember | None = None
+    ) -> Operation:
         """Copy archived data into the node's empty data directory as a single-member cluster. Idempotent.
 
         Args:
             keep: whether to leave the archive unchanged, which needs more disk space.
             bump: the number of revisions to skip ahead, if the node's tool supports it.
+            sole: the result of `check_force_new`, for the summary.
         """
 
-    def describe_v2_check(self, node: str) -> str:
-        """Describe `check_v2_store`."""
-
-    def check_v2_store(self, node: str) -> str:
+    def plan_v2_check(self, node: str) -> Operation:
         """Look for v2 keys and return a summary. Read-only. Raises NodeError if etcd 3.6 would panic."""
 
 
@@ -244,10 +214,7 @@ class HasHosts(Protocol):
     def resolve_on(self, node: str, name: str) -> tuple[str, ...]:
         """Return the IP addresses of a DNS name, as the node resolves it."""
 
-    def describe_install(self, version: str, source: str, sha256: str) -> str:
-        """Describe `install_release`. Raises ProviderError for a URL without a checksum."""
-
-    def install_release(self, version: str, source: str, sha256: str, report: Callable[[str], None]) -> str:
+    def plan_install(self, version: str, source: str, sha256: str) -> Operation:
         """Install a version on all nodes that have a member, without restarting them. Idempotent.
 
         Args:
@@ -256,13 +223,13 @@ class HasHosts(Protocol):
         Raises ProviderError if the version is missing on a node, or a node cannot switch versions.
         """
 
-    def stage_restore(
+    def plan_stage_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        """Do the slow part of `ManagesNodes.restore_node` in a temporary directory. etcd may be running."""
+    ) -> Operation:
+        """Do the slow part of `ManagesNodes.plan_restore` in a temporary directory. etcd may be running."""
 
-    def unstage_restore(self, node: str) -> str:
-        """Delete the temporary directory of `stage_restore`. Idempotent."""
+    def plan_unstage_restore(self, node: str) -> Operation:
+        """Delete the temporary directory of `plan_stage_restore`. Idempotent."""
 
 
 class Installation(Protocol):
@@ -277,10 +244,7 @@ class Installation(Protocol):
     def runs_installed_binary(self) -> bool:
         """Return whether the member is running, and its binary has not been replaced since it started."""
 
-    def describe_command(self, command: str) -> str:
-        """Describe `run_command`."""
-
-    def run_command(self, command: str, version: str, waiting: Callable[[str], None]) -> str:
+    def plan_command(self, command: str, version: str, waiting: Callable[[str], None] = ...) -> Operation:
         """Run a shell command as root, unless it has already installed the version.
 
         Args:
@@ -327,28 +291,17 @@ class ControlsDependents(HasDependents, Protocol):
     def start_dependents(self, node: str) -> str:
         """Start the crashed dependents now, without the back-off of their service manager."""
 
-    def describe_restart_dependents(self, node: str) -> str:
-        """Describe `restart_dependents`."""
-
-    def restart_dependents(self, node: str) -> str:
+    def plan_restart_dependents(self, node: str) -> Operation:
         """Restart the dependents. They may not be ready yet on return."""
 
-    def describe_reset_dependents(self, node: str) -> str:
-        """Describe `reset_dependents`."""
-
-    def reset_dependents(self, node: str) -> str:
+    def plan_reset_dependents(self, node: str) -> Operation:
         """Restart the dependents and their own clients on the node, while etcd is stopped.
 
         Returns once the old processes are gone.
         """
 
-    def tasks_after_rebuild(self, node: str, lost: Sequence[str]) -> tuple[str, ...]:
-        """Return instructions for the operator after a restore or recovery.
-
-        Args:
-            node: a node of the new cluster that has dependents.
-            lost: names of the members whose hosts cannot be reached.
-        """
+    def task_after_rebuild(self, node: str) -> str:
+        """Return the instruction for the operator after a restore or recovery. `node` has dependents."""
 
 
 @runtime_checkable

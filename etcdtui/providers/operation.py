@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
+from functools import reduce
 
 from etcdtui.model.notes import StepResult
 
@@ -28,12 +29,34 @@ class Operation:
 
     Read-only probes are not listed. Empty if no command runs, or if it depends on an earlier step.
     """
+    check: Callable[[], None] = field(default=lambda: None, kw_only=True)
+    """Raises ProviderError if a new plan must not have the operation. A running plan does not ask again."""
+
+    def unchecked(self) -> Operation:
+        """Return it without `check`, for a step that depends on what earlier steps of its plan will do."""
+        return replace(self, check=lambda: None)
 
     def run(self) -> StepResult:
         """Make the change. Raises ProviderError."""
         if (observer := _observer.get()) is not None:
             observer(self)
         return StepResult.of(self.perform())
+
+
+def joined(parts: Sequence[Operation | str]) -> Operation:
+    """Combine operations into one that performs them in order. A string only adds to the summary."""
+    operations = [part for part in parts if isinstance(part, Operation)]
+
+    def check() -> None:
+        for operation in operations:
+            operation.check()
+
+    def perform() -> StepResult:
+        return reduce(StepResult.then, [operation.perform() for operation in operations], StepResult(""))
+
+    summaries = (part if isinstance(part, str) else part.summary for part in parts)
+    commands = tuple(command for operation in operations for command in operation.commands)
+    return Operation("; ".join(filter(None, summaries)), perform, commands, check=check)
 
 
 @contextmanager

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
@@ -16,27 +15,11 @@ RECOVER_HINT = "recover the quorum from a node that has its data"
 """The hint shown when nodes must not start because some of them have lost their data."""
 
 
-@dataclass(frozen=True, slots=True)
-class CheckedOperation(Operation):
-    """An operation that a new plan may have to refuse, although it must stay possible in a running plan."""
-
-    check: Callable[[], None] = field(kw_only=True)
-    """Raises ProviderError if the operation would be harmful or forbidden in the current state."""
-
-
-def checked(operation: Operation) -> Operation:
-    """Return an operation of any provider for a new plan. Raises ProviderError if its check refuses it."""
-    if isinstance(operation, CheckedOperation):
-        operation.check()
-    return operation
-
-
 @runtime_checkable
 class Orchestrated(RestartsInPlace, Protocol):
     """A provider whose nodes are numbered, are started by an orchestrator and have volumes.
 
-    Planners pass the result of a ``plan_*`` method through `checked`. Operations are idempotent, do not wait
-    unless documented, and raise ProviderError.
+    Operations are idempotent, do not wait unless documented, and raise ProviderError.
     """
 
     # -- start, stop, restart --------------------------------------------------------------
@@ -156,32 +139,6 @@ class Orchestrated(RestartsInPlace, Protocol):
         It fails if the node is running or has no data. The iterator raises ProviderError if the transfer is
         interrupted or the data is damaged.
         """
-
-    def describe_dry_run(self) -> str: ...  # transitional
-    def dry_run(self) -> str: ...  # transitional
-    def describe_read_database(self, node: str) -> str: ...  # transitional
-    def read_database(self, node: str) -> tuple[int, Iterator[bytes]]: ...  # transitional
-    def budget_remarks(self, nodes: int) -> tuple[str, ...]: ...  # transitional
-    def removal_remark(self) -> str: ...  # transitional
-    def resize_remark(self, members: int) -> str: ...  # transitional
-    def describe_stop_all(self) -> str: ...  # transitional
-    def stop_all(self) -> str: ...  # transitional
-    def describe_start_all(self) -> str: ...  # transitional
-    def start_all(self) -> str: ...  # transitional
-    def halt_node(self, node: str) -> object: ...  # transitional
-    def pull_image(self, node: str, image: str, version: str) -> str: ...  # transitional
-    def describe_upgrade(self, node: str, version: str) -> str: ...  # transitional
-    def upgrade_node(self, node: str, version: str) -> str: ...  # transitional
-    def describe_size(self, nodes: int) -> str: ...  # transitional
-    def set_size(self, nodes: int) -> str: ...  # transitional
-    def describe_min_available(self, nodes: int) -> str: ...  # transitional
-    def set_min_available(self, nodes: int) -> str: ...  # transitional
-    def describe_resize(self, members: int) -> str: ...  # transitional
-    def resize(self, members: int) -> str: ...  # transitional
-    def describe_discard(self, node: str) -> str: ...  # transitional
-    def discard_data(self, node: str) -> str: ...  # transitional
-    def describe_replace_volume(self, node: str) -> str: ...  # transitional
-    def replace_volume(self, node: str, uids: Mapping[str, str]) -> str: ...  # transitional
 
 
 def orchestrated(provider: Provider) -> Orchestrated:

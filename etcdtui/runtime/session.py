@@ -664,8 +664,8 @@ def _is_planned_outage(state: ClusterState) -> bool:
 
 
 def _read_only(provider: Provider) -> Provider:
-    from etcdtui.providers.orchestrated import Orchestrated
+    from etcdtui.providers.traits import traits
 
     # Reading a stopped pod's volume creates another pod, which is not read-only.
-    in_place = () if isinstance(provider, Orchestrated) else ("inspect_data",)
+    in_place = () if traits(provider).has_volumes else ("inspect_data",)
     return cast("Provider", ReadOnlyProvider(provider, in_place))

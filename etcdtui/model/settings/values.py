@@ -243,19 +243,19 @@ def change_warnings(changes: Changes, db_size: int) -> Iterator[str]:
     for name, (low, if_lower, high, if_higher) in _WORKING_RANGES.items():
         value = int(changes.get(name) or 0)
         if 0 < value < int(parse_value(name, low)):
-            yield f"warning: {name}={value} is below {low}: {if_lower}"
+            yield f"{name}={value} is below {low}: {if_lower}"
         elif high and value > int(parse_value(name, high)):
-            yield f"warning: {name}={value} is above {high}: {if_higher}"
+            yield f"{name}={value} is above {high}: {if_higher}"
         elif name == QUOTA and 0 < value * 0.8 < db_size:
-            yield f"warning: the database already uses {db_size / value:.0%} of this quota: {if_lower}"
+            yield f"the database already uses {db_size / value:.0%} of this quota: {if_lower}"
     for name, text in changes.items():
         if name.startswith("grpc-keepalive") or name.endswith(("-check-time", RETENTION)):
             if 0 < seconds_of(text or "") < 1:
-                yield f"warning: {name}={text} is less than a second"
+                yield f"{name}={text} is less than a second"
         elif (name, text) in _LOCKED_OUT_CLIENTS:
-            yield f"warning: {name}={text} locks out {_LOCKED_OUT_CLIENTS[name, text]}"
+            yield f"{name}={text} locks out {_LOCKED_OUT_CLIENTS[name, text]}"
         elif name in ("log-outputs", "listen-metrics-urls") and "/" in (text or ""):
-            yield f"warning: not checked: whether etcd can open {text}"
+            yield f"not checked: whether etcd can open {text}"
 
 
 def _compaction_problems(retention: str, mode: str, sets_mode: bool) -> Iterator[str]:

@@ -106,6 +106,8 @@ class ArchiveOldData(StepArgs, frozen=True):
         | Trait.REPORTED
     )
     node: str
+    stamp: str = ""
+    """The time of planning, which names the archive."""
 
 
 class HaltNode(StepArgs, frozen=True):

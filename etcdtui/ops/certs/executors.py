@@ -19,6 +19,7 @@ from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.reconfigure import producer
 from etcdtui.providers.certs.kubeadm import kubeadm_on
+from etcdtui.providers.operation import Operation
 
 
 @producer("certs.files")
@@ -53,8 +54,8 @@ def _start_etcd(args: StartEtcdPod, context: Context) -> str:
 
 
 @executor(RestartControlPlane)
-def _restart_pods(args: RestartControlPlane, context: Context) -> str:
-    return kubeadm_on(context.provider, args.node).restart(args.pods)
+def _restart_pods(args: RestartControlPlane, context: Context) -> Operation:
+    return kubeadm_on(context.provider, args.node).plan_restart(args.pods)
 
 
 @executor(TryKubectl)

@@ -167,7 +167,7 @@ def _start_steps(request: Request, renewed: Mapping[str, Mapping[str, KubeadmFil
 
 def _restart_step(request: Request, node: str, pki: KubeadmPki) -> Step:
     title = f"restart the control plane of {sanitize(node)}"
-    call = kubeadm_on(request.provider, node).describe_restart(pki.pods)
+    call = kubeadm_on(request.provider, node).plan_restart(pki.pods)
     return Step.of(RestartControlPlane(node, tuple(pki.pods)), title, call, again=True)
 
 

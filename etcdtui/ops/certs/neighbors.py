@@ -13,12 +13,13 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.certs import RestartNeighbor
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, report_progress, startable, stop
 from etcdtui.ops.engine.plan import Step
-from etcdtui.ops.rolling.steps import SETTLE_TIMEOUT, joined_call
+from etcdtui.ops.rolling.steps import SETTLE_TIMEOUT
 from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Provider
 from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.neighbors import HasNeighbors
 from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.providers.operation import joined
 
 QUORUM_WAIT, POLL_INTERVAL = 30.0, 0.5
 Place = tuple[str, str]
@@ -98,7 +99,7 @@ def restart_steps(
                     notes.append(warning(f"the cluster of {_label(place)} has no quorum during its restart"))
                 (node, unit), service = place, startable(neighbors.provider(place))
                 args = RestartNeighbor(node, unit, () if is_offline else tuple(places))
-                call = joined_call((service.describe_stop(node), service.describe_start(node)))
+                call = joined((service.plan_stop(node), service.plan_start(node)))
                 steps.append(Step.of(args, f"restart {_label(place)}", call, again=True))
     except NodeError as error:
         raise GuardRefused(
@@ -122,7 +123,7 @@ def restart(args: RestartNeighbor, context: Context) -> str:
         if places and not (isinstance(provider, HasNodes) and provider.nodes()[0].run_state.has_ended):
             _retry(lambda: _hand_over(neighbors, place), QUORUM_WAIT)
         stop(startable(provider), place[0], STOP_TIMEOUT)
-        startable(provider).start_node(place[0])
+        startable(provider).plan_start(place[0]).run()
         if places:
             _retry(lambda: neighbors.status(place), SETTLE_TIMEOUT)
     return f"restarted {_label(place)}" + ("; it is healthy" if places else "")

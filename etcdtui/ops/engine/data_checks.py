@@ -179,7 +179,7 @@ def awaits_kubelet(provider: Provider, node: Node) -> bool:
     """Return whether a static pod has its manifest but no process. A start ends the kubelet's back-off."""
     if node.run_state is not RunState.STARTING or node.pid is not None or not has_hosts(provider):
         return False
-    return isinstance(provider, RestartsInPlace) and bool(provider.describe_restart(node.name))
+    return isinstance(provider, RestartsInPlace) and provider.plan_restart(node.name) is not None
 
 
 def check_start(provider: Provider, state: ClusterState, name: str) -> StartCheck:

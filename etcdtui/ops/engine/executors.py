@@ -13,7 +13,8 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar, copy_context
-from typing import Any, Protocol, Self, TypeVar, overload
+from functools import wraps
+from typing import Any, NamedTuple, Protocol, TypeVar, overload
 
 from msgspec import UNSET
 
@@ -33,7 +34,15 @@ from etcdtui.ops.engine.guards import is_in_transition
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.polling import attempts
-from etcdtui.providers.base import Killable, Provider, RestartsInPlace, StartStop
+from etcdtui.providers.base import (
+    STOP_TIMEOUT,
+    Killable,
+    PlansStartStop,
+    Provider,
+    RestartsInPlace,
+    StartStop,
+)
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.providers.progress import LISTENER, Listener
 from etcdtui.providers.progress import report_progress as report_progress
@@ -76,29 +85,11 @@ class Context(Protocol):
 
 
 A = TypeVar("A", bound=StepArgs)
-R = TypeVar("R", bound=StepResult | str)
-Executor = Callable[[Args, Context], StepResult | str]
-"""Executes a step, given its stored arguments. A string is the text of a result without other fields."""
-
-
-class Changed(str):
-    """An executor result that also updates the arguments of its step.
-
-    By default it sets ``own`` to True. A step plans ``own`` as False if someone else may already have made
-    the change, so that undoing the step does not revert their work.
-    """
-
-    args: Args
-
-    def __new__(cls, text: str, args: Args | None = None) -> Self:
-        """Create the result.
-
-        Args:
-            args: new arguments for the step, which also apply to its undo.
-        """
-        result = super().__new__(cls, text)
-        result.args = {"own": True} if args is None else args
-        return result
+Done = Operation | StepResult | str
+"""What an executor returns: an operation to run, or its result. A string is a result with only a text."""
+R = TypeVar("R", bound=Done)
+Executor = Callable[[Args, Context], Done]
+"""Executes a step, given its stored arguments."""
 
 
 CALL_TIMEOUT = 8.0
@@ -129,11 +120,11 @@ def executor(verb: type[StepArgs] | str, lock: Lock = Lock.NODES) -> Callable[[A
         lock: the lock that a named verb needs, by default the strongest. A class declares its own.
     """
 
-    def enter(function: Callable[[Any, Context], StepResult | str]) -> Any:
+    def enter(function: Callable[[Any, Context], Done]) -> Any:
         if isinstance(verb, str):
             EXECUTORS[verb], _LOCKS[verb] = function, lock
         else:
-            EXECUTORS[verb.verb] = lambda args, context: function(verb.read(args), context)
+            EXECUTORS[verb.verb] = wraps(function)(lambda args, context: function(verb.read(args), context))
             _LOCKS[verb.verb] = verb.lock
         return function
 
@@ -147,7 +138,7 @@ def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUT
         text = f"{sanitize(step.node)} belongs to member {sanitize(other.label)} ({other.hex_id}) now"
         raise PlanStale(f"{text}, not to {step.member:x}", "make a new plan")
     result = table[step.verb](step.args, context)
-    return StepResult(result, args=result.args) if isinstance(result, Changed) else StepResult.of(result)
+    return result.run() if isinstance(result, Operation) else StepResult.of(result)
 
 
 def other_member(step: Step, state: ClusterState) -> Member | None:
@@ -222,11 +213,24 @@ def report_member(peer_urls: Sequence[str], member: int) -> None:
         registrar(peer_urls, member)
 
 
-def startable(provider: Provider) -> StartStop:
-    """Return the provider as `StartStop`. Raises NotOffered if it lacks that capability."""
+class _DescribedStartStop(NamedTuple):
+    """Adapts a provider that has only `StartStop`."""
+
+    provider: StartStop
+
+    def plan_start(self, node: str, version: str = "") -> Operation:
+        del version
+        return Operation(self.provider.describe_start(node), lambda: self.provider.start_node(node))
+
+    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
+        return Operation(self.provider.describe_stop(node), lambda: self.provider.stop_node(node, timeout))
+
+
+def startable(provider: Provider) -> PlansStartStop:
+    """Return the operations that start and stop a provider's nodes. Raises NotOffered if it has none."""
     if not isinstance(provider, StartStop):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot start or stop nodes")
-    return provider
+    return provider if isinstance(provider, PlansStartStop) else _DescribedStartStop(provider)
 
 
 def killable(provider: Provider) -> Killable:
@@ -237,7 +241,7 @@ def killable(provider: Provider) -> Killable:
 
 
 @executor(StartNode)
-def _start(args: StartNode, context: Context) -> str:
+def _start(args: StartNode, context: Context) -> Operation:
     """Start a node."""
     check = check_start(context.provider, context.state(), args.node)
     # The nodes that were just started may be forming a quorum, whose member list can be trusted.
@@ -252,16 +256,16 @@ def _start(args: StartNode, context: Context) -> str:
     if check.problem and check.held is not None:
         # Remember the operator's decision, so that the next start does not ask again.
         accept(args.node, check.held)
-    return startable(context.provider).start_node(args.node)
+    return startable(context.provider).plan_start(args.node)
 
 
 @executor(StopNode)
-def _stop(args: StopNode, context: Context) -> str:
+def _stop(args: StopNode, context: Context) -> StepResult:
     """Stop a node."""
     return stop(startable(context.provider), args.node, args.timeout)
 
 
-def stop(provider: StartStop, node: str, timeout: float) -> str:
+def stop(provider: PlansStartStop, node: str, timeout: float) -> StepResult:
     """Stop a node gracefully, and explain the delay if it is slow. Raises ProviderError."""
     reason = "etcd waits for clients with open watches, usually 7 s (28 s in OpenShift's build)"
     report = (report_progress, f"stopping {sanitize(node)}: {reason}")
@@ -269,13 +273,13 @@ def stop(provider: StartStop, node: str, timeout: float) -> str:
     timer.daemon = True
     timer.start()
     try:
-        return provider.stop_node(node, timeout)
+        return provider.plan_stop(node, timeout).run()
     finally:
         timer.cancel()
 
 
 @executor(RestartNode)
-def _restart(args: RestartNode, context: Context) -> str:
+def _restart(args: RestartNode, context: Context) -> Done:
     """Restart a node unless it has already restarted."""
     provider = context.provider
     if not isinstance(provider, RestartsInPlace):
@@ -284,25 +288,27 @@ def _restart(args: RestartNode, context: Context) -> str:
     node = state.node(args.node)
     if node is not None and args.run and node.run not in ("", args.run):
         return f"{args.node} was restarted already"
-    return provider.restart_node(args.node)
+    if (restart := provider.plan_restart(args.node)) is None:
+        raise PlanStale(f"{sanitize(args.node)} is no longer a static pod", "make a new plan")
+    return restart
 
 
 @executor(StopAll)
-def _stop_all(_args: StopAll, context: Context) -> str:
+def _stop_all(_args: StopAll, context: Context) -> Operation:
     """Stop all nodes with a single provider call."""
-    return orchestrated(context.provider).stop_all()
+    return orchestrated(context.provider).plan_stop_all()
 
 
 @executor(StartAll)
-def _start_all(_args: StartAll, context: Context) -> str:
+def _start_all(_args: StartAll, context: Context) -> Operation:
     """Start all nodes with a single provider call."""
-    return orchestrated(context.provider).start_all()
+    return orchestrated(context.provider).plan_start_all()
 
 
 @executor(KillNode)
-def _kill(args: KillNode, context: Context) -> str:
+def _kill(args: KillNode, context: Context) -> Operation:
     """Kill a node."""
-    return killable(context.provider).kill_node(args.node)
+    return killable(context.provider).plan_kill(args.node)
 
 
 @executor(Wait)

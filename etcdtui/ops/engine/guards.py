@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import partial, wraps
 from typing import Any, TypeVar, overload
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
@@ -80,7 +80,7 @@ def register(table: dict[str, Any], name: type[CheckArgs] | str, function: Any) 
     if isinstance(name, str):
         table[name] = function
     else:
-        table[name.check] = lambda args, state: function(name.read(args), state)
+        table[name.check] = wraps(function)(lambda args, state: function(name.read(args), state))
     return function
 
 

@@ -118,8 +118,8 @@ class Step:
         final: bool = False,
         again: bool = False,
     ) -> Step:
-        """Return a step with typed arguments."""
-        line, commands = (call, ()) if isinstance(call, str) else (call.summary, call.commands)
+        """Return a step with typed arguments. Raises ProviderError if the operation's check refuses it."""
+        line, commands = _reviewed(call)
         check = None if verify is None else Check.of(verify)
         return cls(
             args.verb, args.stored(), title, line, checks(*guards), check, verify_timeout, undo, final, again,
@@ -132,6 +132,11 @@ class Step:
     def args_of(self, kind: type[A]) -> A | None:
         """Return the typed arguments, or None if the step has another verb."""
         return kind.read(self.args) if self.is_a(kind) else None
+
+    def with_call(self, call: str | Operation) -> Step:
+        """Return the step with another operation for its review."""
+        line, commands = _reviewed(call)
+        return replace(self, call=line, commands=commands)
 
     def with_args(self, args: StepArgs) -> Step:
         """Return the step with changed arguments of the same verb."""
@@ -165,13 +170,18 @@ class Step:
         return self.undo if self.args.get("own", True) else None
 
 
+def _reviewed(call: str | Operation) -> tuple[str, tuple[str, ...]]:
+    if isinstance(call, str):
+        return call, ()
+    call.check()
+    return call.summary, call.commands
+
+
 def all_args(steps: Iterable[Step], kind: type[A]) -> list[A]:
     """Return the typed arguments of the steps that have this verb."""
     return [args for step in steps if (args := step.args_of(kind)) is not None]
 
 
-AFTERWARDS = "next: "  # transitional
-NEXT_STEPS = "next_steps"  # transitional
 WAIT_CALL = "Maintenance.Status of every endpoint"
 """The `Step.call` of a step that only waits for its verification."""
 

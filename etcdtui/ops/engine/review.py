@@ -63,4 +63,6 @@ def passed_checks(verdicts: Sequence[Verdict]) -> list[str]:
 
 def command_lines(step: Step) -> list[str]:
     """Return the lines of a step's exact commands, safe to print on a terminal."""
-    return [sanitize(line) for command in step.commands for line in command.splitlines()]
+    return [
+        sanitize(line) for command in step.commands if command != step.call for line in command.splitlines()
+    ]

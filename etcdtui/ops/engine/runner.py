@@ -59,7 +59,6 @@ from etcdtui.ops.engine.plan import (
     bind_member,
 )
 from etcdtui.ops.engine.plan_log import PlanLog
-from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import CheckResult, run_check
@@ -303,9 +302,9 @@ class _Run:
             return
         try:
             with extended_timeouts():
-                self.notes += notes_of(provider.end_plan())  # transitional
+                self.notes += provider.end_plan()
                 if is_done and any(note.topic is Topic.KEEP_CHANGE for note in self.plan.notes):
-                    self.notes += notes_of(provider.tasks_to_keep())  # transitional
+                    self.notes += provider.tasks_to_keep()
         except EtcdtuiError as error:
             self.notes.append(task(f"the cleanup failed, and the next plan retries it: {error}"))
 

@@ -18,7 +18,6 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_member_missing, is_transient, is_unhealthy_cluster
 from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.membership import MIN_CONNECTED, initial_cluster, member_by_urls
-from etcdtui.model.notes import StepResult
 from etcdtui.model.quorum import is_healthy_voter, transferee
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.members import (
@@ -38,6 +37,7 @@ from etcdtui.ops.arguments.members import (
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     Context,
+    Done,
     executor,
     report_member,
     report_progress,
@@ -49,6 +49,7 @@ from etcdtui.ops.members.checks import find, member_name_in, predict
 from etcdtui.ops.statefulset.members import halt
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import NewNode, managed
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.traits import traits
 
 LIST_TIMEOUT = 2.0
@@ -344,7 +345,7 @@ def _poll_member_lists(args: OfMember, context: Context) -> tuple[int, list[str]
 
 
 @executor(PrepareNode)
-def _prepare(args: PrepareNode, context: Context) -> StepResult | str:
+def _prepare(args: PrepareNode, context: Context) -> Operation:
     provider, state = managed(context.provider), context.fresh()
     new_node = NewNode(args.node, args.peer_url, args.client_url, args.member_name)
     if (member := member_by_urls(state.members, [new_node.peer_url])) is None:
@@ -352,28 +353,28 @@ def _prepare(args: PrepareNode, context: Context) -> StepResult | str:
             f"{sanitize(new_node.name)}: no member has the peer URL {sanitize(new_node.peer_url)}",
             "add it first",
         )
-    return provider.prepare_node(
+    return provider.plan_prepare(
         replace(new_node, member_id=member.id),
         initial_cluster(state.members, new_node.name, (new_node.peer_url,)),
     )
 
 
 @executor(RequireData)
-def _require_data(args: RequireData, context: Context) -> StepResult | str:
-    return managed(context.provider).require_data(args.node)
+def _require_data(args: RequireData, context: Context) -> Done:
+    return managed(context.provider).plan_require_data(args.node) or "its settings need no change"
 
 
 @executor(DecommissionNode)
-def _decommission(args: DecommissionNode, context: Context) -> StepResult | str:
+def _decommission(args: DecommissionNode, context: Context) -> Done:
     provider = managed(context.provider)
     # A pod that was prepared but never created is not listed, and its join settings must still be removed.
     if not traits(provider).starts_in_order:
         if context.fresh().node(args.node) is None:
             return f"{sanitize(args.node)} is no longer in the node list"
         stop(startable(context.provider), args.node, STOP_TIMEOUT)
-    return provider.decommission_node(args.node)
+    return provider.plan_decommission(args.node)
 
 
 @executor(ArchiveOldData)
-def _archive_old_data(args: ArchiveOldData, context: Context) -> StepResult | str:
-    return managed(context.provider).archive_old_data(args.node)
+def _archive_old_data(args: ArchiveOldData, context: Context) -> Operation:
+    return managed(context.provider).plan_archive_old_data(args.node, args.stamp)

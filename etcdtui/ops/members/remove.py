@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
@@ -26,6 +27,7 @@ from etcdtui.ops.statefulset.membership_plans import replacement_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasControlPlane, NewNode, is_managed, managed
 from etcdtui.providers.host_setup import SetsUpHosts
+from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 
@@ -126,7 +128,7 @@ def _removal_sentences(
     elif row.node.run_state is RunState.UNKNOWN:
         consequences.append(f"the state of {sanitize(row.node.name)} is unknown: its etcd is not stopped")
     elif traits(provider).has_volumes:
-        consequences.append(f"the pods of removed members are deleted; {pods.removal_remark(provider)}")
+        consequences += ("the pods of removed members are deleted", *orchestrated(provider).removal_notes())
     elif is_managed(provider):
         consequences.append(f"{sanitize(row.node.name)} is stopped and decommissioned; its data is archived")
     return tuple(consequences)
@@ -245,10 +247,13 @@ def _replacement_sentence(state: ClusterState, row: EndpointRow, member: Member)
 
 
 def _archive_step(provider: Provider, node: Node, who: OfMember) -> Step:
+    stamp = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
     return Step.of(
-        ArchiveOldData(node.name),
+        ArchiveOldData(node.name, stamp),
         f"archive the data of {sanitize(node.name)}",
-        managed(provider).describe_archive_old_data(node.name),
+        members_steps.plan_or(
+            lambda: managed(provider).plan_archive_old_data(node.name, stamp), "archive its data"
+        ),
         guards=(HoldsNoVote(**who.ref),),
         verify=NodeRunState(node.name, states=("stopped", "failed")),
         verify_timeout=members_steps.CHANGE_TIMEOUT,

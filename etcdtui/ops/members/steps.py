@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from etcdtui.errors import GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
@@ -46,8 +46,10 @@ from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.ops.statefulset import members as pods
 from etcdtui.providers.base import STOP_TIMEOUT, Provider, StartStop
 from etcdtui.providers.capabilities import ManagesNodes, NewNode, is_managed, managed
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.traits import traits
 
+T = TypeVar("T")
 MEMBER_STABLE_PERIOD = 6.0
 """Time in seconds that a new member must stay healthy. etcd only treats a member as connected after 5 s."""
 WAIT_TIMEOUT = 30.0
@@ -250,14 +252,15 @@ def join_steps(
     node, urls = new_node.name, (new_node.peer_url,)
     who, out = OfMember(None, urls, node), undo_add_step(urls, node)
     running = Check.of(NodeRunState(node, states=("running", "starting")))
-    call = _describe_or(
-        lambda: startable(provider).describe_start(node), f"start etcd on {node} with the prepared settings"
+    call = plan_or(
+        lambda: startable(provider).plan_start(node).unchecked(),
+        f"start etcd on {node} with the prepared settings",
     )
     start = nodes.bare_start(node, call, running, START_TIMEOUT).with_args(StartNode(node, None, urls))
     return [
         *pods.discard_old_steps(provider, new_node),
         *add_steps(node, urls, learner=learner, most=most),
-        prepare_step(provider, new_node, decommission_step(provider, node, who)),
+        prepare_step(provider, new_node, decommission_step(provider, node, who, is_undo=True)),
         replace(start, undo=out),
         *(promote_steps(node, who, undo=out) if learner else ()),
         joined_step(node, who, hold, is_new=True),
@@ -269,9 +272,7 @@ def require_data_steps(provider: Provider, node: str, who: OfMember) -> list[Ste
     """Return the step that prevents a joined member from starting with an empty data directory."""
     if not isinstance(provider, ManagesNodes):
         return []
-    call = _describe_or(
-        lambda: provider.describe_require_data(node), f"set --initial-cluster to {node} alone"
-    )
+    call = plan_or(lambda: provider.plan_require_data(node), f"set --initial-cluster to {node} alone")
     if not call:
         return []
     title = f"prevent {sanitize(node)} from starting without its data"
@@ -286,7 +287,7 @@ def prepare_step(provider: Provider, new_node: NewNode, undo: Step | None) -> St
     args = PrepareNode(
         node, None, (url,), peer_url=url, client_url=new_node.client_url, member_name=new_node.member
     )
-    return Step.of(args, f"prepare {sanitize(node)}", managed(provider).describe_prepare(new_node), undo=undo)
+    return Step.of(args, f"prepare {sanitize(node)}", managed(provider).plan_prepare(new_node, {}), undo=undo)
 
 
 def promote_steps(name: str, who: OfMember, undo: Step | None = None) -> list[Step]:
@@ -313,23 +314,24 @@ def joined_step(
     return wait_step(f"wait until {sanitize(name)} is a healthy voter", check, JOIN_TIMEOUT)
 
 
-def decommission_step(provider: Provider, node: str, who: OfMember) -> Step:
+def decommission_step(provider: Provider, node: str, who: OfMember, *, is_undo: bool = False) -> Step:
     """Return the step that decommissions a node that is not a voter. Its data is archived or its PVC kept."""
     data = "keep" if traits(provider).has_volumes else "archive"
+    call = plan_or(lambda: managed(provider).plan_decommission(node), f"decommission {node}")
     return Step.of(
         DecommissionNode(node, who.member, who.peer_urls),
         f"decommission {sanitize(node)} and {data} its data",
-        _describe_or(lambda: managed(provider).describe_decommission(node), f"decommission {node}"),
+        call.unchecked() if is_undo and isinstance(call, Operation) else call,
         guards=(HoldsNoVote(**who.ref),),
         verify=NodeDecommissioned(node),
         verify_timeout=CHANGE_TIMEOUT,
     )
 
 
-def _describe_or(describe: Callable[[], str], otherwise: str) -> str:
-    """Return the exact command, or `otherwise` if the command is unknown until the node is prepared."""
+def plan_or(plan: Callable[[], T], otherwise: str) -> T | str:
+    """Return an operation, or a description if its node cannot be asked before the earlier steps have run."""
     try:
-        return describe()
+        return plan()
     except ProviderError:
         return otherwise
 
@@ -378,7 +380,7 @@ def stop_steps(provider: Provider, row: EndpointRow) -> list[Step]:
         return []
     if not isinstance(provider, StartStop) or row.node is None or row.node.run_state is RunState.UNKNOWN:
         return []
-    stop = nodes.bare_stop(None, row.node, provider.describe_stop(row.node.name))
+    stop = nodes.bare_stop(None, row.node, startable(provider).plan_stop(row.node.name))
     return [stop.with_args(StopNode(row.node.name, STOP_TIMEOUT, row.member_id))]
 
 

@@ -28,7 +28,6 @@ from etcdtui.ops.backups.files import forget_steps, local_file
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.data_checks import quorum_to_elect, unmounted
 from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
-from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
 from etcdtui.ops.recovery import checks, executors  # noqa: F401  # registers them
@@ -142,7 +141,7 @@ def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan
         possible = [(client, replace(obstacle, is_certain=False)) for client, obstacle in lockouts]
         return lockout.guarded(plan, possible, "")
     problem = f"the snapshot enables authentication, and has no user for {known[0].label}"
-    notes = list[str]()
+    notes = list[Note]()
     login = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
     try:
         grant = api_access.grant_step(request, known, notes, is_root=login is not None and login.user == ROOT)
@@ -151,7 +150,7 @@ def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan
         raise GuardRefused(f"{problem}: {error.message}", hint) from None
     at = plan.steps.index(CLEAR_ALARMS)
     steps = (*plan.steps[:at], grant, *plan.steps[at:])
-    return replace(plan, steps=steps, notes=(*plan.notes, warning(problem), *notes_of(notes)))
+    return replace(plan, steps=steps, notes=(*plan.notes, warning(problem), *notes))
 
 
 def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
@@ -187,7 +186,6 @@ _MAY_BUMP = effect(
     topic=Topic.UNCERTAIN_BUMP,
 )
 RESTART_WATCHERS = task("restart all clients with watches: revisions may repeat", topic=Topic.WATCHERS)
-WATCHER_NOTES = (_MAY_BUMP.text, RESTART_WATCHERS.text)  # transitional
 
 
 RESTORE = Action(
@@ -419,10 +417,13 @@ def force_new_cluster(
 def _copy_step(request: Request, node: Node, survivor: SoleMember, v2: V2Transfer) -> Step:
     """Return the step that copies the archived data back as the data of a single-member cluster."""
     archive_id, kept = request.plan_id, "its v3 data" if v2.loss else "all of its data"
+    args = CopyData(node.name, archive_id, keep=survivor.undoable, v2=v2.path)
     return Step.of(
-        CopyData(node.name, archive_id, keep=survivor.undoable, v2=v2.path),
+        args,
         f"make {sanitize(node.name)} the only member, with {kept}",
-        offline_tools(request.provider).describe_copy(node.name, archive_id, survivor),
+        offline_tools(request.provider).plan_copy(
+            node.name, archive_id, keep=args.keep, bump=args.bump, sole=survivor
+        ),
         guards=(NodeStopped(node.name),),
         undo=recovery_steps.archive_step(request.provider, node, f"{archive_id}-forced", undo=False)
         if survivor.undoable

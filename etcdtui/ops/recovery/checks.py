@@ -15,8 +15,6 @@ from etcdtui.ops.arguments.recovery import (
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.verifications import CheckResult, undone_stop, verification
 
-NEW_CLUSTER = NewClusterHealthy.check  # transitional
-
 
 @verification(NodesStopped)
 def _nodes_stopped(_args: NodesStopped, state: ClusterState) -> CheckResult:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from etcdtui.errors import NodeError
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.recovery import REVISION_BUMP as REVISION_BUMP  # transitional
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
     CopyData,
@@ -20,21 +19,23 @@ from etcdtui.ops.engine.data_checks import stored_data
 from etcdtui.ops.engine.executors import Context, executor, startable
 from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.recovery.v2_keys import add_saved_keys
+from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import managed, offline_tools, on_hosts
 from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.traits import traits
 
 UPDATE_TIMEOUT = 10.0
 
 
 @executor(ArchiveData)
-def _archive(args: ArchiveData, context: Context) -> StepResult | str:
-    return managed(context.provider).archive(args.node, args.shelf)
+def _archive(args: ArchiveData, context: Context) -> Operation:
+    return managed(context.provider).plan_archive(args.node, args.shelf)
 
 
 @executor(UnarchiveData)
-def _unarchive(args: UnarchiveData, context: Context) -> StepResult | str:
-    result = managed(context.provider).unarchive(args.node, args.shelf)
+def _unarchive(args: UnarchiveData, context: Context) -> StepResult:
+    result = managed(context.provider).plan_unarchive(args.node, args.shelf).run()
     if held := stored_data(context.provider, args.node):
         # The undo has replaced the newer data that the node was last seen with.
         # Allow it to start with the older data.
@@ -42,24 +43,32 @@ def _unarchive(args: UnarchiveData, context: Context) -> StepResult | str:
     return result
 
 
-@executor(StageRestore)
-def _stage(args: StageRestore, context: Context) -> StepResult | str:
-    return on_hosts(context.provider).stage_restore(
+def plan_stage(provider: Provider, args: StageRestore) -> Operation:
+    return on_hosts(provider).plan_stage_restore(
         args.node, args.snapshot, args.initial_cluster, args.token, bump=args.bump
     )
 
 
+def plan_restore(provider: Provider, args: RestoreNode) -> Operation:
+    return managed(provider).plan_restore(
+        args.node, args.snapshot, args.initial_cluster, args.token, bump=args.bump, staged=args.staged
+    )
+
+
+@executor(StageRestore)
+def _stage(args: StageRestore, context: Context) -> Operation:
+    return plan_stage(context.provider, args)
+
+
 @executor(UnstageRestore)
-def _unstage(args: UnstageRestore, context: Context) -> StepResult | str:
-    return on_hosts(context.provider).unstage_restore(args.node)
+def _unstage(args: UnstageRestore, context: Context) -> Operation:
+    return on_hosts(context.provider).plan_unstage_restore(args.node)
 
 
 @executor(RestoreNode)
-def _restore(args: RestoreNode, context: Context) -> StepResult | str:
+def _restore(args: RestoreNode, context: Context) -> StepResult:
     provider, node = context.provider, args.node
-    result = managed(provider).restore_node(
-        node, args.snapshot, args.initial_cluster, args.token, bump=args.bump
-    )
+    result = plan_restore(provider, args).run()
     if args.v2:
         add_saved_keys(provider, node, args.v2)
     if traits(provider).has_volumes or args.staged:
@@ -68,15 +77,15 @@ def _restore(args: RestoreNode, context: Context) -> StepResult | str:
     return _with_initial_revision(result, stored_data(provider, node))
 
 
-def _with_initial_revision(result: StepResult | str, data: StoredData | None) -> StepResult | str:
+def _with_initial_revision(result: StepResult, data: StoredData | None) -> StepResult:
     """Attach the new cluster's initial revision to the result. The undo guard needs it."""
-    return result if data is None else StepResult.of(result).with_args(revision=data.revision)
+    return result if data is None else result.with_args(revision=data.revision)
 
 
 @executor(CopyData)
-def _copy(args: CopyData, context: Context) -> StepResult | str:
+def _copy(args: CopyData, context: Context) -> StepResult:
     provider, node = context.provider, args.node
-    result = offline_tools(provider).copy_archived(node, args.shelf, keep=args.keep, bump=args.bump)
+    result = offline_tools(provider).plan_copy(node, args.shelf, keep=args.keep, bump=args.bump).run()
     if args.v2:
         add_saved_keys(provider, node, args.v2)
     if held := stored_data(provider, node):
@@ -96,11 +105,11 @@ def _update_sole_member(args: UpdateSoleMember, context: Context) -> str:
 
 
 @executor(ForceNewCluster)
-def _force_new(args: ForceNewCluster, context: Context) -> StepResult | str:
+def _force_new(args: ForceNewCluster, context: Context) -> Operation:
     provider, node = context.provider, args.node
     held = stored_data(provider, node)
     if held is None or held.members != 1:
         shelf = f"copied-{held.member_id:x}" if held is not None and not held.empty else "copied"
-        _archive(ArchiveData(node, shelf), context)
+        managed(provider).plan_archive(node, shelf).run()
         _copy(CopyData(node, shelf, keep=False), context)
-    return startable(provider).start_node(node)
+    return startable(provider).plan_start(node)

@@ -72,7 +72,7 @@ def _stop_steps(provider: Provider, pairs: Sequence[Pair]) -> tuple[Step, ...]:
     answering = [pair for pair in pairs if pair[0] is not None and pair[0].reading.answered]
     looping = [pair for pair in pairs if pair not in answering and pair[1].run_state is not RunState.STOPPED]
     return (
-        *(nodes.bare_stop(row, node, startable(provider).describe_stop(node.name)) for row, node in looping),
+        *(nodes.bare_stop(row, node, startable(provider).plan_stop(node.name)) for row, node in looping),
         *recovery_steps.stop_steps(provider, answering, healthy=False),
     )
 

@@ -28,10 +28,12 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.data_checks import read_data, unmounted
 from etcdtui.ops.engine.plan import Step, wait_step
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS
+from etcdtui.ops.recovery.executors import plan_restore, plan_stage
 from etcdtui.ops.recovery.v2_keys import V2Transfer
 from etcdtui.ops.statefulset import recovery as statefulset
+from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, managed
+from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, managed, on_hosts
 from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.node_config import HasNodeConfig
 from etcdtui.providers.traits import traits
@@ -61,7 +63,7 @@ def pairs_of(request: Request) -> tuple[Pair, ...]:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
     pairs = tuple((state.row_of_node(node.name), node) for node in state.nodes if not node.unreachable)
     # A pod's scripts may have removed its member. That pod starts with the others, so it needs the new data.
-    if state.members_known and not statefulset.scripts_manage_members(request.provider):
+    if state.members_known and not has_member_scripts(request.provider):
         pairs = tuple((row, node) for row, node in pairs if row is not None and row.member is not None)
     if not pairs:
         raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
@@ -192,9 +194,7 @@ def _start_step(provider: Provider, row: EndpointRow | None, node: Node, token: 
     start = nodes.start_step(provider, row, node, wait=False, guard=False)
     if not has_hosts(provider):
         # A local node has its settings in its command line, which is known only after the restore.
-        start = replace(
-            start, call=f"start etcd as restored, with --initial-cluster-token {token}", commands=()
-        )
+        start = start.with_call(f"start etcd as restored, with --initial-cluster-token {token}")
     return replace(start, undo=nodes.bare_stop(row, node))
 
 
@@ -207,12 +207,12 @@ def archive_step(provider: Provider, node: Node, archive_id: str, undo: bool = T
     back = Step.of(
         UnarchiveData(node.name, archive_id),
         f"unarchive the data of {sanitize(node.name)}",
-        managed(provider).describe_unarchive(node.name, archive_id),
+        managed(provider).plan_unarchive(node.name, archive_id),
     )
     return Step.of(
         ArchiveData(node.name, archive_id),
         f"archive the data of {sanitize(node.name)}",
-        managed(provider).describe_archive(node.name, archive_id),
+        managed(provider).plan_archive(node.name, archive_id),
         guards=(NodeStopped(node.name),),
         undo=back if undo else None,
     )
@@ -270,26 +270,26 @@ def rebuild(
         wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, timeout),
         CLEAR_ALARMS,
     )
-    return ClusterRebuild(tuple(map(_stage_step, restores.values())) if staged else (), steps, founds)
+    staging = tuple(_stage_step(provider, restore) for restore in restores.values() if staged)
+    return ClusterRebuild(staging, steps, founds)
 
 
-def _stage_step(args: RestoreNode) -> Step:
-    name, place = sanitize(args.node), "a temporary directory next to the data"
-    return Step.of(
-        StageRestore(args.node, args.snapshot, args.initial_cluster, args.token, args.bump),
-        f"prepare the restored data on {name}",
-        f"upload the snapshot and run the restore command of {name} in advance, into {place}",
-        undo=Step.of(UnstageRestore(args.node), f"delete the prepared data on {name}", f"delete {place}"),
+def _stage_step(provider: Provider, restore: RestoreNode) -> Step:
+    node, name = restore.node, sanitize(restore.node)
+    args = StageRestore(node, restore.snapshot, restore.initial_cluster, restore.token, restore.bump)
+    undo = Step.of(
+        UnstageRestore(node),
+        f"delete the prepared data on {name}",
+        on_hosts(provider).plan_unstage_restore(node),
     )
+    return Step.of(args, f"prepare the restored data on {name}", plan_stage(provider, args), undo=undo)
 
 
 def _restore_step(request: Request, node: Node, args: RestoreNode) -> Step:
     return Step.of(
         args,
         f"restore the snapshot on {sanitize(node.name)}",
-        managed(request.provider).describe_restore(
-            node.name, args.snapshot, args.initial_cluster, args.token
-        ),
+        plan_restore(request.provider, args),
         guards=(NodeStopped(node.name),),
         undo=archive_step(request.provider, node, f"{request.plan_id}-restored", undo=False),
     )

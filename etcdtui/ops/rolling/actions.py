@@ -37,6 +37,7 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
 )
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
 from etcdtui.ops.restart_check import check_restart
 from etcdtui.ops.rolling import steps as rolling_steps
@@ -49,6 +50,7 @@ from etcdtui.ops.rolling.installations import (
 )
 from etcdtui.ops.rolling.steps import cancel_notes, cancel_steps, enable_steps, stale_downgrade
 from etcdtui.ops.start_all import plan_start_all
+from etcdtui.ops.statefulset.nodes import owner_remarks
 from etcdtui.ops.statefulset.rolling import IMAGE_FIELD, can_fetch, given_image, pull_steps
 from etcdtui.providers.capabilities import HasHosts, HasOfflineTools, has_hosts, is_managed, managed, on_hosts
 from etcdtui.providers.traits import traits
@@ -190,7 +192,7 @@ def _upgrade_while_stopped(
         steps.append(rolling_steps.switch_step(provider, SwitchVersion(node.name, version), undo))
     for step in plan_start_all(request).steps:
         if step.is_a(StartNode):
-            step = replace(step, call=provider.describe_start_with(step.node, version))
+            step = step.with_call(startable(request.provider).plan_start(step.node, version))
         steps.append(step)
     gated = with_guard(steps, CanUpgrade(version, stopped=True))
     notes += (effect("all nodes are stopped: they are switched to the new version, then started together"),)
@@ -233,7 +235,7 @@ def _require_switchable(request: Request, version: str) -> None:
     """Raise ProviderError if a node cannot switch versions at all, so that we do not ask for a tarball."""
     provider = managed(request.provider)
     for node in request.state.nodes if isinstance(provider, HasHosts) else ():
-        provider.describe_switch(node.name, version)
+        provider.plan_switch(node.name, version)
 
 
 def _tarball(request: Request) -> str:
@@ -249,7 +251,7 @@ def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
         return ()
     source, digest = _tarball(request), str(request.options.get("sha256") or "").lower()
     title = f"install etcd {version}" if source else f"check that etcd {version} is installed"
-    call = provider.describe_install(version, source, digest)
+    call = provider.plan_install(version, source, digest)
     return (Step.of(InstallVersion(version, source, digest), title, call),)
 
 
@@ -305,7 +307,7 @@ def _v2_checks(request: Request, names: Iterable[str], target: Version) -> tuple
         Step.of(
             CheckV2Store(name),
             f"check that {sanitize(name)} holds no data of the v2 API",
-            provider.describe_v2_check(name),
+            provider.plan_v2_check(name),
         )
         for name in names
     )
@@ -323,7 +325,7 @@ def _rolling_steps(
     )
     moved = AllRunVersion(version, tuple(sorted(rolling.exclude)))
     wait = wait_step(f"wait until the cluster has moved to etcd {version}", moved, 60.0)
-    return (*pull_steps(steps), *with_guard(steps, gates), wait)
+    return (*pull_steps(request.provider, steps), *with_guard(steps, gates), wait)
 
 
 def _require_gates(gates: Iterable[Gate]) -> None:
@@ -357,7 +359,7 @@ def plan_upgrade(request: Request) -> Plan:
         *_check_restart(request, rolling, changes_version=True),
         *failure_notes(given_commands(request)),
         effect("save a snapshot first: once all members are upgraded, only a restore can revert it"),
-        *nodes.owner_remarks(request.provider),
+        *owner_remarks(request.provider),
     )
     change = f"{sanitize(request.state.name)} to etcd {text}"
     rows, closing = tuple(row for row, _ in rolling.pairs), f"Upgraded {change}"
@@ -422,7 +424,7 @@ def plan_downgrade(request: Request) -> Plan:
         *_check_restart(request, rolling, changes_version=True),
         *(failure_notes(commands) if (commands := given_commands(request)).install else ()),
         effect("save a snapshot first, in case the older etcd does not start on the data"),
-        *nodes.owner_remarks(request.provider),
+        *owner_remarks(request.provider),
     )
     change = f"{sanitize(request.state.name)} to etcd {text}"
     rows, closing = tuple(row for row, _ in rolling.pairs), f"Downgraded {change}"

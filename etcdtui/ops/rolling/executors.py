@@ -33,6 +33,7 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
     Context,
+    Done,
     execute,
     executor,
     raise_if_cancelled,
@@ -48,6 +49,7 @@ from etcdtui.ops.statefulset.rolling import upgrade_pod
 from etcdtui.polling import wait_until
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import installations, managed, offline_tools, on_hosts
+from etcdtui.providers.operation import Operation
 
 
 @executor(MoveLeader)
@@ -74,7 +76,7 @@ def _move_leader(args: MoveLeader, context: Context) -> str:
 def _switch(args: SwitchVersion, context: Context) -> StepResult | str:
     provider = managed(context.provider)
     try:
-        return provider.switch_release(args.node, args.image or args.version)
+        return provider.plan_switch(args.node, args.image or args.version).run()
     except ProviderError as error:
         if not args.start:
             raise
@@ -83,13 +85,13 @@ def _switch(args: SwitchVersion, context: Context) -> StepResult | str:
 
 
 @executor(InstallVersion)
-def _install(args: InstallVersion, context: Context) -> StepResult | str:
+def _install(args: InstallVersion, context: Context) -> Operation:
     provider = on_hosts(context.provider)
-    return provider.install_release(args.version, args.source, args.sha256, report_progress)
+    return provider.plan_install(args.version, args.source, args.sha256)
 
 
 @executor(RestartWithVersion)
-def _upgrade(args: RestartWithVersion, context: Context) -> StepResult | str:
+def _upgrade(args: RestartWithVersion, context: Context) -> Done:
     return _upgrade_with_command(args, context) if args.command else upgrade_pod(context.provider, args)
 
 
@@ -108,7 +110,7 @@ def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepRes
             problem = f"cancelled, but the command keeps running on {sanitize(node)} and may restart etcd"
             raise OutcomeUnknown(problem, "resuming the plan waits for it") from None
 
-    installed = StepResult.of(installation.run_command(args.command, args.version, waiting))
+    installed = installation.plan_command(args.command, args.version, waiting).run()
     if installation.runs_installed_binary():
         return replace(installed, text=f"{installed.text}, which is running already")
     # The command may have changed the settings, and another member may have failed while it ran.
@@ -127,8 +129,8 @@ def start_again(node: str, context: Context) -> StepResult:
 
 
 @executor(CheckV2Store)
-def _check_v2(args: CheckV2Store, context: Context) -> StepResult | str:
-    return offline_tools(context.provider).check_v2_store(args.node)
+def _check_v2(args: CheckV2Store, context: Context) -> Operation:
+    return offline_tools(context.provider).plan_v2_check(args.node)
 
 
 # -- the downgrade API of 3.6 and newer ----------------------------------------------------

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import GuardRefused, UsageError
@@ -38,6 +38,7 @@ from etcdtui.ops.rolling.installations import Commands
 from etcdtui.ops.statefulset import rolling as pods
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import ManagesNodes, installations, managed
+from etcdtui.providers.operation import joined
 from etcdtui.providers.traits import traits
 
 MIN_HEALTHY_PERIOD = 5.0
@@ -155,11 +156,6 @@ def steps(
     return tuple(plan_steps)
 
 
-def joined_call(parts: Sequence[str]) -> str:
-    """Return the call of a step that consists of several operations."""
-    return "; ".join(parts)
-
-
 def _pin_to_member(step: Step, member: int | None) -> Step:
     """Make a step and its undo refuse to run if the node belongs to a different member by then."""
     undo = _pin_to_member(step.undo, member) if step.undo is not None else None
@@ -217,14 +213,11 @@ class _NodeChange:
 
     def _start(self, version: str = "", undo: Step | None = None) -> Step:
         name = self.turn.node.name
-        if version:
-            call = managed(self.provider).describe_start_with(name, version)
-        else:
-            call = startable(self.provider).describe_start(name)
+        call = startable(self.provider).plan_start(name, version)
         return replace(nodes.bare_start(name, call, self.turn.settled(version), SETTLE_TIMEOUT), undo=undo)
 
     def _stop(self, guards: tuple[Check, ...], undo: Step | None) -> Step:
-        call = startable(self.provider).describe_stop(self.turn.node.name)
+        call = startable(self.provider).plan_stop(self.turn.node.name)
         return replace(nodes.bare_stop(self.turn.row, self.turn.node, call), guards=guards, undo=undo)
 
     def _install(self, commands: Commands, version: str, before: str) -> Step:
@@ -237,12 +230,19 @@ class _NodeChange:
         return replace(step, undo=replace(undo, guards=checks(CanSwitchBack(before), undo.guards[0])))
 
     def _command_step(self, command: str, version: str) -> Step:
-        name = self.turn.node.name
-        call = installations(self.provider).installation(name).describe_command(command)
+        name, service = self.turn.node.name, startable(self.provider)
+        call = installations(self.provider).installation(name).plan_command(command, version)
         return Step.of(
             RestartWithVersion(name, version, command=command),
             f"install etcd {sanitize(version)} on {sanitize(name)}",
-            joined_call((call, "restart etcd unless the command did")),
+            joined(
+                (
+                    call,
+                    "then, unless the command has restarted etcd",
+                    service.plan_stop(name),
+                    service.plan_start(name),
+                )
+            ),
             guards=self.turn.guards("restarting"),
             verify=self.turn.settled(version),
             verify_timeout=SETTLE_TIMEOUT,
@@ -271,7 +271,7 @@ def switch_step(provider: ManagesNodes, args: SwitchVersion, undo: Step | None =
     return Step.of(
         args,
         f"switch {sanitize(args.node)} to etcd {sanitize(args.version)}",
-        provider.describe_switch(args.node, args.image or args.version),
+        provider.plan_switch(args.node, args.image or args.version),
         guards=(NodeStopped(args.node),),
         verify=VersionSwitched(args.node, args.version),
         undo=undo,

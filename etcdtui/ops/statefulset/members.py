@@ -10,13 +10,13 @@ size.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 
 from etcdtui.errors import GuardRefused, ProviderError, Refused
 from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.membership import member_by_urls
-from etcdtui.model.notes import StepResult
+from etcdtui.model.notes import Note
 from etcdtui.model.quorum import quorum_of, quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.members import (
@@ -32,26 +32,18 @@ from etcdtui.ops.arguments.members import (
     SetSize,
     StaysHealthy,
 )
-from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, check_voter, find, member_name_in
 from etcdtui.ops.rolling.checks import unhealthy_members
+from etcdtui.ops.statefulset.nodes import has_member_scripts as has_member_scripts
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 from etcdtui.suggestions import Command
-
-
-def has_member_scripts(provider: Provider) -> bool:
-    """Return whether the pods' scripts may add and remove members."""
-    return isinstance(provider, Orchestrated) and provider.manages_members()
-
-
-def removal_remark(provider: Provider) -> str:
-    """Describe the effect of a removal on a pod's volumes."""
-    return orchestrated(provider).removal_remark()
 
 
 def require_removable(provider: Provider, node: str) -> None:
@@ -83,7 +75,7 @@ def require_reachable_peers(state: ClusterState) -> None:
 def discard_step(provider: Provider, node: Node) -> Step:
     """Return the step that deletes a node's data after an earlier step of the plan has removed the node."""
     name = sanitize(node.name)
-    call = orchestrated(provider).describe_discard(node.name) or f"DELETE the PVCs of {name}"
+    call = orchestrated(provider).plan_discard(node.name)
     guards = (NoMember(node.name, node.peer_urls),)
     return Step.of(DiscardData(node.name), f"delete the data of {name}", call, guards=guards)
 
@@ -91,13 +83,13 @@ def discard_step(provider: Provider, node: Node) -> Step:
 def discard_old_steps(provider: Provider, new_node: NewNode) -> list[Step]:
     """Return the step that deletes data left by a previous pod of the same name, if there is any."""
     node = new_node.name
-    if not isinstance(provider, Orchestrated) or not (call := provider.describe_discard(node)):
+    if not isinstance(provider, Orchestrated) or not provider.has_old_data(node):
         return []
     title, guards = (
         f"delete the data of the previous {sanitize(node)}",
         (NoMember(node, (new_node.peer_url,)),),
     )
-    return [Step.of(DiscardData(node), title, call, guards=guards)]
+    return [Step.of(DiscardData(node), title, provider.plan_discard(node), guards=guards)]
 
 
 def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
@@ -106,11 +98,7 @@ def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
     if not (remove.node and has_member_scripts(provider)):
         return steps
     remove = remove.with_args(RemoveMember(**OfMember.read(remove.args).ref, halt=True))
-    return [*before, replace(remove, call=f"{remove.call}; {describe_halt(remove.node)}")]
-
-
-def describe_halt(node: str) -> str:
-    return f"PATCH pod {sanitize(node)}: an invalid image name, so that its scripts do not run again"
+    return [*before, remove.with_call(joined((remove.call, orchestrated(provider).plan_halt(remove.node))))]
 
 
 # -- executors and guards --------------------------------------------------------------------
@@ -120,24 +108,24 @@ def describe_halt(node: str) -> str:
 def halt(args: HaltNode, context: Context) -> str:
     """A failure does not stop the plan: the pod's machine may be down, and a later step deletes the pod."""
     try:
-        orchestrated(context.provider).halt_node(args.node)
+        orchestrated(context.provider).plan_halt(args.node).run()
     except ProviderError as error:
         return f"{sanitize(args.node)} was not halted: {error}"
     return f"halted {sanitize(args.node)}"
 
 
 @executor(SetSize)
-def _set_size(args: SetSize, context: Context) -> StepResult | str:
-    return orchestrated(context.provider).set_size(args.size)
+def _set_size(args: SetSize, context: Context) -> Operation:
+    return orchestrated(context.provider).plan_size(args.size)
 
 
 @executor(DiscardData)
-def _discard(args: DiscardData, context: Context) -> StepResult | str:
-    return orchestrated(context.provider).discard_data(args.node)
+def _discard(args: DiscardData, context: Context) -> Operation:
+    return orchestrated(context.provider).plan_discard(args.node)
 
 
 @executor(ReplaceVolume)
-def _empty(args: ReplaceVolume, context: Context) -> StepResult | str:
+def _empty(args: ReplaceVolume, context: Context) -> Done:
     """Replace the volumes of a node.
 
     A pod that keeps restarting may already have joined as the new member. Its volumes then hold that member's
@@ -151,7 +139,7 @@ def _empty(args: ReplaceVolume, context: Context) -> StepResult | str:
         )
     if member is not None and member.started:
         return f"{sanitize(args.node)} has joined already, with its current volume"
-    return provider.replace_volume(args.node, args.marks)
+    return provider.plan_replace_volume(args.node, args.marks)
 
 
 @guard(JoinIsCertain)
@@ -233,9 +221,9 @@ class DisruptionBudget:
         """Return the step that sets the budget for this voter count, or no step if it is already correct."""
         return self._set_to(quorum_of(voters))
 
-    def remarks(self, voters: int) -> tuple[str, ...]:
+    def remarks(self, voters: int) -> tuple[Note, ...]:
         """Return warnings about budgets that etcdtui does not manage and that do not fit this voter count."""
-        return self.provider.budget_remarks(voters) if isinstance(self.provider, Orchestrated) else ()
+        return self.provider.budget_notes(voters) if isinstance(self.provider, Orchestrated) else ()
 
     def _set_to(self, nodes: int, *, back: bool = True) -> list[Step]:
         if self.now in (None, nodes) or not isinstance(self.provider, Orchestrated):
@@ -247,9 +235,9 @@ class DisruptionBudget:
 
 def _budget_step(provider: Orchestrated, nodes: int, undo: Step | None = None) -> Step:
     title = f"require at least {plural(nodes, 'available pod')} (PodDisruptionBudget)"
-    return Step.of(SetMinAvailable(nodes), title, provider.describe_min_available(nodes), undo=undo)
+    return Step.of(SetMinAvailable(nodes), title, provider.plan_min_available(nodes), undo=undo)
 
 
 @executor(SetMinAvailable)
-def _set_min_available(args: SetMinAvailable, context: Context) -> StepResult | str:
-    return orchestrated(context.provider).set_min_available(args.keep)
+def _set_min_available(args: SetMinAvailable, context: Context) -> Operation:
+    return orchestrated(context.provider).plan_min_available(args.keep)

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
-from etcdtui.model.notes import Note
+from etcdtui.model.notes import Note, Notes, effect
 from etcdtui.model.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import nodes
@@ -31,7 +31,6 @@ from etcdtui.ops.arguments.members import (
 )
 from etcdtui.ops.arguments.nodes import DataIsOlder, NodeRunState
 from etcdtui.ops.arguments.rolling import OthersHealthy
-from etcdtui.ops.statefulset.bootstrap import resized_steps
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
 from etcdtui.ops.maintenance.compare import compare_step
@@ -40,6 +39,7 @@ from etcdtui.ops.members.steps import MEMBER_STABLE_PERIOD, Scaling, join_names,
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.statefulset import members as pods
+from etcdtui.ops.statefulset.bootstrap import resized_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.orchestrated import orchestrated
@@ -133,19 +133,18 @@ def _shrink(
         if request.options.get("delete_data"):
             steps.append(pods.discard_step(provider, node))
     steps += [*budget.sized_for(wanted), *(resized_steps(provider, wanted) if going else ())]
-    notes = (
+    deleted = "the PVCs of removed nodes and their data will be deleted"
+    notes: Notes = (
         size_note(wanted),
         "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
-        "the PVCs of removed nodes and their data will be deleted"
-        if request.options.get("delete_data")
-        else numbered.removal_remark(),
+        *([effect(deleted)] if request.options.get("delete_data") else numbered.removal_notes()),
         *_size_remarks(budget, wanted),
     )
     return Scaling(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
 
 
 def _size_remarks(budget: pods.DisruptionBudget, voters: int) -> tuple[Note | str, ...]:
-    return *budget.remarks(voters), *filter(None, (orchestrated(budget.provider).resize_remark(voters),))
+    return *budget.remarks(voters), *orchestrated(budget.provider).resize_notes(voters)
 
 
 # -- pods whose scripts add and remove their members ---------------------------------------
@@ -160,7 +159,7 @@ def _scripted_join_steps(provider: Provider, new_node: NewNode, size: int) -> li
         Step.of(
             SetSize(size, node),
             f"scale to {plural(size, 'node')}: {name} adds its own member",
-            orchestrated(provider).describe_size(size),
+            orchestrated(provider).plan_size(size),
             guards=(OthersHealthy(), NoMember(node, urls), *_join_guards(provider, node)),
             verify=NodeRunState(node, states=("running", "starting", "failed")),
             verify_timeout=REGISTRATION_TIMEOUT,
@@ -230,7 +229,7 @@ def _shrink_step(provider: Provider, size: int, node: str, guards: tuple[AnyChec
     return Step.of(
         SetSize(size, node),
         f"scale to {plural(size, 'node')}: remove {sanitize(node)}",
-        orchestrated(provider).describe_size(size),
+        orchestrated(provider).plan_size(size),
         guards=guards,
         verify=NodeDecommissioned(node),
         verify_timeout=LEAVE_TIMEOUT,
@@ -251,7 +250,14 @@ def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, vot
         steps = pods.with_halt(provider, members_steps.remove_steps(state, row, row.member))
     else:
         guards = (NoMember(node, (new_node.peer_url,)), OthersHealthy())
-        steps = [Step.of(HaltNode(node), f"halt {sanitize(node)}", pods.describe_halt(node), guards=guards)]
+        steps = [
+            Step.of(
+                HaltNode(node),
+                f"halt {sanitize(node)}",
+                orchestrated(provider).plan_halt(node),
+                guards=guards,
+            )
+        ]
     steps += _rejoin_steps(request, new_node)
     steps += resized_steps(provider, len(state.members) + (row.member is None))
     steps[0] = replace(steps[0], guards=(*steps[0].guards, *_volume_guards(request, row, node)))
@@ -274,10 +280,11 @@ def _rejoin_steps(request: Request, new_node: NewNode) -> list[Step]:
     """
     provider, node, urls = orchestrated(request.provider), new_node.name, (new_node.peer_url,)
     who, registers_itself = OfMember(None, urls, node), provider.registers_itself(node)
+    uids = provider.volume_uids(node)
     empty = Step.of(
-        ReplaceVolume(node, provider.volume_uids(node), urls, registers_itself),
+        ReplaceVolume(node, uids, urls, registers_itself),
         f"replace the volume of {sanitize(node)} and delete its data",
-        provider.describe_replace_volume(node),
+        provider.plan_replace_volume(node, uids),
         guards=(HoldsNoVote(**who.ref), *_join_guards(request.provider, node)),
         verify=NodeRunState(node, states=("running", "starting")),
         verify_timeout=members_steps.START_TIMEOUT,

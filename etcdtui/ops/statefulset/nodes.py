@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.notes import Note
-from etcdtui.ops.engine.plan_migration import notes_of  # transitional
 from etcdtui.providers.orchestrated import Orchestrated
 
 
@@ -15,7 +14,7 @@ def loss_reason(provider: object, node: str) -> str:
 
 def owner_remarks(provider: object) -> tuple[Note, ...]:
     """Return warnings about other controllers that manage the nodes and may revert a change."""
-    return notes_of(provider.owner_remarks()) if isinstance(provider, Orchestrated) else ()
+    return provider.owner_remarks() if isinstance(provider, Orchestrated) else ()
 
 
 def has_member_scripts(provider: object) -> bool:

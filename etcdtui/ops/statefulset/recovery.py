@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -15,43 +15,40 @@ from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.executors import progress_reporter
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.providers.base import Provider
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
-
-
-def scripts_manage_members(provider: Provider) -> bool:
-    return isinstance(provider, Orchestrated) and provider.manages_members()
 
 
 def dry_run_steps(provider: Provider) -> tuple[Step, ...]:
     """Return a dry run step if the provider supports one. Raises ProviderError if it cannot restore."""
     if not isinstance(provider, Orchestrated):
         return ()
-    return (Step.of(DryRunRestore(), "dry run of the restore", provider.describe_dry_run()),)
+    return (Step.of(DryRunRestore(), "dry run of the restore", provider.plan_dry_run()),)
 
 
 @executor(DryRunRestore)
-def _dry_run(_args: DryRunRestore, context: Context) -> str:
-    return orchestrated(context.provider).dry_run()
+def _dry_run(_args: DryRunRestore, context: Context) -> Operation:
+    return orchestrated(context.provider).plan_dry_run()
 
 
 def stop_step(provider: Provider, pods: Sequence[Node]) -> Step:
     """Return the step that stops all pods, including failed ones, which would otherwise be restarted."""
     undo = _start_all(provider, [pod for pod in pods if not pod.run_state.has_ended])
-    return nodes.stop_all_step(orchestrated(provider), NodesStopped.check, undo)
+    return nodes.stop_all_step(provider, NodesStopped(), undo)
 
 
 def start_step(provider: Provider, pods: Sequence[Node]) -> Step:
     """Return the step that starts all pods; undoing it stops them."""
-    undo = nodes.stop_all_step(orchestrated(provider), NodesStopped.check, None)
+    undo = nodes.stop_all_step(provider, NodesStopped(), None)
     return replace(_start_all(provider, pods), undo=undo)
 
 
 def _start_all(provider: Provider, awaited: Sequence[Node]) -> Step:
     running = Check.of(NodesRunning(tuple(pod.name for pod in awaited)))
-    return replace(nodes.start_all_step(orchestrated(provider)), verify=running)
+    return replace(nodes.start_all_step(provider), verify=running)
 
 
 def save_database_step(request: Request, node: str, path: Path) -> Step:
@@ -63,18 +60,18 @@ def save_database_step(request: Request, node: str, path: Path) -> Step:
     return Step.of(
         SaveStoppedNode(node, str(path), request.state.name, f"{known:x}" if known is not None else ""),
         f"save the database of {sanitize(node)}",
-        orchestrated(request.provider).describe_read_database(node),
+        orchestrated(request.provider).plan_read_database(node, lambda _size, _chunks: ""),
     )
 
 
 @executor(SaveStoppedNode)
-def _save_database(args: SaveStoppedNode, context: Context) -> str:
+def _save_database(args: SaveStoppedNode, context: Context) -> Done:
     path = Path(args.path)
-    if path.exists():
-        # An interrupted run of this step has written it.
-        status = snapshots.snapshot_status(path)
-    else:
-        size, chunks = orchestrated(context.provider).read_database(args.node)
+
+    def saved(status: snapshots.SnapshotStatus) -> str:
+        return f"{path}: {status.sentence()}; from the data directory of {sanitize(args.node)}"
+
+    def save(size: int, chunks: Iterator[bytes]) -> str:
         status, _ = SnapshotStore.at(path.parent).save(
             path.name,
             snapshots.with_checksum(chunks),
@@ -82,4 +79,9 @@ def _save_database(args: SaveStoppedNode, context: Context) -> str:
             lambda verified: verified.origin(args.cluster, args.cluster_id, args.node),
             progress_reporter(size),
         )
-    return f"{path}: {status.sentence()}; from the data directory of {sanitize(args.node)}"
+        return saved(status)
+
+    if path.exists():
+        # An interrupted run of this step has written it.
+        return saved(snapshots.snapshot_status(path))
+    return orchestrated(context.provider).plan_read_database(args.node, save)

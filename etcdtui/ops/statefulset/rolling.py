@@ -7,15 +7,14 @@ from collections.abc import Iterable
 
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import Node, RunState
-from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.ops import nodes
-from etcdtui.ops.arguments.cluster import Settled
 from etcdtui.ops.arguments.rolling import PullImage, RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine.action import Field, Kind, Request
 from etcdtui.ops.engine.executors import Context, executor, startable
 from etcdtui.ops.engine.plan import AnyCheck, Step
 from etcdtui.providers.base import Provider
+from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 from etcdtui.providers.traits import traits
 
@@ -55,23 +54,26 @@ def images(provider: Provider, node: str, version: str, given: str) -> tuple[str
     return provider.node_image(node), given or derived
 
 
-def pull_steps(steps: Iterable[Step]) -> tuple[Step, ...]:
+def pull_steps(provider: Provider, steps: Iterable[Step]) -> tuple[Step, ...]:
     """Return the steps that pull the images which these steps set, one for each StatefulSet."""
     pulls: dict[str, PullImage] = {}
     for step in steps:
         if (change := step.args_of(RestartWithVersion) or step.args_of(SwitchVersion)) and change.image:
             pull = PullImage(change.node, change.image, change.version)
             pulls.setdefault(change.node.rpartition("-")[0], pull)
-    call = "POST a pod that runs `etcd --version` on each member's Kubernetes node; DELETE it"
     return tuple(
-        Step.of(pull, f"check that {sanitize(pull.image, 200)} can be pulled", call)
+        Step.of(
+            pull,
+            f"check that {sanitize(pull.image, 200)} can be pulled",
+            orchestrated(provider).plan_pull(pull.beside, pull.image, pull.version),
+        )
         for pull in pulls.values()
     )
 
 
 @executor(PullImage)
-def _pull(args: PullImage, context: Context) -> str:
-    return orchestrated(context.provider).pull_image(args.beside, args.image, args.version)
+def _pull(args: PullImage, context: Context) -> Operation:
+    return orchestrated(context.provider).plan_pull(args.beside, args.image, args.version)
 
 
 def upgrade_step(
@@ -79,26 +81,28 @@ def upgrade_step(
 ) -> Step:
     """Return the step that sets a pod's image and restarts it."""
     title = f"restart {sanitize(args.node)} with etcd {sanitize(args.version)}"
-    call = orchestrated(provider).describe_upgrade(args.node, args.image or args.version)
+    call = orchestrated(provider).plan_upgrade(args.node, args.image or args.version)
     return Step.of(args, title, call, guards=guards, verify=verify, verify_timeout=PULL_TIMEOUT)
 
 
-def upgrade_pod(provider: Provider, args: RestartWithVersion) -> StepResult | str:
-    return orchestrated(provider).upgrade_node(args.node, args.image or args.version)
+def upgrade_pod(provider: Provider, args: RestartWithVersion) -> Operation:
+    return orchestrated(provider).plan_upgrade(args.node, args.image or args.version)
 
 
-def restart_call(provider: Provider, node: Node) -> str:
-    """Describe `restart_pod`. Refuses a pod that loses its data or its member when it is deleted."""
-    return nodes.restart_step(orchestrated(provider), None, node, (), Settled()).call
+def restart_operation(provider: Provider, node: Node) -> Operation:
+    """Return the operation of `restart_pod`. Refuses a pod that loses its data or its member when deleted."""
+    nodes.require_kept_data(provider, node)
+    return joined([orchestrated(provider).plan_restart(node.name) or ""])
 
 
 def restart_pod(context: Context, name: str) -> str:
     """Restart a pod, or start it if it is stopped. Return the `Node.run` that has to exit, if any."""
     node = context.fresh().node(name)
     if node is None or node.run_state is RunState.STOPPED:
-        startable(context.provider).start_node(name)
+        startable(context.provider).plan_start(name).perform()
         return ""
-    orchestrated(context.provider).restart_node(name)
+    if restart := orchestrated(context.provider).plan_restart(name):
+        restart.run()
     return node.run
 
 

@@ -92,10 +92,6 @@ class Kubeadm(Protocol):
     def plan_restart(self, pods: Sequence[str]) -> Operation:
         """Restart the containers of these static pods."""
 
-    def describe_restart(self, pods: Sequence[str]) -> str: ...  # transitional
-
-    def restart(self, pods: Sequence[str]) -> str: ...  # transitional
-
     def check_kubectl(self) -> str:
         """Wait until a request with kubectl and admin.conf succeeds."""
 

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui.config.profiles import TlsPaths
-from etcdtui.errors import EtcdError, NodeError, NotOffered, NotPermitted, ProviderError
+from etcdtui.errors import EtcdError, NodeError, NotPermitted, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
@@ -41,7 +41,6 @@ from etcdtui.providers.kube.siblings import (
     Siblings,
     concat_unique,
     discard_results,
-    join_operations,
     join_texts,
 )
 from etcdtui.providers.kube.statefulset.budgets import Budgets
@@ -55,8 +54,7 @@ from etcdtui.providers.kube.statefulset.password_secret import (
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.readiness import pod_readiness
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
-from etcdtui.providers.kube.transitional import OldNames, described  # transitional
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.traits import Traits
 
 if TYPE_CHECKING:
@@ -406,7 +404,7 @@ def _delegate(
     return PartCall(select, merge)
 
 
-class KubeProvider(KubePods, OldNames):
+class KubeProvider(KubePods):
     """Provider for etcd in a StatefulSet. Implements `Orchestrated` and nearly all other capabilities.
 
     If pods of other StatefulSets are members of the cluster, they are included as nodes.
@@ -421,9 +419,9 @@ class KubeProvider(KubePods, OldNames):
     plan_stop = _delegate(lambda kube: kube.lifecycle.plan_stop)
     plan_restart = _delegate(lambda kube: kube.lifecycle.plan_restart)
     plan_kill = _delegate(lambda kube: kube.lifecycle.plan_kill)
-    plan_stop_all = _delegate(lambda kube: kube.lifecycle.plan_stop_all, join_operations)
+    plan_stop_all = _delegate(lambda kube: kube.lifecycle.plan_stop_all, joined)
     start_blocked_reason = _delegate(lambda kube: kube.lifecycle.start_blocked_reason, join_texts)
-    plan_start_all = _delegate(lambda kube: kube.lifecycle.plan_start_all, join_operations)
+    plan_start_all = _delegate(lambda kube: kube.lifecycle.plan_start_all, joined)
     releases = _delegate(lambda kube: kube.lifecycle.releases)
     can_fetch = _delegate(lambda kube: kube.lifecycle.can_fetch)
     node_image = _delegate(lambda kube: kube.lifecycle.node_image)
@@ -480,25 +478,15 @@ class KubeProvider(KubePods, OldNames):
     write_data_file = _delegate(lambda kube: kube.data_dir.write_data_file)
     plan_unarchive = _delegate(lambda kube: kube.data_dir.plan_unarchive)
     restore_disks = _delegate(lambda kube: kube.data_dir.restore_disks)
-    plan_dry_run = _delegate(lambda kube: kube.data_dir.plan_dry_run, join_operations)
+    plan_dry_run = _delegate(lambda kube: kube.data_dir.plan_dry_run, joined)
     plan_restore = _delegate(lambda kube: kube.data_dir.plan_restore)
     plan_read_database = _delegate(lambda kube: kube.data_dir.plan_read_database)
-    describe_archive = _delegate(lambda kube: kube.data_dir.describe_archive)  # transitional
-    archive = _delegate(lambda kube: kube.data_dir.archive)  # transitional
-    describe_unarchive = _delegate(lambda kube: kube.data_dir.describe_unarchive)  # transitional
-    unarchive = _delegate(lambda kube: kube.data_dir.unarchive)  # transitional
-    describe_dry_run = _delegate(lambda kube: kube.data_dir.describe_dry_run, join_texts)  # transitional
-    dry_run = _delegate(lambda kube: kube.data_dir.dry_run, join_texts)  # transitional
-    describe_restore = _delegate(lambda kube: kube.data_dir.describe_restore)  # transitional
-    restore_node = _delegate(lambda kube: kube.data_dir.restore_node)  # transitional
-    describe_read_database = _delegate(lambda kube: kube.data_dir.describe_read_database)  # transitional
-    read_database = _delegate(lambda kube: kube.data_dir.read_database)  # transitional
 
     def describe_start(self, node: str) -> str:
-        return described(self.plan_start(node))  # transitional: checked(...).summary
+        return self.plan_start(node).summary
 
     def describe_stop(self, node: str) -> str:
-        return described(self.plan_stop(node))  # transitional: checked(...).summary
+        return self.plan_stop(node).summary
 
     def start_node(self, node: str) -> str:
         return self.plan_start(node).run().text
@@ -676,13 +664,3 @@ class KubeProvider(KubePods, OldNames):
         """Return None, because the profile has no node settings to update."""
         del members
         return None
-
-    def describe_resize(self, members: int) -> str:  # transitional
-        """Return an empty string, because the profile has no node settings to update."""
-        del members
-        return ""
-
-    def resize(self, members: int) -> str:  # transitional
-        """Raise NotOffered, because the profile has no node settings to update."""
-        del members
-        raise NotOffered(f"{self.name}: the profile has no `bootstrap` mapping")

@@ -4,15 +4,12 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Iterable, Sequence
-from functools import partial, reduce
+from functools import partial
 from typing import Any, Generic, TypeVar, cast
 
-from etcdtui.model.notes import StepResult
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection.api import ApiForbidden
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.operation import Operation
-from etcdtui.providers.orchestrated import CheckedOperation, checked
 
 Merge = Callable[[Sequence[Any]], Any]
 OfSet = TypeVar("OfSet", bound=KubeProviderBase)
@@ -23,20 +20,6 @@ Method = TypeVar("Method", bound=Callable[..., Any])
 def join_texts(results: Sequence[str]) -> str:
     """Join the distinct, non-empty results of all StatefulSets with semicolons."""
     return "; ".join(dict.fromkeys(filter(None, results)))
-
-
-def join_operations(parts: Sequence[Operation]) -> Operation:
-    """Combine the operations of all StatefulSets into one that performs them in order."""
-
-    def check() -> None:
-        for part in parts:
-            checked(part)
-
-    def perform() -> StepResult:
-        return reduce(StepResult.then, [part.perform() for part in parts], StepResult(""))
-
-    commands = tuple(command for part in parts for command in part.commands)
-    return CheckedOperation(join_texts([part.summary for part in parts]), perform, commands, check=check)
 
 
 def concat_unique(results: Sequence[tuple[Any, ...]]) -> tuple[Any, ...]:

@@ -282,42 +282,6 @@ class LocalArchive:
     ) -> Operation:
         return self._data(node).plan_copy(archive_id, keep=keep, bump=bump, sole=sole)
 
-    def describe_archive(self, node: str, archive_id: str) -> str:  # transitional
-        return self.plan_archive(node, archive_id).summary
-
-    def archive(self, node: str, archive_id: str) -> str:  # transitional
-        return self.plan_archive(node, archive_id).run().text
-
-    def describe_archive_old_data(self, node: str) -> str:  # transitional
-        return self.plan_archive_old_data(node).summary
-
-    def archive_old_data(self, node: str) -> str:  # transitional
-        return self.plan_archive_old_data(node).run().text
-
-    def describe_unarchive(self, node: str, archive_id: str) -> str:  # transitional
-        return self.plan_unarchive(node, archive_id).summary
-
-    def unarchive(self, node: str, archive_id: str) -> str:  # transitional
-        return self.plan_unarchive(node, archive_id).run().text
-
-    def describe_restore(  # transitional
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
-    ) -> str:
-        return self.plan_restore(node, snapshot, initial_cluster, token).summary
-
-    def restore_node(  # transitional
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        return self.plan_restore(node, snapshot, initial_cluster, token, bump=bump).run().text
-
-    def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:  # transitional
-        return self.plan_copy(node, archive_id, keep=sole.undoable, sole=sole).summary
-
-    def copy_archived(  # transitional
-        self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0
-    ) -> str:
-        return self.plan_copy(node, archive_id, keep=keep, bump=bump).run().text
-
 
 def check_no_member(node: str, data_dir: Path) -> None:
     inside = data_dir / "member"

@@ -140,18 +140,6 @@ class LocalReleases:
 
         return Operation(f"run `etcdutl check v2store` on a copy of {data}", perform, (shlex.join(argv),))
 
-    def describe_v2_check(self, node: str) -> str:  # transitional
-        return self.plan_v2_check(node).summary
-
-    def check_v2_store(self, node: str) -> str:  # transitional
-        return self.plan_v2_check(node).run().text
-
-    def describe_switch(self, node: str, version: str) -> str:  # transitional
-        return self.plan_switch(node, version).summary
-
-    def switch_release(self, node: str, version: str) -> str:  # transitional
-        return self.plan_switch(node, version).run().text
-
     def plan_switch(self, node: str, version: str) -> Operation:
         """Set the etcd version for the node's future starts."""
         self._cluster.node(node)
@@ -325,9 +313,6 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalArchive, L
     def describe_start(self, node: str) -> str:
         return self.plan_start(node).summary
 
-    def describe_start_with(self, node: str, version: str) -> str:  # transitional
-        return self.plan_start(node, version).summary
-
     def start_node(self, node: str) -> str:
         """Raises NodeError if etcd cannot be started or exits immediately, or ProviderError without etcd."""
         local = self._cluster.node(node)
@@ -385,12 +370,6 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalArchive, L
     def plan_kill(self, node: str) -> Operation:
         """Send SIGKILL and wait for etcd to exit. That can fail, for example if its disk hangs."""
         return Operation(self._describe("KILL", node), partial(self._end, node, "killed", KILL_WAIT))
-
-    def describe_kill(self, node: str) -> str:  # transitional
-        return self.plan_kill(node).summary
-
-    def kill_node(self, node: str) -> str:  # transitional
-        return self.plan_kill(node).run().text
 
     def _describe(self, name: str, node: str) -> str:
         process = self._cluster.node(node).process()

@@ -124,24 +124,6 @@ class LocalProvisioning:
         where = f"its data and log are in {archive}" if archive else "it had no data"
         return StepResult(f"{node}: decommissioned; {where}", archive=archive)
 
-    def describe_prepare(self, node: NewNode) -> str:  # transitional
-        return self.plan_prepare(node, {}).summary
-
-    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:  # transitional
-        return self.plan_prepare(node, initial_cluster).run().text
-
-    def describe_require_data(self, node: str) -> str:  # transitional
-        return self.plan_require_data(node).summary
-
-    def require_data(self, node: str) -> str:  # transitional
-        return self.plan_require_data(node).run().text
-
-    def describe_decommission(self, node: str) -> str:  # transitional
-        return self.plan_decommission(node).summary
-
-    def decommission_node(self, node: str) -> str:  # transitional
-        return self.plan_decommission(node).run().text
-
 
 def _joining(node: NewNode, initial_cluster: Mapping[str, str], old: NodeSpec | None) -> NodeSpec:
     return NodeSpec(

@@ -143,7 +143,7 @@ class LocalSettings(LocalFiles):
                 return parse_flags(process.cmdline())
         return None
 
-    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
+    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[()]:
         del node, edits
         return ()
 

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable, Mapping, Sequence
-from functools import partial
 from typing import TYPE_CHECKING, Concatenate, ParamSpec, TypeVar
 
 from etcdtui import paths
 from etcdtui.errors import NodeError, ProviderError
-from etcdtui.model.events import Severity
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.model.versions import version_key
 from etcdtui.providers.capabilities import Installation, Release
@@ -22,6 +20,8 @@ if TYPE_CHECKING:
     from etcdtui.model.client_access import ApiClient
     from etcdtui.model.dependents import Dependent
     from etcdtui.model.mounts import NodeStorage
+    from etcdtui.model.notes import Note
+    from etcdtui.providers.archive import Restore
     from etcdtui.providers.inspection import NodeAccess
     from etcdtui.providers.node_config import NodeConfig
     from etcdtui.providers.sole_member import SoleMember
@@ -55,21 +55,24 @@ class NodeCapabilities:
     plan_kill = _delegate(lambda host: host.service.plan_kill)
     start_node = _delegate(lambda host: host.service.start)
     stop_node = _delegate(lambda host: host.service.stop)
-    restart_node = _delegate(lambda host: host.service.restart)  # transitional
     log_tail = _delegate(lambda host: host.log.tail)
     log_from = _delegate(lambda host: host.log.since)
     log_follow = _delegate(lambda host: host.log.follow)
 
     inspect_data = _delegate(lambda host: host.data_dir.inspect)
-    require_data = _delegate(lambda host: host.data_dir.require)
+    plan_require_data = _delegate(lambda host: host.data_dir.plan_require_data)
     data_files = _delegate(lambda host: host.data_dir.data_files)
     write_data_file = _delegate(lambda host: host.data_dir.write_file, configures=True)
     restore_disks = _delegate(lambda host: host.data_dir.restore_disks, configures=True)
-    archive = _delegate(lambda host: host.data_dir.archive, configures=True)
-    archive_old_data = _delegate(lambda host: host.data_dir.archive_old_data, configures=True)
-    describe_unarchive = _delegate(lambda host: host.data_dir.describe_unarchive, configures=True)
-    unstage_restore = _delegate(lambda host: host.data_dir.unstage, configures=True)
-    unarchive = _delegate(lambda host: host.data_dir.unarchive, configures=True)
+    plan_archive = _delegate(lambda host: host.data_dir.locate().plan_archive, configures=True)
+    plan_archive_old_data = _delegate(
+        lambda host: host.data_dir.locate().plan_archive_old_data, configures=True
+    )
+    plan_unarchive = _delegate(lambda host: host.data_dir.locate().plan_unarchive, configures=True)
+    plan_unstage_restore = _delegate(
+        lambda host: host.data_dir.locate().plan_unstage_restore, configures=True
+    )
+    plan_copy = _delegate(lambda host: host.data_dir.locate().plan_copy, configures=True)
 
     read_file = _delegate(lambda host: host.files.read)
     check_files = _delegate(lambda host: host.files.check)
@@ -85,9 +88,6 @@ class NodeCapabilities:
     plan_v2_check = _delegate(lambda host: host.releases.plan_v2_check)
 
     def hosts(self) -> dict[str, EtcdHost]:
-        raise NotImplementedError
-
-    def add_event(self, severity: Severity, text: str) -> None:
         raise NotImplementedError
 
     def _host(self, node: str) -> EtcdHost:
@@ -145,8 +145,8 @@ class NodeCapabilities:
     def plan_reset_dependents(self, node: str) -> Operation:
         return self._control_plane(node).plan_reset()
 
-    def tasks_after_rebuild(self, node: str, lost: Sequence[str]) -> tuple[str, ...]:
-        return tuple(self._control_plane(node).tasks_after_rebuild(lost))
+    def task_after_rebuild(self, node: str) -> str:
+        return self._control_plane(node).task_after_rebuild()
 
     def tasks_after_removal(self, node: str, removed: Sequence[str]) -> tuple[str, ...]:
         return tuple(self._control_plane(node).tasks_after_removal(removed))
@@ -163,51 +163,35 @@ class NodeCapabilities:
 
         return on_host(self._host(node))
 
-    def describe_archive(self, node: str, archive_id: str) -> str:
-        move = self._configurable_host(node).data_dir.describe_archive(f"shelf-{archive_id}")
-        return f"{move}; set initial-cluster to {node} alone and initial-cluster-state to existing"
+    def plan_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0,
+        staged: bool = False,
+    ) -> Operation:  # fmt: skip
+        restore = self._restore(snapshot, initial_cluster, token, bump)
+        return self._configurable_host(node).data_dir.locate().plan_restore(restore, staged=staged)
 
-    def describe_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
-    ) -> str:
-        members = self._by_member(initial_cluster)
-        return self._configurable_host(node).data_dir.describe_restore(snapshot, members, token)
-
-    def _by_member(self, nodes: Mapping[str, str]) -> dict[str, str]:
-        """Convert a mapping keyed by hostname to one keyed by member name."""
-        return {self._host(name).member_name: value for name, value in nodes.items()}
-
-    def restore_node(
+    def plan_stage_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        """Upload a snapshot and restore it into the empty data directory of a stopped node."""
-        data, members = self._configurable_host(node).data_dir, self._by_member(initial_cluster)
-        return data.restore(snapshot, members, token, bump, partial(self.add_event, Severity.OK))
+    ) -> Operation:
+        restore = self._restore(snapshot, initial_cluster, token, bump)
+        return self._configurable_host(node).data_dir.locate().plan_stage_restore(restore)
 
-    def stage_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        data, members = self._configurable_host(node).data_dir, self._by_member(initial_cluster)
-        return data.stage(snapshot, members, token, bump, partial(self.add_event, Severity.OK))
+    def _restore(self, snapshot: str, nodes: Mapping[str, str], token: str, bump: int) -> Restore:
+        from etcdtui.providers.archive import Restore
+
+        return Restore(
+            snapshot, {self._host(name).member_name: urls for name, urls in nodes.items()}, token, bump
+        )
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
-        from etcdtui.providers.ssh.host import recovery
-
-        return recovery.check(self._configurable_host(node), archive_id)
-
-    def describe_copy(self, node: str, archive_id: str, sole: SoleMember) -> str:
-        from etcdtui.providers.ssh.host import recovery
-
-        return recovery.describe_copy(self._configurable_host(node), archive_id, sole)
-
-    def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
-        from etcdtui.providers.ssh.host import recovery
-
-        return recovery.copy_archived(self._configurable_host(node), archive_id, keep=keep, bump=bump)
+        host = self._configurable_host(node)
+        host.probe(full=True)
+        host.service.command("stop")  # raises NodeError if the service manager is unknown
+        return host.data_dir.locate().choose_method(host.data_dir.path(), archive_id)[0]
 
     # -- settings and addresses ------------------------------------------------------------------------
 
-    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[str, ...]:
+    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[Note, ...]:
         from etcdtui.providers.ssh.host import reconfigure
 
         del node
@@ -289,48 +273,3 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host.trial_start import try_settings
 
         return try_settings(self._host(node), changes)
-
-    # transitional: all of the following methods
-
-    def describe_start_with(self, node: str, version: str) -> str:
-        return self.plan_start(node, version).summary
-
-    def describe_restart(self, node: str) -> str:
-        return restart.summary if (restart := self.plan_restart(node)) else ""
-
-    def describe_install(self, version: str, source: str, sha256: str) -> str:
-        return self.plan_install(version, source, sha256).summary
-
-    def install_release(self, version: str, source: str, sha256: str, report: object) -> str:
-        del report
-        return self.plan_install(version, source, sha256).run().text
-
-    def describe_kill(self, node: str) -> str:
-        return self.plan_kill(node).summary
-
-    def kill_node(self, node: str) -> str:
-        return self.plan_kill(node).run().text
-
-    def describe_switch(self, node: str, version: str) -> str:
-        return self.plan_switch(node, version).summary
-
-    def switch_release(self, node: str, version: str) -> str:
-        return self.plan_switch(node, version).run().text
-
-    def describe_v2_check(self, node: str) -> str:
-        return self.plan_v2_check(node).summary
-
-    def check_v2_store(self, node: str) -> str:
-        return self.plan_v2_check(node).run().text
-
-    def describe_restart_dependents(self, node: str) -> str:
-        return self.plan_restart_dependents(node).summary
-
-    def restart_dependents(self, node: str) -> str:
-        return self.plan_restart_dependents(node).run().text
-
-    def describe_reset_dependents(self, node: str) -> str:
-        return self.plan_reset_dependents(node).summary
-
-    def reset_dependents(self, node: str) -> str:
-        return self.plan_reset_dependents(node).run().text

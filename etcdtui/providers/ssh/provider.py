@@ -702,16 +702,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
                 host.refresh()
             return self._provisioning.prepare(host, self._advertising(host, node), initial_cluster)
 
-        return host.shell.operation(
-            self._provisioning.summarize(host, self._advertising(host, node)), prepare
-        )
-
-    def describe_prepare(self, node: NewNode) -> str:  # transitional
-        self.check_prepare(node)
-        return self.plan_prepare(node, {}).summary
-
-    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:  # transitional
-        return self.plan_prepare(node, initial_cluster).run().text
+        summary = self._provisioning.summarize(host, self._advertising(host, node))
+        return replace(host.shell.operation(summary, prepare), check=lambda: self.check_prepare(node))
 
     def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
         # With a `bootstrap` section, `plan_prepare` installs everything.
@@ -731,22 +723,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
         """Return the node with the client URL that its host advertises, instead of our local alias."""
         return replace(node, client_url=host.served_at(node.client_url))
 
-    def describe_require_data(self, node: str) -> str:
-        return f"set initial-cluster of {node} to list only itself, unless that needs a restart"
-
     def plan_decommission(self, node: str) -> Operation:
         from etcdtui.providers.ssh.host.provisioning import plan_decommission
 
         return plan_decommission(self._configurable_host(node))
-
-    def describe_decommission(self, node: str) -> str:  # transitional
-        return self.plan_decommission(node).summary
-
-    def decommission_node(self, node: str) -> str:  # transitional
-        return self.plan_decommission(node).run().text
-
-    def describe_archive_old_data(self, node: str) -> str:
-        return self._configurable_host(node).data_dir.describe_archive("aside-<time>")
 
 
 def _addresses(member: Member) -> list[str]:

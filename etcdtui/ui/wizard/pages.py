@@ -144,7 +144,9 @@ def problem_line(problem: Problem, label: str = "") -> Line:
 def result_lines(result: PreflightResult) -> list[Line]:
     """Format a preflight result as lines, errors first."""
     where = f"{sanitize(result.place)}: " if result.place else ""
-    out: list[Line] = [(Span("✖ ", "bad"), Span(sanitize(text), "bad")) for text in result.sentences(result.wrong)]
+    out: list[Line] = [
+        (Span("✖ ", "bad"), Span(sanitize(text), "bad")) for text in result.sentences(result.wrong)
+    ]
     out += [(Span("▲ ", "warn"), Span(where + sanitize(text), "warn")) for text in result.advice]
     if result.summary:
         out.append((Span("✔ " if not result.wrong else "· ", "ok"), Span(where + sanitize(result.summary))))

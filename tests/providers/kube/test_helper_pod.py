@@ -35,10 +35,8 @@ def container(data: dict[str, Any]) -> dict[str, Any]:
 def test_data_directory_is_found_in_scripts_and_files() -> None:
     scripted = place(the_set("self-managed"))
     assert (scripted.data_dir, scripted.mount) == ("/var/run/etcd/default.etcd", "/var/run/etcd")
-    assert scripted.beside("shelf-x") == "/var/run/etcd/default.etcd.shelf-x"
     assert place(the_set("config-files")).data_dir == "/var/lib/etcd/data"
     whole = place(the_set("config-files"), FILE.replace("etcd/data", "etcd"))
-    assert whole.beside("shelf-x") == "/var/lib/etcd/shelf-x"
     data = the_set("config-files")
     mount = data["spec"]["template"]["spec"]["containers"][0]["volumeMounts"][0]
     mount["subPathExpr"] = "$(POD_NAME)/x"

@@ -28,7 +28,6 @@ from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.resources import matches, runs_etcd
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
-from etcdtui.providers.orchestrated import checked
 from tests.labs.kube.support import documented_rules
 from tests.providers.kube.drift import drift
 from tests.support.kube import MANIFESTS

@@ -19,7 +19,6 @@ from etcdtui.providers.kube.statefulset.resources import selector_text
 from etcdtui.providers.kube.statefulset.scaling import changed_file
 from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
-from etcdtui.providers.orchestrated import checked
 from tests.ops.worlds import simple
 from tests.providers.kube.drift import drift
 from tests.providers.kube.test_resources import READY, FakeReader, manifest, member, pod

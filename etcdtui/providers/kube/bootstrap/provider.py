@@ -15,7 +15,7 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.bootstrap import KubeBootstrap, Tls, problems, sentence
 from etcdtui.model.cluster import Node
 from etcdtui.model.health import Finding
-from etcdtui.model.notes import StepResult
+from etcdtui.model.notes import Note, StepResult, effect
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.text import plural
 from etcdtui.polling import wait_until
@@ -209,26 +209,12 @@ class KubeBootstrapProvider(KubeProvider):
 
     # -- after scaling ----------------------------------------------------------------------------------
 
-    def resize_remark(self, members: int) -> str:
-        """Return a note about the profile change that scaling requires and about other managers of the
-        StatefulSet.
-
-        Raises ProviderError if the new replica count would be reverted.
-        """
-        others = super().resize_remark(members)
-        if members == self.boot.members:
-            return others
+    def resize_notes(self, members: int) -> tuple[Note, ...]:
         own = (
             f"profile {self.name} has {plural(self.boot.members, 'member')}: set `members: {members}` in "
             "its `bootstrap`, so that render and bootstrap match the cluster"
         )
-        return "; ".join(filter(None, (own, others)))
-
-    def describe_resize(self, members: int) -> str:  # transitional
-        return self.plan_resize(members).summary
-
-    def resize(self, members: int) -> str:  # transitional
-        return self.plan_resize(members).run().text
+        return (*([] if members == self.boot.members else [effect(own)]), *super().resize_notes(members))
 
     def plan_resize(self, members: int) -> Operation:
         """The request is not shown, because it depends on the files that the earlier steps leave."""

@@ -39,7 +39,6 @@ from etcdtui.providers.kube.statefulset.scaling import Scaling, changed_file
 from etcdtui.providers.kube.statefulset.scripts import MEMBER_ID, REMOVAL_LOG
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state, run_of
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.orchestrated import CheckedOperation, checked
 from etcdtui.providers.sole_member import COMMIT, commit_arguments
 
 _STATE = "initial-cluster-state"
@@ -214,40 +213,6 @@ class DataDir:
         restore = Restore(snapshot, initial_cluster, token, bump)
         return self._data(node, initial_cluster[node]).plan_restore(restore, staged=staged)
 
-    def describe_archive(self, node: str, archive_id: str) -> str:  # transitional
-        return self.plan_archive(node, archive_id).summary
-
-    def archive(self, node: str, archive_id: str) -> str:  # transitional
-        return self.plan_archive(node, archive_id).run().text
-
-    def describe_unarchive(self, node: str, archive_id: str) -> str:  # transitional
-        return self.plan_unarchive(node, archive_id).summary
-
-    def unarchive(self, node: str, archive_id: str) -> str:  # transitional
-        return self.plan_unarchive(node, archive_id).run().text
-
-    def describe_restore(  # transitional
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
-    ) -> str:
-        return self.plan_restore(node, snapshot, initial_cluster, token).summary
-
-    def restore_node(  # transitional
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        return self.plan_restore(node, snapshot, initial_cluster, token, bump=bump).run().text
-
-    def describe_dry_run(self) -> str:  # transitional
-        return checked(self.plan_dry_run()).summary
-
-    def dry_run(self) -> str:  # transitional
-        return self.plan_dry_run().run().text
-
-    def describe_read_database(self, node: str) -> str:  # transitional
-        return self.plan_read_database(node, lambda _size, _chunks: "").summary
-
-    def read_database(self, node: str) -> tuple[int, Iterator[bytes]]:  # transitional
-        return self._read_database(node)
-
     # -- dry run ------------------------------------------------------------------------
 
     def _require_restorable(self) -> None:
@@ -259,7 +224,7 @@ class DataDir:
                 "restore manually, following the image's documentation",
             )
         self._scaling.require_changeable()
-        checked(self._lifecycle.plan_stop_all())
+        self._lifecycle.plan_stop_all().check()
         self._pods.place(etcd.pod(etcd.start))
         if not self._pods.has_shell():
             raise self._pods.no_shell_error()
@@ -287,7 +252,7 @@ class DataDir:
         summary = (
             f"start a helper pod without volumes ({self._pods.images()}), look for its tools, and delete it"
         )
-        return CheckedOperation(summary, perform, check=self._require_restorable)
+        return Operation(summary, perform, check=self._require_restorable)
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
         """Return the free space on a running pod's volume; see `ManagesNodes`.

@@ -26,7 +26,8 @@ from etcdtui.providers.kube.statefulset.provider_base import (
 from etcdtui.providers.kube.statefulset.resources import mentions_etcd
 from etcdtui.providers.kube.statefulset.spec import DATA_DIR, STOPPED_FROM, EtcdSet
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
-from etcdtui.providers.orchestrated import RECOVER_HINT, CheckedOperation
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.orchestrated import RECOVER_HINT
 
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
 
@@ -69,7 +70,7 @@ class Lifecycle:
 
     # -- start -----------------------------------------------------------------------------
 
-    def plan_start(self, node: str, version: str = "") -> CheckedOperation:
+    def plan_start(self, node: str, version: str = "") -> Operation:
         """Increase the replicas to include the node. The version is ignored: the template sets the image."""
         del version
         state, count = self._client.state(), self._client.count_with(node)
@@ -93,7 +94,7 @@ class Lifecycle:
 
         unless = ", unless it starts that pod automatically" if count <= state.etcd.replicas else ""
         summary = f"{self.scale_summary(count)} to start {node}{unless}{self._disaster_recovery.remark()}"
-        return CheckedOperation(summary, perform, lines_of(request), check=check)
+        return Operation(summary, perform, lines_of(request), check=check)
 
     def check_creation(self, node: str) -> None:
         """Raise ProviderError if the pod cannot be created, regardless of the contents of its volume."""
@@ -112,7 +113,7 @@ class Lifecycle:
             return str(error)
         return ""
 
-    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> CheckedOperation:
+    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
         """Decrease the replicas by one and wait until the pod is gone. The member stays in the cluster."""
         count = self._client.count_with(node)
         request, deletions = self.scale_request(count - 1), self.deletions(node)
@@ -133,7 +134,7 @@ class Lifecycle:
             return f"{node}: stopped, replicas are {count - 1} of {etcd.size}"
 
         summary = f"{self.scale_summary(count - 1)} to stop {node}{self.pre_stop.remark(node)}"
-        return CheckedOperation(summary, perform, lines_of(request, *deletions.values()), check=check)
+        return Operation(summary, perform, lines_of(request, *deletions.values()), check=check)
 
     def deletions(self, *nodes: str) -> dict[str, ApiRequest]:
         """Return, by node, the requests that delete scaled-down pods which Kubernetes might otherwise keep.
@@ -178,11 +179,11 @@ class Lifecycle:
 
     # -- restart and kill ------------------------------------------------------------------
 
-    def plan_restart(self, node: str) -> CheckedOperation:
+    def plan_restart(self, node: str) -> Operation:
         """Delete the pod gracefully so that the StatefulSet recreates it."""
         return self._plan_recreation(node, self._client.pod_deletion(node), "restarting")
 
-    def plan_kill(self, node: str) -> CheckedOperation:
+    def plan_kill(self, node: str) -> Operation:
         """Delete the pod with a grace period of one second.
 
         With a grace period of zero, Kubernetes would remove the pod object immediately and create a new one,
@@ -191,7 +192,7 @@ class Lifecycle:
         request = self._client.pod_deletion(node, gracePeriodSeconds=1)
         return self._plan_recreation(node, request, "killing", " with a grace period of 1 s")
 
-    def _plan_recreation(self, node: str, request: ApiRequest, doing: str, how: str = "") -> CheckedOperation:
+    def _plan_recreation(self, node: str, request: ApiRequest, doing: str, how: str = "") -> Operation:
         def check() -> None:
             self._disaster_recovery.require_permission()
             self.pre_stop.must_block(node, doing)
@@ -207,7 +208,7 @@ class Lifecycle:
 
         remarks = self._disaster_recovery.remark() + self.pre_stop.remark(node)
         summary = f"delete pod {node}{how}; the StatefulSet recreates it{remarks}"
-        return CheckedOperation(summary, perform, lines_of(request), check=check)
+        return Operation(summary, perform, lines_of(request), check=check)
 
     def loss_reason(self, node: str) -> str:
         return self._state_with_data_dir().loss_with_pod(node)
@@ -230,7 +231,7 @@ class Lifecycle:
 
     # -- all nodes -------------------------------------------------------------------------
 
-    def plan_stop_all(self) -> CheckedOperation:
+    def plan_stop_all(self) -> Operation:
         """Scale to 0 replicas, record the previous count, and wait until the pods are gone."""
         etcd, request = self._client.state().etcd, self.scale_request(0)
         deletions = self.deletions(*etcd.wanted, *etcd.stopped)
@@ -257,7 +258,7 @@ class Lifecycle:
 
         remarks = self._disaster_recovery.remark() + self.pre_stop.remark(*etcd.wanted)
         summary = f"{self.scale_summary(0)}, and record its size of {etcd.size} in {STOPPED_FROM}{remarks}"
-        return CheckedOperation(summary, perform, lines_of(request, *deletions.values()), check=check)
+        return Operation(summary, perform, lines_of(request, *deletions.values()), check=check)
 
     def _require_all_stoppable(self, state: StatefulSetState) -> None:
         etcd = state.etcd
@@ -287,7 +288,7 @@ class Lifecycle:
             return ""
         return f"{', '.join(lost)} would start without data: {next(iter(lost.values()))}"
 
-    def plan_start_all(self) -> CheckedOperation:
+    def plan_start_all(self) -> Operation:
         """Restore the previous number of replicas. It fails if some volumes are gone."""
         state = self._client.refresh()
         size = state.etcd.size
@@ -307,7 +308,7 @@ class Lifecycle:
 
         empty = "; all PVCs are gone: etcd starts with an empty database" if state.all_lost else ""
         summary = self.scale_summary(size) + self._disaster_recovery.remark() + empty
-        return CheckedOperation(summary, perform, lines_of(request), check=lambda: self.check_scale(size))
+        return Operation(summary, perform, lines_of(request), check=lambda: self.check_scale(size))
 
     # -- replica count ---------------------------------------------------------------------
 
@@ -407,7 +408,7 @@ class Lifecycle:
         etcd = self._client.state().etcd
         return self._image(etcd, version) if version else etcd.image
 
-    def plan_switch(self, node: str, version: str) -> CheckedOperation:
+    def plan_switch(self, node: str, version: str) -> Operation:
         """Set the image of a version, or a complete image reference, in the template.
 
         Existing pods keep their image until they are deleted.
@@ -427,9 +428,9 @@ class Lifecycle:
             return f"{node}: StatefulSet {etcd.name} now uses {image}"
 
         summary = f"set image {image} in StatefulSet {etcd.namespace}/{etcd.name}, without a rollout"
-        return CheckedOperation(summary, perform, lines_of(request), check=check)
+        return Operation(summary, perform, lines_of(request), check=check)
 
-    def plan_upgrade(self, node: str, version: str) -> CheckedOperation:
+    def plan_upgrade(self, node: str, version: str) -> Operation:
         """Like `plan_switch`, and then delete the pod, unless it already runs that image."""
         switch, restart = self.plan_switch(node, version), self.plan_restart(node)
 
@@ -448,7 +449,7 @@ class Lifecycle:
             return result.then(restart.perform())
 
         summary, commands = f"{switch.summary}; {restart.summary}", (*switch.commands, *restart.commands)
-        return CheckedOperation(summary, perform, commands, check=check)
+        return Operation(summary, perform, commands, check=check)
 
     def _image(self, etcd: EtcdSet, version: str) -> str:
         """Return the image of a version. `version` may also be a complete image reference."""

@@ -35,7 +35,6 @@ from etcdtui.providers.kube.statefulset.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.volumes import stays_with_volume
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.orchestrated import CheckedOperation
 from etcdtui.suggestions import Command
 
 _NAME, _CLUSTER, _STATE = "name", "initial-cluster", "initial-cluster-state"
@@ -75,7 +74,7 @@ class Scaling:
             nodes.append(NewNode(pod, peer.partition(",")[0], client.partition(",")[0]))
         return tuple(nodes)
 
-    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> CheckedOperation:
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
         """Write the settings that a pod needs to join. The request depends on the future member list."""
         etcd = self._client.state().etcd
 
@@ -93,7 +92,7 @@ class Scaling:
             summary = f"write {_file_name(etcd, node.name)}, with the members and {_STATE} existing"
         else:
             summary = self._joining.prepare_summary()
-        return CheckedOperation(summary, lambda: self._prepare(node, initial_cluster), check=check)
+        return Operation(summary, lambda: self._prepare(node, initial_cluster), check=check)
 
     def _prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
         """Raises NodeError if the pod's PVC still exists with the data of a removed member."""
@@ -142,7 +141,7 @@ class Scaling:
         self.write_file(key, changed)
         return f"{node}: no longer starts without its data"
 
-    def plan_decommission(self, node: str) -> CheckedOperation:
+    def plan_decommission(self, node: str) -> Operation:
         """Scale down if necessary and remove the node's configuration file. The PVC is kept."""
         state, left = self._client.state(), self._client.count_with(node) - 1
         etcd, key = state.etcd, state.etcd.config_file.format(pod=node)
@@ -181,12 +180,13 @@ class Scaling:
         pvcs = ", ".join(etcd.pvc_names(node)) or "none"
         parts.append(f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}")
         commands = lines_of(request, *deletions.values(), *removals)
-        return CheckedOperation(
+        return Operation(
             "; ".join(parts), perform, commands, check=partial(self._lifecycle.check_scale, left)
         )
 
-    def plan_archive_old_data(self, node: str) -> Operation:
+    def plan_archive_old_data(self, node: str, stamp: str = "") -> Operation:
         """Raise NotOffered: a PVC cannot be archived."""
+        del stamp
         etcd = self._client.state().etcd
         pvcs = etcd.pvc_names(node)
         raise NotOffered(
@@ -284,7 +284,7 @@ class Scaling:
             NewNode(n, f"{scheme}://{etcd.host(n)}:{etcd.peer_port}", etcd.client_url(n)) for n in names
         )
 
-    def plan_size(self, nodes: int) -> CheckedOperation:
+    def plan_size(self, nodes: int) -> Operation:
         """Scale the StatefulSet up or down by one replica. It fails if the change would be larger."""
         request = self._lifecycle.scale_request(nodes)
 
@@ -303,7 +303,7 @@ class Scaling:
             return f"{etcd.name}: replicas {'raised' if nodes > etcd.replicas else 'lowered'} to {nodes}"
 
         summary, check = self._lifecycle.scale_summary(nodes), partial(self._lifecycle.check_scale, nodes)
-        return CheckedOperation(summary, perform, lines_of(request), check=check)
+        return Operation(summary, perform, lines_of(request), check=check)
 
     # -- PVCs ------------------------------------------------------------------------------
 
@@ -321,7 +321,7 @@ class Scaling:
         state = self._client.state()
         return bool(_remaining_pvcs(state, node) or state.foreign_pvcs(node))
 
-    def plan_discard(self, node: str) -> CheckedOperation:
+    def plan_discard(self, node: str) -> Operation:
         """Delete a removed pod's PVCs and wait until they are gone."""
         deletions = self._pvc_deletions(node)
 
@@ -332,7 +332,7 @@ class Scaling:
 
         summary = f"delete the PVCs of {node}: {', '.join(deletions) or 'none'}"
         perform = partial(self._discard, node, deletions)
-        return CheckedOperation(summary, perform, lines_of(*deletions.values()), check=check)
+        return Operation(summary, perform, lines_of(*deletions.values()), check=check)
 
     def _discard(self, node: str, deletions: Mapping[str, ApiRequest]) -> str:
         reader = self._client.reader()
@@ -379,7 +379,7 @@ class Scaling:
         pod = state.pods.get(node)
         return {node: pod["metadata"]["uid"]} if pod is not None else {}
 
-    def plan_replace_volume(self, node: str, uids: Mapping[str, str]) -> CheckedOperation:
+    def plan_replace_volume(self, node: str, uids: Mapping[str, str]) -> Operation:
         """Delete the pod and the PVCs with these UIDs, and wait until Kubernetes has recreated them.
 
         A stopped node is started. The state at that time decides whether its pod is deleted or created, so
@@ -400,7 +400,7 @@ class Scaling:
             recreation = f"delete pod {node}; the StatefulSet recreates it with an empty volume"
         summary = "; ".join((*(f"delete PVC {pvc}" for pvc in deletions), recreation))
         perform = partial(self._replace_volume, node, deletions, uids)
-        return CheckedOperation(summary, perform, lines_of(*deletions.values()), check=check)
+        return Operation(summary, perform, lines_of(*deletions.values()), check=check)
 
     def _replace_volume(
         self, node: str, deletions: Mapping[str, ApiRequest], uids: Mapping[str, str]

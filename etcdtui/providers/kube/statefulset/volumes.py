@@ -111,10 +111,6 @@ class DataPlace:
     mounts: tuple[Json, ...]
     """The volume mounts of all PVCs of the pod."""
 
-    def beside(self, name: str) -> str:
-        """Return a path next to the data directory, or inside it if the directory is the mount point."""
-        return f"{self.data_dir}/{name}" if self.data_dir == self.mount else f"{self.data_dir}.{name}"
-
 
 def place_of(data: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> DataPlace:
     """Return the location of a pod's data directory.

@@ -29,11 +29,7 @@ from etcdtui.providers.ssh.connection.shell import HostCommand, script
 from etcdtui.providers.ssh.host import installer, releases
 from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.files import UNDO_DATA
-from etcdtui.providers.ssh.host.files import UNDO
-from etcdtui.providers.ssh.host.files import UNDO_FILES
-from etcdtui.providers.ssh.host.files import UNDO_LINK
-from etcdtui.providers.ssh.host.files import InstallRecord, Run
+from etcdtui.providers.ssh.host.files import UNDO, UNDO_DATA, UNDO_FILES, UNDO_LINK, InstallRecord, Run
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.installer import Installer, Item
 from etcdtui.providers.ssh.host.new_host_files import UNIT

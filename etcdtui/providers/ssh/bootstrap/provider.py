@@ -173,7 +173,8 @@ class SshBootstrapProvider(SshProvider):
         members = {name: urls for name, urls in initial_cluster.items() if name != node.name}
         members[member.name] = initial_cluster.get(node.name, node.peer_url)
         install = MemberInstall(host.name, self._host, self.boot, member, self.name)
-        return install.plan_join(members, files.token_in(sibling.etcd.settings), self._store, self._tarball)
+        join = install.plan_join(members, files.token_in(sibling.etcd.settings), self._store, self._tarball)
+        return replace(join, check=lambda: self.check_prepare(node))
 
     def _is_new(self, host: EtcdHost) -> bool:
         """Return whether a host is not in the member table and was never set up."""

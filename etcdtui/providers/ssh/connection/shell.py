@@ -355,11 +355,6 @@ class Shell:
         lines = tuple(command.line for command in commands)
         return Operation(f"{self.connection.hop.label}: {sanitize(summary, MAX_DESCRIPTION)}", perform, lines)
 
-    def describe(self, command: str, *, root: bool = True) -> str:  # transitional
-        """Format a command for a review, prefixed with the SSH login and sudo."""
-        sudo = "sudo " if root and self.uses_sudo else ""
-        return f"{self.connection.hop.label}: {sudo}{sanitize(command, MAX_DESCRIPTION)}"
-
     # -- files -------------------------------------------------------------------------------------
 
     def read(self, path: str) -> bytes:

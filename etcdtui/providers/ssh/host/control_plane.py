@@ -154,14 +154,12 @@ class ControlPlane:
             raise NodeError(f"{host.name}: the control plane did not exit after SIGKILL")
         return f"{host.name}: restarting the control plane and the kubelet"
 
-    def tasks_after_rebuild(self, lost: Sequence[str]) -> Iterator[str]:
-        """Yield the operator's tasks; see `ControlsDependents`."""
+    def task_after_rebuild(self) -> str:
+        """Return the operator's task; see `ControlsDependents`."""
         server = self._find()
         if server is None or not server.is_static_pod:
-            yield f"restart {', '.join(COMPONENTS[1:])} and the kubelets, which may have cached the old data"
-            return
-        yield "restart the kubelets of worker nodes and your own controllers: they have cached the old data"
-        yield from self.tasks_after_removal(lost)
+            return f"restart {', '.join(COMPONENTS[1:])} and the kubelets, which may have cached the old data"
+        return "restart the kubelets of worker nodes and your own controllers: they have cached the old data"
 
     def tasks_after_removal(self, lost: Sequence[str]) -> Iterator[str]:
         """Yield the operator's tasks; see `HasControlPlane`."""

@@ -252,47 +252,6 @@ class DataDir:
         """Return the file systems of the data directory and of the home directory, used for the upload."""
         return measure(self.host.name, lambda argv: self.files.run(argv).out, self._full_path(), self.home)
 
-    def require(self) -> str:  # transitional
-        result = self.plan_require_data().run()
-        return result.text + "".join(f": run {note.command}" for note in result.notes)
-
-    def describe_archive(self, name: str) -> str:  # transitional
-        kind, _, archive_id = name.partition("-")
-        data = self.locate()
-        return (data.plan_archive(archive_id) if kind == "shelf" else data.plan_archive_old_data()).summary
-
-    def archive(self, archive_id: str) -> str:  # transitional
-        return self.locate().plan_archive(archive_id).run().text
-
-    def archive_old_data(self) -> str:  # transitional
-        return self.locate().plan_archive_old_data().run().text
-
-    def archive_as(self, name: str) -> str:  # transitional
-        self.path()
-        return self.locate().set_aside(name.removeprefix("aside-")).archive
-
-    def describe_unarchive(self, archive_id: str) -> str:  # transitional
-        return self.locate().plan_unarchive(archive_id).summary
-
-    def unarchive(self, archive_id: str) -> str:  # transitional
-        return self.locate().plan_unarchive(archive_id).run().text
-
-    def describe_restore(self, snapshot: str, members: Mapping[str, str], token: str) -> str:  # transitional
-        return self.locate().plan_restore(Restore(snapshot, members, token)).summary
-
-    def restore(  # transitional
-        self, snapshot: str, members: Mapping[str, str], token: str, bump: int, _report: object = None
-    ) -> str:
-        return self.locate().plan_restore(Restore(snapshot, members, token, bump), staged=True).run().text
-
-    def stage(  # transitional
-        self, snapshot: str, members: Mapping[str, str], token: str, bump: int, _report: object = None
-    ) -> str:
-        return self.locate().plan_stage_restore(Restore(snapshot, members, token, bump)).run().text
-
-    def unstage(self) -> str:  # transitional
-        return self.locate().plan_unstage_restore().run().text
-
     def write_file(self, name: str, content: bytes) -> None:
         """Replace a file in the ``member`` directory."""
         self.host.require_stopped("restored")

@@ -116,7 +116,7 @@ class Files:
         """Append a suffix to the names of the files that exist, so that they are no longer used."""
         self.run(["sh", "-c", _RENAME, ending, *paths])
 
-    def upload(self, local: Path, path: str, digest: str, report: object = None) -> str:
+    def upload(self, local: Path, path: str, digest: str) -> str:
         """Upload a file to the login account's home unless it is already there. Returns its absolute path.
 
         Args:
@@ -128,7 +128,6 @@ class Files:
             ProviderError: if the connection is lost.
         """
         host, destination = self.host, self.in_home(path)
-        del report  # transitional
         size = local.stat().st_size
         if self.sha256(destination, size) == digest:
             return destination

@@ -111,12 +111,6 @@ class HostInstallation:
         summary = f"run `{command}` as root, with its output in {JOB_DIR}/log"
         return self._host.shell.operation(summary, partial(self._run, start, version, waiting), start)
 
-    def describe_command(self, command: str) -> str:  # transitional
-        return self.plan_command(command, "").summary
-
-    def run_command(self, command: str, version: str, waiting: Callable[[str], None]) -> str:  # transitional
-        return self.plan_command(command, version, waiting).run().text
-
     def _run(self, start: HostCommand, version: str, waiting: Callable[[str], None]) -> str:
         name = self._host.name
         status, _ = self._status()

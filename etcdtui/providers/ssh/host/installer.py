@@ -10,8 +10,7 @@ import shlex
 from collections.abc import Collection, Iterable, Mapping
 
 from etcdtui.providers.ssh.connection.shell import HostCommand, Shell, script
-from etcdtui.providers.ssh.host.files import WRITE
-from etcdtui.providers.ssh.host.files import NOTE
+from etcdtui.providers.ssh.host.files import NOTE, WRITE
 from etcdtui.providers.ssh.host.writer import WRITER
 
 INSTALL_TIMEOUT = 180.0

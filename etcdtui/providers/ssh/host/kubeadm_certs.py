@@ -116,12 +116,6 @@ class KubeadmCerts:
     def plan_restart(self, pods: Sequence[str]) -> Operation:
         return kubelet.plan_restart_pods(self._host, pods)
 
-    def describe_restart(self, pods: Sequence[str]) -> str:  # transitional
-        return self.plan_restart(pods).summary
-
-    def restart(self, pods: Sequence[str]) -> str:  # transitional
-        return self.plan_restart(pods).run().text
-
     def check_kubectl(self) -> str:
         for _ in attempts(LOAD_BALANCER_WAIT, 1.0):
             try:

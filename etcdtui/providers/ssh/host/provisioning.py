@@ -442,10 +442,6 @@ def plan_decommission(host: EtcdHost) -> Operation:
     return host.shell.operation(summary, partial(_decommission, host), *commands)
 
 
-def decommission(host: EtcdHost) -> str:  # transitional
-    return plan_decommission(host).run().text
-
-
 def _disable(host: EtcdHost, unit: str) -> HostCommand:
     return host.files.command(["systemctl", "-q", "disable", unit])
 
@@ -459,7 +455,8 @@ def _decommission(host: EtcdHost) -> StepResult | str:
         )
     probe = host.require_stopped("decommissioned")
     before, ending = read(host), stamp()
-    archive = host.data_dir.archive_as(f"aside-{ending}")
+    host.data_dir.path()  # refuses a WAL outside of the data directory
+    archive = host.data_dir.locate().set_aside(ending).archive
     files = _files(before, probe.unit.get("FragmentPath", ""))
     # Any other etcd unit on the host belongs to another cluster. Record it, so that it is not later mistaken
     # for this cluster's member.

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.settings.config_file import changed_file
 from etcdtui.model.settings.effective import read_settings
 from etcdtui.model.settings.environment import parse_environment_file, parse_variables
@@ -169,7 +170,7 @@ def _real_path(host: Host, path: str) -> str:
     return stopped_manifest(path) if path == host.etcd.manifest else path
 
 
-def remarks(edits: Sequence[FileEdit]) -> tuple[str, ...]:
+def remarks(edits: Sequence[FileEdit]) -> tuple[Note, ...]:
     """Name the moved probes, the tools that may overwrite the edits, and where the change belongs."""
     notes = []
     for edit in edits:
@@ -188,4 +189,4 @@ def remarks(edits: Sequence[FileEdit]) -> tuple[str, ...]:
         elif tool := _MANAGED.search(edit.before):
             notes.append(f"{tool[1].capitalize()} manages {edit.path}: also change its template or variables")
     probes = (line for edit in edits for line in describe_moved_probes(edit.before, edit.after))
-    return tuple(map(sanitize, (*probes, *notes)))
+    return (*map(effect, probes), *map(warning, notes))

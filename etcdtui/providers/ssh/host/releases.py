@@ -327,7 +327,6 @@ class Releases:
         link: str,
         tarball: tuple[Path, str] | None,
         record: InstallRecord,
-        _report: object = None,  # transitional
     ) -> str:
         """Unpack a release and point the link to it.
 
@@ -386,9 +385,7 @@ def tarball_name(release: ReleasePlan) -> str:
     return release.where.rstrip("/").rpartition("/")[2].partition("?")[0] or "etcd.tar.gz"
 
 
-def local_tarball(
-    release: ReleasePlan, cache: Path, _report: object = None
-) -> tuple[Path, str]:  # transitional
+def local_tarball(release: ReleasePlan, cache: Path) -> tuple[Path, str]:
     """Return the local tarball and its SHA-256, downloading it if necessary.
 
     Raises ProviderError if it is missing, cannot be downloaded, or does not match the checksum.

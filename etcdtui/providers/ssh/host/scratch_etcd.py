@@ -46,7 +46,7 @@ def _run(host: EtcdHost, data_dir: str, etcd: str, directory: Path, flags: Seque
     uploads, work = files.in_home(f"{RECORDS}/{name}"), f"/var/tmp/{name}"  # noqa: S108  # mkdir is exclusive
     try:
         for path in directory.glob("member/*/*"):
-            files.upload(path, f"{RECORDS}/{name}/{path.name}", sha256(path), lambda _text: None)
+            files.upload(path, f"{RECORDS}/{name}/{path.name}", sha256(path))
         log = files.run(["sh", "-c", _SCRIPT, "sh", uploads, work, data_dir, etcd, *flags], timeout=TIMEOUT)
         download(ShellFiles(work, lambda argv: files.run(argv).out), directory / "member", "snap/*")
         return log.text
