@@ -250,7 +250,7 @@ class RestartsInPlace(Protocol):
     """A provider with nodes whose service manager starts etcd again after it has exited."""
 
     def plan_restart(self, node: str) -> Operation | None:
-        """Stop etcd gracefully, and let its service manager start it. None if the node has no such manager."""
+        """Stop etcd gracefully, and let its service manager start it. None without such a manager."""
 
 
 @runtime_checkable

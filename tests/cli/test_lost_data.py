@@ -53,7 +53,7 @@ class Stage:
     def kill(self, *names):
         for name in names:
             if node(self.provider, name).pid:
-                self.provider.kill_node(name)
+                self.provider.plan_kill(name).run()
         wait_until(lambda: not any(node(self.provider, name).pid for name in names), "they have exited")
 
     def start(self, *names):

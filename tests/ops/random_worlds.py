@@ -7,7 +7,6 @@ succeeding whenever possible and skipping verifications, so any safety shown her
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cache
 from random import Random
@@ -25,7 +24,7 @@ from etcdtui.model.cluster import (
 from etcdtui.model.quorum import quorum_of
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.providers.capabilities import NewNode
-from tests.ops.worlds import CLUSTER, NOW, ManagingProvider
+from tests.ops.worlds import CLUSTER, NOW, ManagingProvider, shown
 
 ENDS = (RunState.STOPPED, RunState.FAILED, RunState.FROZEN)
 VERSIONS = ("3.5.1", "3.5.1", "3.4.23", "3.5.30", "3.6.11", "3.3.10")
@@ -46,23 +45,14 @@ class GrowingProvider(ManagingProvider):
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
         return tuple(NewNode(f"n{n}", peer(n), client(n)) for n in range(51, 51 + count))
 
-    def describe_prepare(self, node: NewNode) -> str:
-        return f"prepare {node.name}"
+    def plan_prepare(self, node, initial_cluster):
+        return shown(f"prepare {node.name}")
 
-    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        raise AssertionError("planning must not act")
+    def plan_decommission(self, node):
+        return shown(f"retire {node}")
 
-    def describe_decommission(self, node: str) -> str:
-        return f"retire {node}"
-
-    def decommission_node(self, node: str) -> str:
-        raise AssertionError("planning must not act")
-
-    def describe_archive_old_data(self, node: str) -> str:
-        return f"mv {node}"
-
-    def archive_old_data(self, node: str) -> str:
-        raise AssertionError("planning must not act")
+    def plan_archive_old_data(self, node, stamp=""):
+        return shown(f"mv {node}")
 
 
 @dataclass(slots=True)

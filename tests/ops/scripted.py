@@ -29,6 +29,7 @@ from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.members import executors as membership
 from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.operation import Operation
 from tests.ops.random_worlds import GrowingProvider, Seat, World
 
 Call = Callable[[], object]
@@ -268,11 +269,12 @@ class Cluster(GrowingProvider):
     def stop_node(self, node: str, timeout: float) -> str:
         return self._change("node.stop", node)
 
-    def prepare_node(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
-        return self._change("node.prepare", node.name, f" to join {', '.join(sorted(initial_cluster))}")
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
+        joins = f" to join {', '.join(sorted(initial_cluster))}"
+        return Operation("", lambda: self._change("node.prepare", node.name, joins))
 
-    def decommission_node(self, node: str) -> str:
-        return self._change("node.retire", node)
+    def plan_decommission(self, node: str) -> Operation:
+        return Operation("", lambda: self._change("node.retire", node))
 
     def set_aside(self, node: str) -> str:
         return self._change("node.set-aside", node)

@@ -17,6 +17,7 @@ from etcdtui.ops.engine.executors import cancellable_by, execute
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.engine.review import leading_warnings
 from etcdtui.providers.capabilities import ControlsDependents
+from etcdtui.providers.operation import Operation
 from tests.ops.scripted import Clock
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import simple, stubs
@@ -39,17 +40,17 @@ class Provider(stubs(ControlsDependents)):
     def start_dependents(self, node):
         self.calls.append("start")
 
-    def restart_dependents(self, node):
-        self.calls.append("restart")
+    def plan_restart_dependents(self, node):
+        return Operation("restart", lambda: self.calls.append("restart") or "")
 
-    def describe_reset_dependents(self, node):
-        return "reset"
+    def plan_reset_dependents(self, node):
+        def fail():
+            raise ProviderError("no kubelet")
 
-    def reset_dependents(self, node):
-        raise ProviderError("no kubelet")
+        return Operation("reset", fail)
 
-    def tasks_after_rebuild(self, node, lost):
-        return ()
+    def task_after_rebuild(self, node):
+        return "restart the kubelets"
 
 
 def steps_of(text):

@@ -14,14 +14,14 @@ from etcdtui.ops.maintenance.actions import plan_defrag
 from etcdtui.ops.members.remove import plan_replace_member
 from etcdtui.ops.recovery.salvage_choice import NodeCopies
 from tests.ops.members.test_plans import GrowingProvider
-from tests.ops.worlds import ManagingProvider, answer, member, node, picture, silent, url
+from tests.ops.worlds import ManagingProvider, answer, member, node, picture, shown, silent, url
 
 GB = 10**9
 
 
 class Provider(GrowingProvider):
-    def describe_archive_old_data(self, node):
-        return "mv"
+    def plan_archive_old_data(self, node, stamp=""):
+        return shown("mv")
 
 
 def request(size, free=100 * GB, *, down=0):

@@ -76,8 +76,8 @@ def test_review_depends_on_quorum_pause_and_failsafe_mode(tmp_path):
         assert "(old) is paused, so" in text and "pause --wait old" not in text
         assert text.count("patronictl resume") == 3
 
-        provider.kill_node("n2")
-        provider.kill_node("n3")
+        provider.plan_kill("n2").run()
+        provider.plan_kill("n3").run()
         wait_until(lambda: session.fresh(20).leader_id is None, "quorum is lost")
         text = review("recover-quorum", node="n1")
         assert "`patronictl pause --wait shop` cannot work" in text and "(old) is paused, so" in text

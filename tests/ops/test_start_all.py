@@ -16,7 +16,18 @@ from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.start_all import plan_start_all
 from etcdtui.providers.data_dir import StoredData, find_gap
 from tests.ops.engine.test_data_checks import Disks, unlisted
-from tests.ops.worlds import CLUSTER, OrchestratedProvider, answer, member, node, picture, silent, simple, url
+from tests.ops.worlds import (
+    CLUSTER,
+    OrchestratedProvider,
+    answer,
+    member,
+    node,
+    picture,
+    shown,
+    silent,
+    simple,
+    url,
+)
 
 ALL_DOWN = simple(3, down=(1, 2, 3))
 
@@ -174,8 +185,8 @@ class Together(OrchestratedProvider):
     def start_blocked_reason(self) -> str:
         return self.blocked
 
-    def describe_start_all(self) -> str:
-        return "replicas 3"
+    def plan_start_all(self):
+        return shown("replicas 3")
 
 
 def test_pod_data_is_compared_before_starting_all_pods() -> None:

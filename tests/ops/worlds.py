@@ -11,9 +11,11 @@ from hypothesis import strategies as st
 
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, EndpointStatus, Member, Node, Reading, RunState, State
+from etcdtui.model.notes import effect
 from etcdtui.model.quorum import quorum_of
 from etcdtui.model.topology import join_rows
 from etcdtui.providers.capabilities import ManagesNodes
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import Orchestrated
 from etcdtui.providers.traits import Traits
 
@@ -45,8 +47,8 @@ class PlanningProvider:
     def describe_stop(self, node: str) -> str:
         return f"stop {node}"
 
-    def describe_kill(self, node: str) -> str:
-        return f"kill {node}"
+    def plan_kill(self, node):
+        return shown(f"kill {node}")
 
     def start_node(self, node: str) -> str:
         raise AssertionError("planning must not act")
@@ -54,12 +56,14 @@ class PlanningProvider:
     def stop_node(self, node: str, timeout: float) -> str:
         raise AssertionError("planning must not act")
 
-    def kill_node(self, node: str) -> str:
-        raise AssertionError("planning must not act")
-
 
 def _must_not_act(*_args: object) -> NoReturn:
     raise AssertionError("planning must not call this")
+
+
+def shown(summary: str) -> Operation:
+    """Return an operation that can only be reviewed."""
+    return Operation(summary, _must_not_act)
 
 
 def stubs(capability: type) -> Any:
@@ -70,8 +74,8 @@ def stubs(capability: type) -> Any:
 class ManagingProvider(PlanningProvider, stubs(ManagesNodes)):
     """A fake provider. Each test overrides the `ManagesNodes` methods that its plan needs."""
 
-    def describe_require_data(self, node: str) -> str:
-        return ""
+    def plan_require_data(self, node):
+        return None
 
     def restore_disks(self, node: str) -> tuple[Any, ...]:
         return ()
@@ -108,8 +112,8 @@ class OrchestratedProvider(ManagingProvider, stubs(Orchestrated)):
     def foreign_data_reason(self, node: str) -> str:
         return ""
 
-    def removal_remark(self) -> str:
-        return "their volumes are kept"
+    def removal_notes(self):
+        return (effect("their volumes are kept"),)
 
 
 def url(number: int) -> str:

@@ -23,7 +23,7 @@ def test_only_client_writes_are_counted_and_damage_gives_a_message(tmp_path, ver
         assert not provider.inspect_data("n1").has_writes
         for words in (("put", "a", "1"), ("lease", "grant", "900"), ("put", "b", "x" * 300)):
             etcdctl(node.client_urls, *words)
-        provider.kill_node("n1")
+        provider.plan_kill("n1").run()
     files = LocalFiles(directory := tmp_path / node.data_dir)
     data = inspect("n1", files)
     assert (data.revision, data.unapplied_writes, data.start.is_restored) == (1, 2, False)

@@ -84,7 +84,7 @@ def record_held(release, write) -> None:
         write("held-served.json", [status["Status"]["header"] for status in statuses])
         held("intact", 0)
         for name in ("n1", "n2", "n3"):
-            provider.kill_node(name)
+            provider.plan_kill(name).run()
         wait_until(lambda: all(node.run_state.has_ended for node in provider.nodes()), "stopped", 30, 0.1)
         for name in ("n1", "n2"):
             shutil.rmtree(provider.directory / name / "member")

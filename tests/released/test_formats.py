@@ -62,13 +62,13 @@ def test_archive_note_in_a_newer_format_is_refused(stage: Stage) -> None:
     done(session.execute(session.prepare("stop-node", row)))
     provider = session.provider
     assert isinstance(provider, ManagesNodes) and row is not None and row.node is not None
-    provider.archive(row.node.name, "a")
+    provider.plan_archive(row.node.name, "a").run()
     (note,) = stage.root.glob("data/*shelf-a/node.json")
     number(note, 2)
     with pytest.raises(NodeError, match=r"node\.json: written by a newer etcdtui"):
-        provider.unarchive(row.node.name, "a")
+        provider.plan_unarchive(row.node.name, "a").run()
     assert not (stage.root / "data/m2/member").exists()
     number(note, 1)
-    provider.unarchive(row.node.name, "a")
+    provider.plan_unarchive(row.node.name, "a").run()
     assert (stage.root / "data/m2/member").is_dir()
     session.close()

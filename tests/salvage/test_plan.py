@@ -40,7 +40,7 @@ def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
         while True:
             done(do(session, "start-node", "n1"))
             etcdctl(provider, "put", "color", "red")
-            provider.kill_node("n1")
+            provider.plan_kill("n1").run()
             wait_until(lambda: session.fresh(3).node("n1").run_state.has_ended, "n1 has exited")
             if not wal_ends_at_a_sector_boundary(Path(provider.data_files("n1").path)):
                 break

@@ -18,6 +18,7 @@ from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState,
 from etcdtui.model.topology import join_rows
 from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.providers.base import HasNodes, Provider
+from etcdtui.providers.operation import Operation
 from tests.support.etcd import EtcdCluster, Proc
 
 READ_TIMEOUT = 2.0
@@ -65,9 +66,6 @@ class ProcProvider(EndpointProvider):
     def describe_stop(self, node: str) -> str:
         return f"kill -TERM the etcd of {node}"
 
-    def describe_kill(self, node: str) -> str:
-        return f"kill -KILL the etcd of {node}"
-
     def start_node(self, node: str) -> str:
         proc = self._proc(node)
         if proc.alive():
@@ -91,9 +89,10 @@ class ProcProvider(EndpointProvider):
             raise NodeError(f"{node}: still there {timeout:g} s after SIGTERM") from error
         return f"{node} stopped"
 
-    def kill_node(self, node: str) -> str:
-        self._proc(node).kill()
-        return f"{node} killed"
+    def plan_kill(self, node: str) -> Operation:
+        return Operation(
+            f"kill -KILL the etcd of {node}", lambda: self._proc(node).kill() or f"{node} killed"
+        )
 
 
 def _node(proc: Proc) -> Node:

@@ -112,9 +112,9 @@ def _remove_node(request: Request, row: EndpointRow, node: Node) -> Plan:
 
 def _removal_sentences(
     provider: Provider, state: ClusterState, row: EndpointRow, member: Member
-) -> tuple[str, ...]:
+) -> tuple[Note | str, ...]:
     """Return the consequences of a removal for leadership and for the member's node."""
-    name, consequences = sanitize(row.name), []
+    name, consequences = sanitize(row.name), list[Note | str]()
     target = transferee(state)
     if member.id == state.leader_id:
         consequences.append(

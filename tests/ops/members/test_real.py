@@ -88,7 +88,7 @@ def test_killed_member_with_lost_disk_is_replaced(tmp_path: Path, version: str) 
     with lab(tmp_path, 3, version) as (provider, session, writer):
         victim = next(r for r in session.fresh(5).rows if r.state is State.FOLLOWER)
         name, old = victim.name, victim.member_id
-        provider.kill_node(name)
+        provider.plan_kill(name).run()
         shutil.rmtree(tmp_path / "c" / name)
 
         def missed() -> bool:
@@ -113,7 +113,7 @@ def test_data_created_during_an_interrupted_replacement_is_archived_too(tmp_path
     with lab(tmp_path, 3, "3.5") as (provider, session, writer):
         victim = next(r for r in session.fresh(5).rows if r.state is State.FOLLOWER)
         name = victim.name
-        provider.kill_node(name)
+        provider.plan_kill(name).run()
         wait_until(lambda: quorum_status(session.fresh(5)).healthy == 2, "it is missed")
         plan = prepare(session, "replace-member", name)
         cut_off(session, plan, [s.verb for s in plan.steps].index("node.set-aside") + 1)
@@ -163,7 +163,7 @@ def test_killed_leader_is_removed_after_the_election(tmp_path: Path) -> None:
             leader = ready(session, 3).leader_row
             assert leader is not None
             first = leader.name
-            provider.kill_node(first)
+            provider.plan_kill(first).run()
             # No election has happened yet, so the plan is created with the dead leader still in place.
             row = session.fresh(5).leader_row
             assert row is not None and (row.name, row.state) == (first, State.DOWN)

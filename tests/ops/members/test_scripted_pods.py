@@ -12,7 +12,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.members.scale import plan_scale
 from etcdtui.ops.statefulset.members import DisruptionBudget
-from tests.ops.worlds import OrchestratedProvider, simple
+from tests.ops.worlds import OrchestratedProvider, shown, simple
 
 
 class Told(OrchestratedProvider):
@@ -24,10 +24,10 @@ class Told(OrchestratedProvider):
     def min_available(self) -> int | None:
         return self.kept
 
-    def describe_min_available(self, nodes: int) -> str:
-        return f"keep {nodes}"
+    def plan_min_available(self, nodes):
+        return shown(f"keep {nodes}")
 
-    def budget_remarks(self, nodes: int) -> tuple[str, ...]:
+    def budget_notes(self, nodes):
         return ()
 
 
@@ -85,14 +85,14 @@ class SelfRegistering(Told):
     def registers_itself(self, node: str) -> bool:
         return True
 
-    def describe_size(self, size: int) -> str:
-        return f"{size} replicas"
+    def plan_size(self, size):
+        return shown(f"{size} replicas")
 
-    def describe_resize(self, members: int) -> str:
-        return ""
+    def plan_resize(self, members):
+        return None
 
-    def resize_remark(self, members: int) -> str:
-        return ""
+    def resize_notes(self, nodes):
+        return ()
 
 
 def test_each_removal_expects_the_voter_count_after_the_previous_one() -> None:

@@ -79,7 +79,7 @@ def test_recovered_survivor_does_not_keep_the_alarm_of_a_lost_member(tmp_path):
         state = ready(session)
         raise_alarm(state.find("n1").endpoint, state.find("n3").member_id, "NOSPACE")
         for name in ("n2", "n3"):
-            provider.kill_node(name)
+            provider.plan_kill(name).run()
         wait_until(lambda: session.fresh(5).leader_id is None, "no leader")
         done(do(session, "recover-quorum", override=provider.name))
         assert session.writer(ready(session, 1).leader_id).put(b"again", b"1", 20)

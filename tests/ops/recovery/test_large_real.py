@@ -45,8 +45,8 @@ def test_replay_raises_no_alarm_below_the_quota_of_the_node(tmp_path, monkeypatc
         database.write_bytes(before)
         add_free_pages(database, (2 << 30) + (8 << 20))
 
-        provider.archive("n1", "a")
-        provider.copy_archived("n1", "a")
+        provider.plan_archive("n1", "a").run()
+        provider.plan_copy("n1", "a").run()
         provider.start_node("n1")
         assert value(provider, "n1") == "blue"
         assert etcdctl(provider, "alarm", "list") == ""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
@@ -16,7 +15,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.recovery import actions
-from tests.ops.worlds import OrchestratedProvider, simple
+from tests.ops.worlds import OrchestratedProvider, shown, simple
 
 
 class TogetherProvider(OrchestratedProvider):
@@ -25,41 +24,28 @@ class TogetherProvider(OrchestratedProvider):
     def __init__(self, lacks: str = "") -> None:
         self.lacks = lacks
 
-    def describe_stop_all(self) -> str:
-        return "replicas 0"
+    def plan_stop_all(self):
+        return shown("replicas 0")
 
-    def describe_start_all(self) -> str:
-        return "replicas 3"
+    def plan_start_all(self):
+        return shown("replicas 3")
 
-    def describe_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
-    ) -> str:
-        return f"restore {node}"
+    def plan_restore(self, node, *args, **options):
+        return shown(f"restore {node}")
 
-    def restore_node(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        raise AssertionError("planning must not act")
+    def plan_archive(self, node, archive_id):
+        return shown(f"shelve {node}")
 
-    def describe_archive(self, node: str, archive_id: str) -> str:
-        return f"shelve {node}"
+    def plan_unarchive(self, node, archive_id):
+        return shown(f"unshelve {node}")
 
-    def archive(self, node: str, archive_id: str) -> str:
-        raise AssertionError("planning must not act")
-
-    def describe_unarchive(self, node: str, archive_id: str) -> str:
-        return f"unshelve {node}"
-
-    def unarchive(self, node: str, archive_id: str) -> str:
-        raise AssertionError("planning must not act")
-
-    def describe_dry_run(self) -> str:
+    def plan_dry_run(self):
         if self.lacks:
             raise NotOffered(self.lacks)
-        return "try"
+        return shown("try")
 
-    def describe_read_database(self, node: str) -> str:
-        return f"cat {node}"
+    def plan_read_database(self, node, save):
+        return shown(f"cat {node}")
 
 
 def planned(down: tuple[int, ...], **options: str) -> Plan:

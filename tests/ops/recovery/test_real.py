@@ -147,7 +147,7 @@ def test_cluster_with_no_responding_member_is_restored(tmp_path: Path) -> None:
             ready(session)
             file = saved(session, tmp_path / "saved")
         for name in provider.node_names():
-            provider.kill_node(name)
+            provider.plan_kill(name).run()
         shutil.rmtree(tmp_path / "c" / "n2")
         with console(provider, tmp_path) as session:
             plan = prepare(session, "restore", options={"snapshot": file, "revision_bump": 0})
@@ -203,7 +203,7 @@ def test_computed_ids_match_those_of_etcd(tmp_path: Path, version: str) -> None:
 
 def lose_two(provider: LocalProvider, root: Path, *, data: bool) -> None:
     for name in ("n2", "n3"):
-        provider.kill_node(name)
+        provider.plan_kill(name).run()
         if data:
             shutil.rmtree(root / name)
 
@@ -242,7 +242,7 @@ def test_cluster_is_recovered_from_its_survivor(tmp_path: Path, version: str) ->
             provider.start_node("n2")
             wait_until(lambda: node(provider, "n2").run_state is not RunState.RUNNING, "it ends")
             raise NodeError(node(provider, "n2").detail)
-        provider.archive_old_data("n2")
+        provider.plan_archive_old_data("n2").run()
         grow(provider, "n2")
         assert value(provider, "n2") == "blue"
 
@@ -267,7 +267,7 @@ def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, versi
         # The database has all writes on disk, but the log does not yet mark the last one as committed.
         wait_until(lambda: written(provider, "n3") == 4, "n3 has written them")
         for name in provider.node_names():
-            provider.kill_node(name)
+            provider.plan_kill(name).run()
         for name in ("n1", "n2"):
             shutil.rmtree(tmp_path / "c" / name)
         old = provider.inspect_data("n3").cluster_id
@@ -308,7 +308,7 @@ def test_recovery_keeps_entries_that_the_survivor_has_not_committed(tmp_path, ve
             os.kill(pid, signal.SIGKILL)
         with contextlib.closing(api), pytest.raises(EtcdError):
             api.put(b"color", b"green", 1)
-        provider.kill_node(leader)
+        provider.plan_kill(leader).run()
         for name in others:
             shutil.rmtree(tmp_path / "c" / name)
         data = provider.inspect_data(leader)
@@ -332,7 +332,7 @@ def test_survivor_with_a_truncated_wal_is_recovered(tmp_path: Path, version: str
             etcdctl(provider, "put", f"key{number}", "x")
         wait_until(lambda: written(provider, "n3") == 10, "n3 has written them")
         for name in provider.node_names():
-            provider.kill_node(name)
+            provider.plan_kill(name).run()
         for path in (log, tmp_path / "c/n1", tmp_path / "c/n2"):
             shutil.rmtree(path)
         shutil.copytree(tmp_path / "earlier", log)
@@ -353,7 +353,7 @@ def test_cluster_whose_members_have_changed_is_recovered(tmp_path: Path, version
         etcdctl(provider, "put", "color", "blue")
         etcdctl(provider, "put", "later", "1")
         assert value(provider, "n1") == "blue"
-        provider.kill_node("n2")
+        provider.plan_kill("n2").run()
         wait_until(lambda: len(session.fresh(3).answers) == 1, "one is gone")
         plan = prepare(session, "recover-quorum", options={"node": "n1"})
         assert (
@@ -409,7 +409,7 @@ def grow(provider: LocalProvider, name: str) -> None:
     try:
         added = api.member_add(place.peer_urls, 5, learner=True)
         members = {"n1": node(provider, "n1").peer_urls[0], name: place.peer_urls[0]}
-        provider.prepare_node(NewNode(name, place.peer_urls[0], place.client_urls[0]), members)
+        provider.plan_prepare(NewNode(name, place.peer_urls[0], place.client_urls[0]), members).run()
         provider.start_node(name)
 
         def promoted() -> bool:

@@ -25,6 +25,7 @@ from etcdtui.ops.recovery.v2_keys import V2Transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.capabilities import HasOfflineTools, is_managed
 from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.sole_member import SoleMember
 from etcdtui.suggestions import Command
 from tests.model.test_membership import seen
@@ -217,27 +218,15 @@ def test_stop_steps_put_the_leader_last_and_can_be_undone() -> None:
 class Archives(Disks, ManagingProvider):
     """A fake provider whose methods return a description of their arguments."""
 
-    def describe_archive(self, node: str, archive_id: str) -> str:
-        return f"archive {node}"
+    def plan_archive(self, node, archive_id):
+        return Operation(f"archive {node}", lambda: f"archived {node} as {archive_id}")
 
-    def describe_unarchive(self, node: str, archive_id: str) -> str:
-        return f"unarchive {node}"
+    def plan_unarchive(self, node, archive_id):
+        return Operation(f"unarchive {node}", lambda: f"unarchived {node} from {archive_id}")
 
-    def archive(self, node: str, archive_id: str) -> str:
-        return f"archived {node} as {archive_id}"
-
-    def unarchive(self, node: str, archive_id: str) -> str:
-        return f"unarchived {node} from {archive_id}"
-
-    def describe_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str
-    ) -> str:
-        return f"restore {node}"
-
-    def restore_node(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> str:
-        return f"restored {node} from {snapshot} with {dict(initial_cluster)}, {token}, {bump}"
+    def plan_restore(self, node, snapshot, initial_cluster, token, *, bump=0, staged=False):
+        result = f"restored {node} from {snapshot} with {dict(initial_cluster)}, {token}, {bump}"
+        return Operation(f"restore {node}", lambda: result)
 
 
 def test_executors_pass_their_arguments_to_the_provider(
@@ -301,19 +290,14 @@ class Forces(Archives, stubs(HasOfflineTools)):
         super().__init__(n1=held)
         self.did = list[str]()
 
-    def archive(self, node: str, archive_id: str) -> str:
-        self.did.append(f"archive {archive_id}")
-        return ""
+    def plan_archive(self, node, archive_id):
+        return Operation("", lambda: self.did.append(f"archive {archive_id}") or "")
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
         raise AssertionError("that was done when the plan was made")
 
-    def describe_copy(self, node: str, archive_id: str, found: SoleMember) -> str:
-        raise AssertionError("that was done when the plan was made")
-
-    def copy_archived(self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0) -> str:
-        self.did.append(f"copy {archive_id} {keep} {bump}")
-        return ""
+    def plan_copy(self, node, archive_id, *, keep=True, bump=0, sole=None):
+        return Operation("", lambda: self.did.append(f"copy {archive_id} {keep} {bump}") or "")
 
     def start_node(self, node: str) -> str:
         self.did.append("start")

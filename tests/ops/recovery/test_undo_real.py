@@ -107,7 +107,7 @@ def test_resume_requires_acceptance_if_the_old_cluster_accepted_writes(tmp_path:
             wait_until(lambda: later.fresh(3).leader_id is not None, "two of three serve")
             put(provider, others[0], 100)
             for name in others:
-                provider.kill_node(name)
+                provider.plan_kill(name).run()
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.resume(interrupted), override=NAME)
             assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)

@@ -32,7 +32,7 @@ def swap(gateway, count):
 
 def kill(provider, session, *names):
     for name in names:
-        provider.kill_node(name)
+        provider.plan_kill(name).run()
     wait_until(lambda: all(session.fresh(3).node(name).run_state.has_ended for name in names), "they exit")
 
 

@@ -59,7 +59,7 @@ def test_writer_notices_a_lost_write_and_a_gap(tmp_path: Path) -> None:
         wait_healthy(provider)
         with Writer(provider.seeds()) as writer:
             writer.wait_for(5)
-            provider.kill_node("n1")
+            provider.plan_kill("n1").run()
             assert not healthy(provider.seeds()[0])
             # The writer pauses between writes, so wait until one has failed.
             wait_until(lambda: bool(writer.errors), "a write fails")

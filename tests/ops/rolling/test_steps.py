@@ -17,7 +17,7 @@ from etcdtui.providers.base import Provider
 from tests.model.test_membership import seen
 from tests.ops.members.test_checks import with_node
 from tests.ops.rolling.test_checks import says
-from tests.ops.worlds import ManagingProvider, OrchestratedProvider, PlanningProvider
+from tests.ops.worlds import ManagingProvider, OrchestratedProvider, PlanningProvider, shown
 
 
 class Releases:
@@ -26,17 +26,17 @@ class Releases:
     def __init__(self, release: str = "3.5.1") -> None:
         self.release = release
 
-    def describe_switch(self, node: str, version: str) -> str:
-        return f"switch {node} to {version}"
+    def plan_switch(self, node, version):
+        return shown(f"switch {node} to {version}")
 
-    def describe_start_with(self, node: str, version: str) -> str:
-        return f"start {node} with {version}"
+    def plan_start(self, node, version=""):
+        return shown(f"start {node} with {version}" if version else f"start {node}")
+
+    def plan_stop(self, node, timeout=0):
+        return shown(f"stop {node}")
 
     def node_release(self, node: str) -> str:
         return self.release
-
-    def switch_release(self, node: str, version: str) -> str:
-        raise AssertionError("planning must not act")
 
     def releases(self) -> tuple[Any, ...]:
         return ()
@@ -48,11 +48,11 @@ class Releases:
 class Pods(Releases, OrchestratedProvider):
     """A fake StatefulSet provider."""
 
-    def describe_restart(self, node: str) -> str:
-        return f"restart {node}"
+    def plan_restart(self, node):
+        return shown(f"restart {node}")
 
-    def describe_upgrade(self, node: str, version: str) -> str:
-        return f"restart {node} with {version}"
+    def plan_upgrade(self, node, version):
+        return shown(f"restart {node} with {version}")
 
     def node_image(self, node: str, version: str = "") -> str:
         return f"etcd:{version or self.release}"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
@@ -25,7 +24,7 @@ from etcdtui.ops.rolling import actions
 from etcdtui.providers.capabilities import HasHosts, Release
 from tests.etcd.test_newer_fields import HEADER, number, serving, text
 from tests.ops.rolling.test_plans import verbs
-from tests.ops.worlds import ManagingProvider, PlanningProvider, simple, stubs
+from tests.ops.worlds import ManagingProvider, PlanningProvider, shown, simple, stubs
 
 
 class ReleasesProvider(ManagingProvider):
@@ -46,14 +45,14 @@ class ReleasesProvider(ManagingProvider):
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         return self.settings if self.settings_of in ("", node) else ()
 
-    def describe_switch(self, node: str, version: str) -> str:
-        return f"switch {node} to {version}"
+    def plan_switch(self, node, version):
+        return shown(f"switch {node} to {version}")
 
-    def describe_start_with(self, node: str, version: str) -> str:
-        return f"start {node} with {version}"
+    def plan_start(self, node, version=""):
+        return shown(f"start {node} with {version}" if version else f"start {node}")
 
-    def switch_release(self, node: str, version: str) -> str:
-        raise AssertionError("planning must not act")
+    def plan_stop(self, node, timeout=0):
+        return shown(f"stop {node}")
 
 
 def versions(*texts: str, leader: int = 1, **fields: Any) -> ClusterState:
@@ -116,16 +115,13 @@ def test_impossible_upgrades_are_refused_with_a_reason(
 class Packaged(ReleasesProvider, stubs(HasHosts)):
     """A provider that can install releases, but whose nodes run a packaged etcd that cannot be switched."""
 
-    def describe_switch(self, node: str, version: str) -> str:
+    def plan_switch(self, node, version):
         raise NodeError(
             f"{node}: its etcd /usr/bin/etcd is not started through a link", "upgrade its package"
         )
 
-    def describe_install(self, version: str, source: str, sha256: str) -> str:
-        return ""
-
-    def install_release(self, version: str, source: str, sha256: str, report: Callable[[str], None]) -> str:
-        raise AssertionError("planning must not act")
+    def plan_install(self, version, source, sha256):
+        return shown("")
 
 
 @pytest.mark.parametrize("options", [{}, {"version": "3.6.9"}])

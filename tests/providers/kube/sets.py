@@ -211,3 +211,9 @@ def _one_set(shape: Shape, name: str, namespace: str, image: str, cluster: str) 
         _object("v1", "Service", service, spec=headless),
         _object("apps/v1", "StatefulSet", name, spec=spec),
     ]
+
+
+def checked(operation):
+    """Check an operation as a new plan does."""
+    operation.check()
+    return operation

@@ -37,6 +37,7 @@ def test_data_directory_is_found_in_scripts_and_files() -> None:
     assert (scripted.data_dir, scripted.mount) == ("/var/run/etcd/default.etcd", "/var/run/etcd")
     assert place(the_set("config-files")).data_dir == "/var/lib/etcd/data"
     whole = place(the_set("config-files"), FILE.replace("etcd/data", "etcd"))
+    assert whole.data_dir == whole.mount == "/var/lib/etcd"
     data = the_set("config-files")
     mount = data["spec"]["template"]["spec"]["containers"][0]["volumeMounts"][0]
     mount["subPathExpr"] = "$(POD_NAME)/x"

@@ -11,7 +11,7 @@ from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.operation import Operation
-from tests.providers.kube.sets import SIZE, shape_of
+from tests.providers.kube.sets import SIZE, checked, shape_of
 from tests.providers.kube.test_generated_plans import Json, Objects
 from tests.providers.kube.test_generated_plans import offline as offline
 

@@ -30,6 +30,7 @@ from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
 from tests.labs.kube.support import documented_rules
 from tests.providers.kube.drift import drift
+from tests.providers.kube.sets import checked
 from tests.support.kube import MANIFESTS
 
 

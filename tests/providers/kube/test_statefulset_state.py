@@ -21,6 +21,7 @@ from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from tests.ops.worlds import simple
 from tests.providers.kube.drift import drift
+from tests.providers.kube.sets import checked
 from tests.providers.kube.test_resources import READY, FakeReader, manifest, member, pod
 
 

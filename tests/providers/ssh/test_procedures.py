@@ -65,7 +65,7 @@ def test_refusal_names_the_procedure_of_the_distribution(name, action, words, st
 
 def test_diagnosis_advises_the_procedure_of_the_distribution_and_not_etcdctl():
     class K3s(GrowingProvider):
-        def describe_archive_old_data(self, node):
+        def plan_archive_old_data(self, node, stamp=""):
             host_of("k3s").require(Action.CONFIGURE)
 
     state = failed("walpb: crc mismatch")
