@@ -7,6 +7,7 @@ from base64 import b64decode
 from contextlib import closing
 from pathlib import Path
 from types import SimpleNamespace
+from unittest.mock import MagicMock
 
 import pytest
 
@@ -18,6 +19,7 @@ from etcdtui.ops.certs.inventory import store_directory
 from etcdtui.ops.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.providers.kube.bootstrap.steps import _is_marked, _with_mark
+from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.reconfigure import _backup, _body
 from etcdtui.providers.kube.statefulset.spec import read_set
@@ -130,6 +132,9 @@ def test_format_is_written_outside_the_pod_template(release):
     data = read(release / "kubernetes.json")["running"]["StatefulSet"]
     contents = {"container": "{}"}
     changed = _body("statefulset", data, contents, contents, "1")
-    for patch in (Lifecycle._patch(0, 1), _with_mark(data, None), changed):
+    client, stop = MagicMock(), ApiRequest("PATCH", "/etcd", {"spec": {"replicas": 0}})
+    client.state().etcd.known_data_dir = ""
+    Lifecycle(client).scale(MagicMock(start=0), stop, stopped_from=1)
+    for patch in (client.reader().api.patch.call_args.args[1], _with_mark(data, None), changed):
         assert patch["metadata"]["annotations"]["etcdtui/format"] == "1"
         assert "etcdtui/format" not in json.dumps(patch["spec"])
