@@ -82,6 +82,7 @@ lint: $(DEV)
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
 	$(BIN)/lint-imports
+	$(BIN)/python -m tests.lint.text_matching
 
 # Only a run without PARTS updates docs/measurements.md. Selected parts: make bench PARTS="undelete scale"
 bench: $(DEV) tools compiled

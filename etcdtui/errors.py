@@ -118,8 +118,10 @@ class EtcdError(EtcdtuiError):
         details: etcd's own message, verbatim and untrusted; may be empty.
     """
 
-    def __init__(self, message: str, hint: str = "", details: str = "") -> None:
-        super().__init__(message, hint)
+    def __init__(
+        self, message: str, hint: str = "", details: str = "", *, command: Command | None = None
+    ) -> None:
+        super().__init__(message, hint, command=command)
         self.details = details
 
 

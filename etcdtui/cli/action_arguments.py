@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.cli.arguments import Parser, Subparsers, add_command, add_decision, add_several, add_target
-from etcdtui.cli.follow_up import program
 from etcdtui.errors import UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.health import Finding
@@ -22,6 +21,7 @@ from etcdtui.model.settings.values import is_setting
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Field, Kind, Scope, values
 from etcdtui.ops.registry import ACTIONS
+from etcdtui.suggestions import Invocation
 from etcdtui.user_files import first_line, read_user_file
 
 CONFIRMATION_FIELD = "again"
@@ -119,7 +119,7 @@ def remedy_line(finding: Finding, state: ClusterState, target: Sequence[str]) ->
             flags.append(f"{_flag(field)}={given[field.name]}")
     if remedy.override:
         flags.append(f"--override={state.name}")
-    return sanitize(shlex.join([*program(), *words, *target, *flags]), 4000)
+    return sanitize(shlex.join([*Invocation.program, *words, *target, *flags]), 4000)
 
 
 def options(args: argparse.Namespace) -> dict[str, Any]:

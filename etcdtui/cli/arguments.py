@@ -82,10 +82,8 @@ class Parser(argparse.ArgumentParser):
         if isinstance(action, argparse._SubParsersAction) and value not in action.choices:
             from etcdtui.config.yaml_tree import did_you_mean
 
-            near = did_you_mean(value, action.choices)
-            raise UsageError(
-                f"unknown command {value!r}{near if near.startswith('; did') else ''}", f"{self.prog} --help"
-            )
+            near = did_you_mean(value, action.choices, lists_all=False)
+            raise UsageError(f"unknown command {value!r}{near}", f"{self.prog} --help")
         super()._check_value(action, value)
 
     def error(self, message: str) -> NoReturn:

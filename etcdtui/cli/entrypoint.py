@@ -15,7 +15,6 @@ from importlib import import_module
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
 from etcdtui.cli.etcdctl.lines import LINES, command_at
-from etcdtui.cli.follow_up import FollowUp
 from etcdtui.cli.parser import build_parser
 from etcdtui.cli.printing import print_error
 from etcdtui.cli.results import OUTCOMES, Output, print_outcome, wants_json
@@ -102,7 +101,6 @@ def _run_and_report(argv: Sequence[str] | None) -> int:
     """Run the command, report any error, and return the exit code."""
     args = command_first(sys.argv[1:] if argv is None else argv)
     Output.printed, Output.action, Output.cluster, Output.as_etcdctl = False, args[0], None, False
-    FollowUp.target = ()
     Invocation.program, Invocation.target = ("etcdtui",), ()
     try:
         for stream in (sys.stdout, sys.stderr):

@@ -142,7 +142,8 @@ def _replies(
             with running(provider, profile, settings, read_only=read_only, patient=patient) as session:
                 return work(session)
         except EtcdtuiError as error:
-            return Reply(error.exit_code, str(error).removeprefix(f"{profile.name}: "))
+            # The line of each cluster starts with its name already.
+            return Reply(error.exit_code, str(error).removeprefix(f"{profile.name}: "))  # text of profiles
         except Exception as error:  # noqa: BLE001  # top of the thread
             return Reply(exit_codes.CRASHED, save_crash(error))
 

@@ -9,7 +9,6 @@ import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, TextIO
 
-from etcdtui.cli.follow_up import with_target
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 
@@ -59,7 +58,7 @@ def can_redraw(stream: TextIO) -> bool:
 def print_error(text: str) -> None:
     """Print a line to stderr; ignore a closed stream."""
     with contextlib.suppress(OSError, ValueError):
-        print(f"etcdtui: {sanitize(with_target(text))}", file=sys.stderr, flush=True)
+        print(f"etcdtui: {sanitize(text)}", file=sys.stderr, flush=True)
 
 
 def manifests(objects: Iterable[Mapping[str, Any]]) -> str:

@@ -73,7 +73,7 @@ def _start_recording(session: Session, args: argparse.Namespace) -> History:
     def log_delivery(event: Event) -> None:
         # A closed stdout must not stop the thread that delivers alerts.
         with contextlib.suppress(OSError):
-            if event.text.startswith(alerts.EVENT_PREFIX):
+            if event.kind == alerts.EVENT_KIND:
                 log(event.text)
 
     session.subscribe_events(log_delivery)

@@ -36,6 +36,7 @@ from etcdtui.model.views.tables import (
 from etcdtui.providers.base import PermissionChecked
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
 
 if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
@@ -190,7 +191,7 @@ def doctor(args: argparse.Namespace) -> int:
         if not isinstance(provider, PermissionChecked):
             raise NotOffered(
                 f"{profile.name}: permission checks are not available for kind {provider.kind}",
-                "use `etcdtui health` to check etcd",
+                f"use {Command('health')} to check etcd",
             )
         findings = provider.check_permissions(settings_for(args, config, profile).read_only)
     if args.output == "json":

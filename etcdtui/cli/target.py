@@ -14,7 +14,6 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from etcdtui.cli.follow_up import FollowUp
 from etcdtui.cli.printing import Prompts, print_error
 from etcdtui.config import profiles
 from etcdtui.config.etcdctl_environment import EtcdctlEnvironment, etcdctl_environment
@@ -75,10 +74,7 @@ def default_keys() -> dict[str, str]:
 def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] = os.environ) -> Profile:
     """Return the profile of the selected cluster. Raises UsageError."""
     profile = _selected(args, config, environ)
-    Invocation.target = FollowUp.target = target_arguments(args) if args.this_host else ()
-    # Under sudo, the plans and snapshots are in root's home.
-    is_sudo = args.this_host and os.getuid() == 0 and "SUDO_USER" in os.environ
-    Invocation.program = ("sudo", "etcdtui") if is_sudo else ("etcdtui",)
+    remember_invocation(args)
     given = {name: value for name in ("helper_image", "password_secret") if (value := getattr(args, name))}
     if not given:
         return profile
@@ -91,6 +87,14 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
             raise UsageError("--password-secret: expected NAME or NAME/KEY of a Secret")
         given |= {"user": profile.user or "root", "password_file": None, "password_command": ()}
     return dataclasses.replace(profile, **given)
+
+
+def remember_invocation(args: argparse.Namespace) -> None:
+    """Make suggested commands work after `sudo etcdtui --this-host`."""
+    Invocation.target = target_arguments(args) if args.this_host else ()
+    # Under sudo, the plans and snapshots are in root's home.
+    is_sudo = args.this_host and os.getuid() == 0 and "SUDO_USER" in os.environ
+    Invocation.program = ("sudo", "etcdtui") if is_sudo else ("etcdtui",)
 
 
 def target_arguments(args: argparse.Namespace, profile: str = "") -> list[str]:

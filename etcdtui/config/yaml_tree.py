@@ -35,12 +35,12 @@ def kind_of(node: yaml.Node) -> str:
     return _NAMES.get(node.tag, f"a value tagged {sanitize(node.tag)}")
 
 
-def did_you_mean(word: str, known: Collection[str]) -> str:
-    """Return a suggestion for a misspelled word, or the valid values."""
+def did_you_mean(word: str, known: Collection[str], *, lists_all: bool = True) -> str:
+    """Return a suggestion for a misspelled word. Without one, return the valid values if `lists_all`."""
     near = difflib.get_close_matches(word, sorted(known), n=1)
     if near:
         return f"; did you mean {near[0]}?"
-    return f"; expected one of {', '.join(sorted(known))}" if known else ""
+    return f"; expected one of {', '.join(sorted(known))}" if known and lists_all else ""
 
 
 class Tree:
@@ -139,8 +139,7 @@ class Tree:
         if self.has(name):
             text = self._todays_name(text, choices, self.items[name][1])
         if text not in choices:
-            near = did_you_mean(text, choices)
-            hint = near if near.startswith("; did") else ""
+            hint = did_you_mean(text, choices, lists_all=False)
             self.fail(f"expected one of {', '.join(choices)}{hint}", name=name)
         return text
 
@@ -329,6 +328,6 @@ def compose(file: str, text: str) -> yaml.Node | None:
 
 def _syntax(error: yaml.MarkedYAMLError) -> str:
     problem = error.problem or "cannot be understood"
-    if "'\\t'" in problem:
+    if "'\\t'" in problem:  # text of PyYAML
         return "expected spaces for indentation, found a tab"
     return f"not valid YAML: {sanitize(problem)}"

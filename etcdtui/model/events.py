@@ -28,13 +28,16 @@ class Event:
     wall_time: float
     """Unix seconds."""
     kind: str
-    """``down``, ``up``, ``leader``, ``member``, ``alarm``, ``quorum``, ``node``, ``action``, ``provider``."""
+    """``down``, ``up``, ``leader``, ``member``, ``alarm``, ``quorum``, ``node``, ``action``, ``provider``,
+    ``alert``."""
     severity: Severity
     text: str
     """Sanitized text; see `etcdtui.model.text.sanitize`."""
     member_id: int | None = None
     plan: str = ""
     """ID of the plan that the session was running, if any. Its last ``action`` event is its result."""
+    routine_for: str = ""
+    """The node, if this is a warning that a node gets whenever it is started or stopped."""
 
 
 _ROUTINE_KINDS = frozenset({"action", "node", "member", "up", "provider"})

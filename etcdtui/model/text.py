@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import re
 import unicodedata
 from collections.abc import Sequence
 
@@ -99,8 +98,3 @@ def describe_v2_keys(keys: Sequence[str]) -> str:
     """Return the number of v2 keys and their first names, such as ``2 v2 keys (/a, /b)``."""
     names = [sanitize(key, 80) for key in keys[:5]] + ["..."] * (len(keys) > 5)
     return plural(len(keys), "v2 key") + (f" ({', '.join(names)})" if keys else "")
-
-
-def fill_target(text: str, target: str) -> str:
-    """Replace ``PROFILE`` in the commands of a text with the quoted arguments that select a cluster."""
-    return re.sub(" PROFILE(?=`| --|$)", lambda _: sanitize(target and f" {target}"), text)

@@ -38,8 +38,8 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import spawn
 
-EVENT_PREFIX = "on_finding."
-"""Starts the text of every event about deliveries."""
+EVENT_KIND = "alert"
+"""The `Event.kind` of the events about deliveries."""
 _COMMAND_TIMEOUT, _WEBHOOK_TIMEOUT, _CLOSE_TIMEOUT = 60.0, 10.0, 5.0
 _EXIT_POLL_INTERVAL = 0.5
 _RETRY_INTERVALS = (5.0, 30.0, 120.0, 300.0)
@@ -90,7 +90,9 @@ class Alerts:
         previous, self._last_errors[target] = self._last_errors.get(target, ""), error
         if error != previous:
             text = f"alert not delivered, retrying: {error}" if error else "alerts are delivered again"
-            self._session.note(Severity.WARNING if error else Severity.OK, f"{EVENT_PREFIX}{target}: {text}")
+            self._session.note(
+                Severity.WARNING if error else Severity.OK, f"on_finding.{target}: {text}", EVENT_KIND
+            )
 
 
 def _configured(settings: OnFinding) -> list[str]:

@@ -32,7 +32,7 @@ class OpenCluster(Context, Protocol):
     def on_finding(self) -> OnFinding:
         """The profile's alert targets."""
 
-    def note(self, severity: Severity, text: str, *, plan: str = "") -> None:
+    def note(self, severity: Severity, text: str, kind: str = "action", plan: str = "") -> None:
         """Add an event to the timeline."""
 
     def check_data(self, state: ClusterState, depth: Depth = "quiet") -> ClusterState:

@@ -5,7 +5,7 @@ The plans are read from their files, so a recorder or another console on this ma
 
 from __future__ import annotations
 
-import re
+import math
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -28,8 +28,6 @@ LAUNCH_TIMEOUT = 30.0
 POLL_LAG_GRACE = 3.0
 """Seconds for which polls may still show the state from before a step."""
 
-_ROUTINE_WARNING = re.compile(r"(\S+): (Unhealthy: Readiness probe|FailedScheduling: .*unbound immediate)")
-"""Kubernetes events that a pod gets whenever it is started or stopped."""
 _LAUNCH = ("", 0)
 """The `Cause.id` of the console's start of a local cluster."""
 
@@ -131,8 +129,7 @@ class PlannedWork:
 
     def lower_severity(self, event: Event) -> Event:
         """Return a provider's event, as information if it is a routine warning that a plan has caused."""
-        routine = _ROUTINE_WARNING.match(event.text)
-        if routine and event.wall_time <= self._last_active.get(routine[1], 0) + POLL_LAG_GRACE:
+        if event.wall_time <= self._last_active.get(event.routine_for, -math.inf) + POLL_LAG_GRACE:
             return replace(event, severity=Severity.OK)
         return event
 

@@ -352,7 +352,7 @@ def _node(row: EndpointRow) -> list[Sequence[Span]]:
         [Span(f"node {sanitize(node.name)} "), Span(node.run_state.value, "warn" if bad else "")]
     ]
     detail = sanitize(node.detail)
-    if node.pid is not None and str(node.pid) not in detail:
+    if node.pid is not None and not detail:
         parts.append([Span(f"pid {node.pid}")])
     if detail not in ("", node.run_state.value):
         parts.append([Span(detail)])

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
@@ -13,49 +12,44 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ui.spans import Line, Span, joined
 
 
-class _Title(NamedTuple):
+class _Numbered(NamedTuple):
     number: int
-    text: str
+    step: Step
     member: str
-    """The only member that the title names; empty if it names none or several."""
-    parts: list[str]
-    """The text, split so that every second part is a name."""
+    """The name of the member that the step is about; empty if there is none."""
 
 
-def _titles(steps: Sequence[Step], rows: Sequence[EndpointRow]) -> Iterator[_Title]:
-    # Steps identify their member by node, ID or peer URL, or not at all. Only the titles always name it.
-    nodes = [sanitize(str(step.args.get("node") or "")) for step in steps]
-    members = {node: node for node in nodes}
-    for row in rows:
-        members |= {sanitize(owner.name): sanitize(row.name) for owner in (row, row.node) if owner}
-    # A member that is named "etcd" must not claim steps such as "install etcd".
-    names = "|".join(re.escape(name) for name in members if name not in ("", "etcd"))
-    for number, step in enumerate(steps, 1):
-        text = sanitize(step.title)
-        parts = re.split(rf"(?<!\S)({names})(?![\w.-])", text) if names else [text]
-        named = {members[name] for name in parts[1::2]}
-        yield _Title(number, text, named.pop() if len(named) == 1 else "", parts)
+def _member(step: Step, rows: Sequence[EndpointRow]) -> str:
+    """Return the name of a step's member. A step that only waits names it in its verification."""
+    for args in (step.args, step.verify.args if step.verify else {}):
+        node, member = args.get("node"), args.get("member")
+        for row in rows:
+            if (row.node and row.node.name == node) or (member and row.member_id == member):
+                return sanitize(row.name)
+        if node:
+            return sanitize(node)
+    return ""
 
 
 def grouped_steps(steps: Sequence[Step], rows: Sequence[EndpointRow]) -> Iterator[Line]:
     """Yield a line for each run of steps on one member, and for each step that repeats on several members."""
 
-    def wording(title: _Title) -> object:
-        return title.parts[::2] if len(title.parts) == 3 else title.number
+    def kind(item: _Numbered) -> object:
+        return (item.step.verb, item.step.verify and item.step.verify.name) if item.member else item.number
 
-    def member(run: list[_Title]) -> object:
+    def member(run: list[_Numbered]) -> object:
         return run[0].member if len(run) == 1 and run[0].member else run[0].number
 
-    runs = [list(run) for _, run in groupby(_titles(steps, rows), wording)]
+    numbered = (_Numbered(number, step, _member(step, rows)) for number, step in enumerate(steps, 1))
+    runs = [list(run) for _, run in groupby(numbered, kind)]
     for _, alike in groupby(runs, member):
-        titles = [title for run in alike for title in run]
-        first, last = titles[0], titles[-1]
+        items = [item for run in alike for item in run]
+        first, last, titles = items[0], items[-1], [Span(sanitize(item.step.title)) for item in items]
         numbers = Span(f"{first.number}-{last.number}. ", "dim")
         if first is last:
-            yield Span(f"{first.number}. ", "dim"), Span(first.text)
-        elif all(title.member == first.member for title in titles):
-            texts = joined([[Span(title.text)] for title in titles], Span(" → ", "dim"))
+            yield Span(f"{first.number}. ", "dim"), titles[0]
+        elif all(item.member == first.member for item in items):
+            texts = joined([[title] for title in titles], Span(" → ", "dim"))
             yield numbers, Span(f"{first.member}: ", "strong"), *texts
         else:
-            names = ", then ".join(title.parts[1] for title in titles)
-            yield numbers, Span(first.parts[0] + names + first.parts[2])
+            yield numbers, Span(", then ".join((titles[0].text, *(item.member for item in items[1:]))))

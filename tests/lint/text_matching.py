@@ -15,7 +15,7 @@ from pathlib import Path
 
 DISPLAYED = {
     "advice", "call", "cause", "closing", "consequences", "detail", "fix", "hint", "manual", "message",
-    "next_steps", "plan_title", "problem", "reason", "refusals", "rollback", "sentence", "step_results",
+    "next_steps", "plan_title", "problem", "reason", "refusals", "sentence", "step_results",
     "summary", "title", "why",
 }  # fmt: skip
 WITH_TEXT = {"note", "notes", "progress", "report", "task", "tasks", "event", "remark", "warning", "warnings"}
@@ -54,7 +54,12 @@ def _is_text(node: ast.AST, names: set[str]) -> bool:
 
 def _text_names(function: ast.AST) -> set[str]:
     """Return the local names that hold display text."""
-    names = {arg.arg for arg in ast.walk(function) if isinstance(arg, ast.arg)} & {"title", "hint", "message"}
+    arguments = (arg for arg in ast.walk(function) if isinstance(arg, ast.arg) and arg.annotation)
+    names = {arg.arg for arg in arguments if ast.unparse(arg.annotation) == "str"} & {
+        "title",
+        "hint",
+        "message",
+    }
     for _ in range(3):
         for node in ast.walk(function):
             match node:
@@ -85,8 +90,6 @@ def _matches(node: ast.AST, names: set[str]) -> bool:
             if method in STRING_METHODS and args and _is_text(owner, names):
                 return True
             return method in PATTERN_METHODS and any(_is_text(arg, names) for arg in args[-2:])
-        case ast.Call(ast.Name("has_words"), [text, *_]):
-            return _is_text(text, names)
         case ast.Compare(left, [operator], [right]):
             if isinstance(operator, ast.In | ast.NotIn) and _is_text(right, names):
                 return True

@@ -5,16 +5,18 @@ from __future__ import annotations
 import itertools
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 from etcdtui.model.cluster import ClusterState, RunState
-from etcdtui.model.events import Event, Severity, between
+from etcdtui.model.events import Severity, between
 from etcdtui.model.findings import findings
 from etcdtui.model.views.fleet import Condition, summarize
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.runner import StepPhase
 from etcdtui.ops.engine.store import PlanStore, StepStatus
+from etcdtui.providers.kube.statefulset.events import KubernetesEvents
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.runtime.planned_work import PlannedWork
 from etcdtui.runtime.session import Session
@@ -185,13 +187,16 @@ def test_routine_kubernetes_warning_is_information_only_during_planned_work(tmp_
     watched.begin(0)
     now = watched.poll("uus").wall_time
 
-    def severity(text, delay=0):
-        return watched.work.lower_severity(Event(now + delay, "node", Severity.WARNING, text)).severity
+    def severity(pod, reason, message, delay=0):
+        item = {"metadata": {"uid": "1"}, "involvedObject": {"name": pod}, "type": "Warning"}
+        item |= {"reason": reason, "message": message, "lastTimestamp": "2999-01-01T00:00:00Z"}
+        event = KubernetesEvents().take_in(item, SimpleNamespace(owns=lambda *_: True))
+        return watched.work.lower_severity(replace(event, wall_time=now + delay)).severity
 
-    assert severity("n3: Unhealthy: Readiness probe failed") is Severity.OK
-    assert severity("n3: Unhealthy: Readiness probe failed", delay=60) is Severity.WARNING
-    assert severity("n2: Unhealthy: Readiness probe failed") is Severity.WARNING
-    assert severity("n3: FailedScheduling: 0/1 nodes are available: Insufficient cpu") is Severity.WARNING
+    assert severity("n3", "Unhealthy", "Readiness probe failed") is Severity.OK
+    assert severity("n3", "Unhealthy", "Readiness probe failed", delay=60) is Severity.WARNING
+    assert severity("n2", "Unhealthy", "Readiness probe failed") is Severity.WARNING
+    assert severity("n3", "FailedScheduling", "0/1 nodes are available: Insufficient cpu") is Severity.WARNING
 
 
 @pytest.mark.slow

@@ -13,8 +13,19 @@ from etcdtui.ui.step_groups import grouped_steps
 from tests.ui.pilot import console, shows
 from tests.ui.scripted import ScriptedSession, healthy, verdict
 
-TITLES = ("stop n1", "stop n10", "add n10", "start n10", "move from n1 to n2", "compare", "start n1")
-STEPS = tuple(Step("wait", {"node": "n10"}, title, f"call {n}") for n, title in enumerate(TITLES, 1))
+PLANNED = (
+    ("node.stop", "n1", "stop n1"),
+    ("node.stop", "n10", "stop n10"),
+    ("member.add", "n10", "add n10"),
+    ("node.start", "n10", "start n10"),
+    ("leader.move", None, "move from n1 to n2"),
+    ("hash.compare", None, "compare"),
+    ("node.start", "n1", "start n1"),
+)
+STEPS = tuple(
+    Step(verb, {"node": node}, title, f"call {n}", commands=(f"script {n}",))
+    for n, (verb, node, title) in enumerate(PLANNED, 1)
+)
 
 
 def test_steps_are_grouped_without_changing_their_order():
@@ -36,9 +47,9 @@ async def test_review_shows_the_calls_on_request(passes, hint, keys):
         app.push_screen(
             Review(replace(session.prepare("scale"), steps=STEPS), [verdict(passes, "quorum", True)])
         )
-        assert "call 1" not in await shows(app, pilot, f"· {hint}: show the exact calls", "Esc: cancel")
+        assert "call 1" not in await shows(app, pilot, f"· {hint}: show the exact commands", "Esc: cancel")
         await pilot.press(*keys)
-        await shows(app, pilot, "call 1", "call 4")
+        await shows(app, pilot, "call 1", "script 1", "call 3")
 
 
 def test_failures_and_recoveries_during_a_plan_are_not_folded():
@@ -85,7 +96,7 @@ async def test_current_step_and_outcome_of_a_long_plan_stay_visible():
     plan = replace(session.prepare("scale"), steps=STEPS * 5, title="long " * 20)
     async with console(session) as (app, pilot):
         await app.push_screen(panel := ProgressPanel(plan, threading.Event()))
-        panel.advance(33, "1.0 MB of 4.0 MB")
+        panel.advance(33, "1.0 MB of 4.0 MB", fraction=0.25)
         await shows(app, pilot, "33 of 35 steps done", "▶ compare", " █████░")
         panel.finish(session.execute(plan))
         await shows(app, pilot, "…: Done")

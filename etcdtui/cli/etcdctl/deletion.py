@@ -15,7 +15,6 @@ from typing import Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import Cluster, InDoubtError, explained, reason
 from etcdtui.cli.etcdctl.lines import LineError
-from etcdtui.cli.follow_up import program
 from etcdtui.cli.printing import confirm
 from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Unreachable
 from etcdtui.etcd.errors import is_compacted, is_response_too_large
@@ -24,7 +23,7 @@ from etcdtui.exit_codes import REFUSED
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops import deleted_keys
 from etcdtui.runtime.keys.cursor import Cursor
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Invocation
 
 KUBERNETES = b"/registry/"
 MAX_UNCONFIRMED_KEYS = 5
@@ -282,7 +281,14 @@ class _SavedCopy:
 
 def _undelete_command(args: argparse.Namespace, path: Path) -> str:
     """Return the command that restores a file to the same cluster. Passwords are left out."""
-    words = [*program(), "undelete", "", *([args.profile] if args.profile else []), "--from", os.fspath(path)]
+    words = [
+        *Invocation.program,
+        "undelete",
+        "",
+        *([args.profile] if args.profile else []),
+        "--from",
+        os.fspath(path),
+    ]
     for name in _SELECTORS:
         value = getattr(args, name, None)
         if not value:

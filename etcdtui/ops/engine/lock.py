@@ -25,7 +25,7 @@ from etcdtui.errors import (
     Unreachable,
 )
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.errors import is_transient
+from etcdtui.etcd.errors import is_from_etcd, is_overloaded, is_transient
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.quorum import quorum_status
@@ -203,8 +203,8 @@ def _timeout(context: Context) -> float:
 def may_succeed_later(error: EtcdError) -> bool:
     """Return whether a retry may succeed: the member did not respond, is overloaded or has no leader."""
     if isinstance(error, Refused):
-        return is_transient(error) or error.details.startswith("etcdserver: too many requests")
-    return not error.details.startswith("etcdserver:")
+        return is_transient(error) or is_overloaded(error)
+    return not is_from_etcd(error)
 
 
 def find(context: Context, key: str) -> tuple[KeyValue | None, LockOwner | None]:

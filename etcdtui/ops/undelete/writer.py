@@ -11,6 +11,7 @@ from itertools import groupby
 
 from etcdtui.errors import EtcdError, Refused
 from etcdtui.etcd.api import EtcdWriter, Verbatim
+from etcdtui.etcd.errors import is_lease_missing, is_request_too_large
 from etcdtui.etcd.values import KeyValue, prefix_range
 from etcdtui.model.kubernetes.keys import SERVICES
 from etcdtui.model.kubernetes.objects import identity
@@ -92,7 +93,7 @@ class Writer:
             key, value, revision, _, _, lease = batch[0]
             return self._api.put_if(key, value, revision, CALL_TIMEOUT, lease=lease)
         except EtcdError as error:
-            if "lease not found" in error.details:  # text of etcd
+            if is_lease_missing(error):
                 return False
             raise
 
@@ -112,7 +113,7 @@ class Writer:
             return bool(self._api.change("Txn", CALL_TIMEOUT, compare=compare, success=puts).succeeded)
         except Refused as error:
             # An error without details does not come from etcd: some endpoints have no transactions.
-            if not error.details or "too many operations" in error.details or "too large" in error.details:
+            if not error.details or is_request_too_large(error):
                 return None
             raise
 

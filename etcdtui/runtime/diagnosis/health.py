@@ -13,7 +13,7 @@ from functools import partial
 
 from etcdtui.errors import DeadlineExceeded, EtcdError, EtcdtuiError, ExecTimedOut, ProviderError, Unreachable
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.errors import is_from_learner, is_permission_denied, is_transient
+from etcdtui.etcd.errors import is_from_learner, is_permission_denied, is_transient, verbatim_message
 from etcdtui.model.cluster import Alarm, ClusterState, EndpointRow, Route, State
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import not_checked
@@ -172,4 +172,4 @@ def _alarm_error(reader: EtcdReader, timeout: float) -> str:
 def _message(error: EtcdError) -> str:
     if isinstance(error, DeadlineExceeded):
         return _DEADLINE
-    return error.details if error.details.startswith("etcdserver:") else str(error)
+    return verbatim_message(error) or str(error)

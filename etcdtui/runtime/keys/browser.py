@@ -18,6 +18,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError, Refused, Unreachable
+from etcdtui.etcd.errors import is_compacted, is_future_revision, is_response_too_large
 from etcdtui.etcd.values import KeyEvents, KeyPage, KeyValue, Watch, prefix_end, prefix_range
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.kubernetes.objects import last_write
@@ -67,7 +68,7 @@ _NAMESPACES = (b"/registry/namespaces/default", b"/kubernetes.io/namespaces/defa
 
 def was_compacted(error: EtcdtuiError) -> bool:
     """Return whether the read revision was compacted, so that reading must restart at a newer revision."""
-    return isinstance(error, EtcdError) and "has been compacted" in error.details
+    return isinstance(error, EtcdError) and is_compacted(error)
 
 
 class Found(NamedTuple):
@@ -150,7 +151,7 @@ class KeyReader:
                 reason = error
             except Refused as error:
                 # A "future revision" error means that this member lags behind the previous one.
-                if "future revision" not in error.details:
+                if not is_future_revision(error):
                     raise
                 reason = error
             else:
@@ -346,7 +347,7 @@ class KeyReader:
             try:
                 return self.read(start, end, limit=limit, keys_only=keys_only)
             except EtcdError as error:
-                if limit == 1 or "message larger than max" not in error.details:
+                if limit == 1 or not is_response_too_large(error):
                     raise
                 limit = max(1, limit // 8)
 

@@ -14,6 +14,7 @@ from datetime import datetime, timedelta
 
 from etcdtui import exit_codes
 from etcdtui.errors import DeadlineExceeded, EtcdError, ProviderError, Unreachable, UsageError
+from etcdtui.etcd.errors import is_response_too_large
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import KeyEvent, KeyValue, Watch, prefix_range
 from etcdtui.model.cluster import ClusterState, State
@@ -25,6 +26,7 @@ from etcdtui.ops.undelete.deletions import format_time
 from etcdtui.runtime.history import History, history_file
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
 
 _HISTORY_TIMEOUT = 120.0
 """Seconds that a watch of all keys may be idle."""
@@ -158,7 +160,7 @@ class ClusterMoment:
         for row in self._session.state().rows:
             if row.reading.answered or row.state is State.NOT_PERMITTED:
                 return row.endpoint
-        raise NothingAnswers("no endpoint answers", "check `etcdtui status`")
+        raise NothingAnswers("no endpoint answers", "check the cluster", command=Command("status"))
 
 
 class ClusterHistory:
@@ -256,7 +258,7 @@ class ClusterHistory:
             try:
                 return self._replay(prefix, timeout, fragment=False)
             except EtcdError as error:
-                if "message larger than max" not in error.details:
+                if not is_response_too_large(error):
                     raise
                 timeout = _HISTORY_TIMEOUT
         return self._replay(prefix, timeout, fragment=True)

@@ -13,15 +13,17 @@ from types import SimpleNamespace
 import psutil
 import pytest
 
-from etcdtui.cli.follow_up import FollowUp, with_target
+from etcdtui.cli.parser import build_parser
+from etcdtui.cli.target import remember_invocation
 from etcdtui.config.profiles import LocalProfile
 from etcdtui.config.remote import SshProfile, this_host_name
-from etcdtui.errors import GuardRefused, NodesLocked
+from etcdtui.errors import GuardRefused, NodesLocked, UsageError
 from etcdtui.exit_codes import REFUSED
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.reach import require_nodes
 from etcdtui.providers.discovery import with_this_host
 from etcdtui.providers.ssh.provider import SshProvider
+from etcdtui.suggestions import Command, Invocation
 from tests.cli.command import Cli, one_line
 from tests.support.etcd import running
 from tests.support.pki import make_pki
@@ -169,10 +171,10 @@ def test_flag_cannot_be_combined_with_another_cluster(tmp_path, other):
 
 
 def test_suggested_commands_select_this_host_again(monkeypatch):
-    monkeypatch.setattr(FollowUp, "target", ["--this-host", "--ssh", "b,c"])
+    for name in ("program", "target"):
+        monkeypatch.setattr(Invocation, name, getattr(Invocation, name))
     monkeypatch.setattr(os, "getuid", lambda: 0)
     monkeypatch.setenv("SUDO_USER", "ops")
-    assert with_target("`etcdtui plans`, etcdtui resume 0123456789ab, or `etcdtui undo --help`") == (
-        "`sudo etcdtui plans --this-host --ssh b,c`, sudo etcdtui resume 0123456789ab --this-host --ssh b,c, "
-        "or `etcdtui undo --help`"
-    )
+    remember_invocation(build_parser("plans").parse_args(["plans", "--this-host", "--ssh", "b,c"]))
+    error = UsageError("interrupted", "finish it", command=Command("resume", ("0123",)))
+    assert str(error) == "interrupted (finish it: `sudo etcdtui resume 0123 --ssh b,c --this-host`)"

@@ -24,6 +24,8 @@ PAGE_SIZE, MAX_PAGES = 500, 10
 MAX_EVENTS = 30
 """Maximum number of events shown per poll. A namespace with a crash loop can have hundreds."""
 
+_ROUTINE = {"Unhealthy": "Readiness probe", "FailedScheduling": "unbound immediate"}
+"""The warnings that a pod gets whenever it is started or stopped: their reason, and a part of the message."""
 _UNBOUND_REASONS = ("ProvisioningFailed", "FailedBinding")
 """Event reasons that explain why a PVC is not bound."""
 _CREATED = re.compile(r"create Pod (\S+) ")
@@ -112,7 +114,9 @@ class KubernetesEvents:
             return None
         self._seen[uid] = count
         severity = Severity.WARNING if item.get("type") == "Warning" else Severity.OK
-        return Event(at, "node", severity, sanitize(f"{subject}: {reason}: {message}".rstrip(), 240))
+        text = sanitize(f"{subject}: {reason}: {message}".rstrip(), 240)
+        is_routine = reason in _ROUTINE and _ROUTINE[reason] in message  # text of Kubernetes
+        return Event(at, "node", severity, text, routine_for=subject if is_routine else "")
 
 
 def _list_events(api: Api, path: str) -> Iterator[Mapping[str, Any]]:
