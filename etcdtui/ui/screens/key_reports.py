@@ -84,7 +84,10 @@ class SpaceScreen(ReportScreen):
     def on_mount(self) -> None:
         """Start reading all values."""
         self.hint(
-            "o: by keys or by bytes", *["D: purge"] * self._can_purge, "/: filter", "Esc: stop and close"
+            ("o", "by keys or by bytes"),
+            *[("D", "purge")] * self._can_purge,
+            ("/", "filter"),
+            ("Esc", "stop and close"),
         )
         self._read()
 
@@ -149,7 +152,7 @@ class WritersScreen(ReportScreen):
         self._total = 0
 
     def on_mount(self) -> None:
-        self.hint("r: again", "/: filter", "Esc: stop and close")
+        self.hint(("r", "again"), ("/", "filter"), ("Esc", "stop and close"))
         self.set_interval(0.5, self._draw)
         self.action_again()
 
@@ -199,7 +202,7 @@ class WatchScreen(ReportScreen):
         self._state = Span("connecting", "dim")
 
     def on_mount(self) -> None:
-        self.hint("/: filter", "Esc: stop and close")
+        self.hint(("/", "filter"), ("Esc", "stop and close"))
         self._draw()
         self._feed = Feed(self, self._watch, self._arrived, self._ended)
 

@@ -115,19 +115,19 @@ class ValueScreen(Sheet[bool]):
         self.query_one(TextView).focus()
         self.heading(Span(self._label, "title"))
         self.about(())
-        changes = () if self._session.read_only else ("e: edit", "D: delete")
+        changes = () if self._session.read_only else (("e", "edit"), ("D", "delete"))
         self.hint(
-            "[ ]: earlier, later",
-            "c: compare with before",
+            ("[ ]", "earlier, later"),
+            ("c", "compare with before"),
             *changes,
-            "/: filter",
-            "w: watch",
-            "y: copy the stored value",
-            "Y: copy the text as shown",
-            "m: mark to compare with",
-            "x: show or hide a Secret",
-            "r: latest",
-            "Esc: close",
+            ("/", "filter"),
+            ("w", "watch"),
+            ("y", "copy the stored value"),
+            ("Y", "copy the text as shown"),
+            ("m", "mark to compare with"),
+            ("x", "show or hide a Secret"),
+            ("r", "latest"),
+            ("Esc", "close"),
         )
         self.action_latest()
 
@@ -364,7 +364,10 @@ class EditScreen(Sheet[bool]):
         self._hints()
 
     def _hints(self) -> None:
-        self.hint("Ctrl+S: review", "Esc again: discard the changes" if self._confirming else "Esc: cancel")
+        self.hint(
+            ("Ctrl+S", "review"),
+            ("Esc again", "discard the changes") if self._confirming else ("Esc", "cancel"),
+        )
 
     def on_text_area_changed(self) -> None:
         """Reset the discard confirmation when the user continues typing."""

@@ -243,11 +243,15 @@ class KeysScreen(ListSheet[None]):
         self._draw()
 
     def _show_keys(self) -> None:
-        changes = () if self._session.read_only else ("n: new", "D: delete")
+        changes = () if self._session.read_only else (("n", "new"), ("D", "delete"))
         live = (
-            () if self._is_file else ("u: deleted keys", "W: who writes", "w: watch", *changes, "r: latest")
+            ()
+            if self._is_file
+            else (("u", "deleted keys"), ("W", "who writes"), ("w", "watch"), *changes, ("r", "latest"))
         )
-        self.hint("Enter: open", "/: search", "o: order", "s: space used", *live, "Esc: up")
+        self.hint(
+            ("Enter", "open"), ("/", "search"), ("o", "order"), ("s", "space used"), *live, ("Esc", "up")
+        )
 
     def _draw(self) -> None:
         grid, wide = self.query_one(Grid), self.size.width >= PREVIEW_WIDTH

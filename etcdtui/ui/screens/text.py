@@ -144,7 +144,7 @@ class Sheet(ModalScreen[T]):
 
     def __init__(self) -> None:
         super().__init__()
-        self._keys: tuple[str, ...] = ()
+        self._keys: tuple[tuple[str, str], ...] = ()
         self._filter: FilterField | None = None
 
     def compose(self) -> ComposeResult:
@@ -166,13 +166,14 @@ class Sheet(ModalScreen[T]):
         self.query_one("#sheet-about").display = bool(lines)
         self._update("about", prose(lines))
 
-    def hint(self, *keys: str) -> None:
-        """Show as many key hints as fit, always including the last one. `?` lists all of them."""
+    def hint(self, *keys: tuple[str, str]) -> None:
+        """Show as many keys with their actions as fit, always including the last. `?` lists them all."""
         self._keys = keys
-        shown, left = list(keys), len(keys)
+        hints = [f"{key}: {action}" for key, action in keys]
+        shown, left = hints, len(keys)
         while width_of([Span(" · ".join(shown))]) > self.size.width - 2 and left > 1:
             left -= 1
-            shown = [*keys[: left - 1], "?: all keys", keys[-1]]
+            shown = [*hints[: left - 1], "?: all keys", hints[-1]]
         self._update("hint", Content(" · ".join(shown)))
 
     def on_resize(self) -> None:
@@ -181,8 +182,9 @@ class Sheet(ModalScreen[T]):
             self.hint(*self._keys)
 
     def action_help(self) -> None:
-        parts = (key.split(": ", 1) for key in self._keys)
-        self.app.push_screen(HelpScreen([(Span(f"  {key:<8}", "key"), Span(text)) for key, text in parts]))
+        self.app.push_screen(
+            HelpScreen([(Span(f"  {key:<8}", "key"), Span(text)) for key, text in self._keys])
+        )
 
     async def action_filter(self) -> None:
         """Open the filter, if the screen has text to filter."""

@@ -97,9 +97,9 @@ class UndeleteScreen(ListSheet[bool]):
     def on_mount(self) -> None:
         """Read the recent deletions."""
         self.query_one(Grid).focus()
-        marking = ("Space: mark", "d: mark this deletion", "Enter: review", "a: mark all")
-        others = ("t: another time", "r: reload", "Esc: close")
-        self.hint("/: filter", *(() if self._session.read_only else marking), *others)
+        marking = (("Space", "mark"), ("d", "mark this deletion"), ("Enter", "review"), ("a", "mark all"))
+        others = (("t", "another time"), ("r", "reload"), ("Esc", "close"))
+        self.hint(("/", "filter"), *(() if self._session.read_only else marking), *others)
         self.action_read()
 
     def on_unmount(self) -> None:
