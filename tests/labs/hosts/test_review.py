@@ -1,0 +1,58 @@
+"""The commands in the details of a review are the commands that reach the hosts."""
+
+import re
+import shlex
+from collections import defaultdict
+
+import pytest
+
+from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.runner import StepPhase
+from etcdtui.providers.archive import MOVE
+from etcdtui.providers.ssh.connection.shell import Shell
+from tests.labs.hosts.clusters import LabCluster
+from tests.labs.hosts.opened import opened
+
+pytestmark = pytest.mark.timeout(600)
+CHANGES = re.compile(r'systemctl (\S+ )*(start|stop|kill|disable) |snapshot restore (?!--help)|move "\$')
+"""Matches the commands that start or stop a unit, restore a snapshot, or move a member's data."""
+
+
+def test_reviewed_commands_reach_the_hosts_and_no_others_change_them(hosts, tmp_path, monkeypatch):
+    LabCluster(hosts, ("systemd", "systemd", "static")).up()
+    sent, running, run = defaultdict(list), [None], Shell.run
+
+    def record(shell, argv, **options):
+        sent[running[0]].append(shlex.join(argv))
+        return run(shell, argv, **options)
+
+    def follow(progress):
+        running[0] = progress.step_index if progress.phase is StepPhase.RUN else None
+
+    def compare(action, node="", **options):
+        seen.settled()
+        plan = seen.session.prepare(action, seen.row(node) if node else None, options)
+        sent.clear()
+        result = seen.session.execute(plan, override="lab", progress=follow)
+        assert result.outcome is Outcome.DONE, result.message
+        for index, step in enumerate(plan.steps):
+            reviewed = tuple(command.removeprefix("sudo ") for command in step.commands)
+            # The iterator is shared, so the commands must arrive in the reviewed order.
+            arriving = iter(sent[index])
+            assert all(any(line.endswith(own) for line in arriving) for own in reviewed), step.title
+            others = [line for line in sent[index] if not line.endswith(reviewed)]
+            assert not [line for line in others if CHANGES.search(line.replace(MOVE, ""))], step.title
+        return plan, result
+
+    monkeypatch.setattr(Shell, "run", record)
+    with opened(hosts, tmp_path) as seen:
+        compare("snapshot-save", directory=str(tmp_path / "saved"))
+        (file,) = (tmp_path / "saved").glob("*.db")
+        plan, result = compare("restore", snapshot=str(file))
+        review = "\n".join(command for step in plan.steps for command in step.commands)
+        assert "--bump-revision 1000000000" in review
+        archives = [own.archive for own in result.step_results if own.archive]
+        assert len(archives) == 3 and all(archive in review for archive in archives)
+        plan, result = compare("replace-member", "n2")
+        (archive,) = [own.archive for own in result.step_results if own.archive]
+        assert any(archive in step.call for step in plan.steps)
