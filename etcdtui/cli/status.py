@@ -97,13 +97,14 @@ def health(args: argparse.Namespace) -> int:
     if args.output == "json":
         print_json(report.objects())
     elif args.output == "report":
-        print_json(_report(report))
+        print_json(_report(report, target_arguments(args)))
     else:
         from etcdtui.cli.action_arguments import remedy_line
 
         print(table(("endpoint", "name", "health", "took", "error"), _health_rows(report)))
         for finding in report.findings:
-            fix = remedy_line(finding, state, target_arguments(args)) or sanitize(manual_of(finding))
+            target = target_arguments(args)
+            fix = remedy_line(finding, state, target) or manual_of(finding, target)
             text = f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
             print(f"{text} ({fix})" if fix else text)
     warnings = [f.message for f in report.findings if f.severity is Severity.WARNING]
@@ -142,7 +143,7 @@ def _health_reply(args: argparse.Namespace, session: Session) -> Reply:
     report = _check_health(session, state, args.timeout)
     messages = _unhealthy(report)
     text = f"unhealthy: {'; '.join(messages)}" if messages else "healthy"
-    return Reply(exit_code(messages, state), text, _report(report))
+    return Reply(exit_code(messages, state), text, _report(report, target_arguments(args, session.profile)))
 
 
 def _health_rows(report: HealthReport) -> list[list[str]]:
@@ -159,7 +160,7 @@ def _health_rows(report: HealthReport) -> list[list[str]]:
     ]
 
 
-def _report(report: HealthReport) -> dict[str, object]:
+def _report(report: HealthReport, target: list[str]) -> dict[str, object]:
     from etcdtui.model.findings.rules import manual_of
 
     return {
@@ -170,10 +171,10 @@ def _report(report: HealthReport) -> dict[str, object]:
             {
                 **{
                     name: getattr(finding, name)
-                    for name in ("check", "severity", "remedy", "row", "cause", "follows")
+                    for name in ("check", "code", "severity", "remedy", "row", "cause", "follows")
                 },
                 "message": sanitize(finding.message),
-                "manual": sanitize(manual_of(finding)),
+                "manual": manual_of(finding, target),
                 "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
             }
             for finding in report.findings

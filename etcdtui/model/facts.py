@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re  # transitional
 from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
@@ -125,19 +124,6 @@ class Problem:
     verifiers: tuple[str, ...] = ()
     """The members that do not trust the issuer."""
 
-    def __post_init__(self) -> None:  # transitional, until the providers fill the last four fields
-        kinds = {
-            "is issued by": Defect.UNTRUSTED,
-            "is not readable for": Defect.UNREADABLE,
-            "advertises": Defect.LACKS_ADVERTISED_NAME,
-        }
-        words = tuple(re.findall(r"[^\s,]+", self.text))
-        kind = next((kind for phrase, kind in kinds.items() if phrase in self.text), self.kind)
-        verifiers = words[words.index("on") + 1 :] if kind is Defect.UNTRUSTED and "on" in words else ()
-        values = kind, "JSON gateway" in self.text, words, verifiers
-        for name, value in zip(("kind", "breaks_gateway", "terms", "verifiers"), values, strict=True):
-            object.__setattr__(self, name, value)
-
 
 @dataclass(frozen=True, slots=True)
 class CertificateFact:
@@ -235,14 +221,10 @@ class MemberSettings:
     flaws: Mapping[str, Flaw] = field(default_factory=dict)
     """The kind of each entry of `problems` that has one."""
 
-    def __post_init__(self) -> None:  # transitional, until the providers fill `flaws`
-        kinds = {
-            "is missing or empty": Flaw.EMPTY_FILE,
-            "does not have the address": Flaw.LOST_ADDRESS,
-            "member list": Flaw.MOVED_PEER_URL,
-        }
-        flaws = {text: kind for text in self.problems for phrase, kind in kinds.items() if phrase in text}
-        object.__setattr__(self, "flaws", flaws)
+    def with_problems(self, texts: Iterable[str], flaw: Flaw | None = None) -> MemberSettings:
+        added = tuple(texts)
+        flaws = dict.fromkeys(added, flaw) if flaw else {}
+        return replace(self, problems=(*self.problems, *added), flaws={**self.flaws, **flaws})
 
     def get(self, name: str, default: str = "") -> str:
         return self.values[name].value if name in self.values else default

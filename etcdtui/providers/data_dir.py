@@ -47,6 +47,10 @@ MAX_UNIX_TIME = 253402300799
 class DataDamaged(NodeError):
     """The files in a data directory cannot be parsed."""
 
+    def __init__(self, message: str, hint: str, *, is_database: bool) -> None:
+        super().__init__(message, hint)
+        self.is_database = is_database
+
 
 @dataclass(frozen=True, slots=True)
 class StoredData:
@@ -252,21 +256,25 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
     logs = sorted(name for name in listing if name.startswith("wal/") and name.endswith(".wal"))
     if not logs:
         return StoredData(files.path)
+    is_database = False
     try:
         wal = _open(files, logs[-1], listing[logs[-1]][0])
         log, committed = read_wal(wal, logs[-1])
         if DATABASE not in listing:
             raise ValueError(f"there is no {DATABASE}")
         size, modified = listing[DATABASE]
+        is_database = True
         stored = _open(files, DATABASE, size)
         database, absent = read_database(stored), _absent_members(stored)
+        is_database = False
         if wal_members and log[-1] > database.applied:
             database = _with_added_members(database, wal)
         committed = max(committed, database.applied)
         commit = commit_record(wal, logs[-1], committed) if log[-1] > committed else None
     except DAMAGED as error:
         hint = f"keep that directory, and run {Command('diagnose')}: the fix depends on the other members"
-        raise DataDamaged(f"{node}: {sanitize(files.path)}/member is damaged: {error}", hint) from None
+        message = f"{node}: {sanitize(files.path)}/member is damaged: {error}"
+        raise DataDamaged(message, hint, is_database=is_database) from None
     latest = max(modified, listing[logs[-1]][1])
     unapplied = log[-1] - database.applied
     writes, start = max(0, unapplied), LogStart(is_purged=FIRST_WAL not in listing)

@@ -12,7 +12,7 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.facts import CertificateFact, ClusterFacts, MemberSettings, Role, Unchecked
-from etcdtui.model.settings.effective import rejoin_problems, startup_problems
+from etcdtui.model.settings.effective import startup_problems, with_rejoin_problems
 from etcdtui.model.text import sanitize
 from etcdtui.model.versions import parse_version
 from etcdtui.providers.base import Provider
@@ -144,8 +144,8 @@ def _read_port(provider: Provider, member: _Member, role: Role, url: str, timeou
 
 def _settings(config: NodeConfig, row: EndpointRow, state: ClusterState) -> MemberSettings:
     settings, peer_urls = config.settings, row.member.peer_urls if row.member else ()
-    problems = (*startup_problems(settings), *rejoin_problems(settings, peer_urls, len(state.members)))
-    return replace(settings, problems=(*settings.problems, *problems))
+    settings = settings.with_problems(startup_problems(settings))
+    return with_rejoin_problems(settings, peer_urls, len(state.members))
 
 
 def _certificates(members: list[MemberTls]) -> tuple[CertificateFact, ...]:

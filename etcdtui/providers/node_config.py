@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.facts import MemberSettings
+from etcdtui.model.facts import Defect, MemberSettings
 from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS
 from etcdtui.model.text import sanitize
@@ -30,6 +30,8 @@ class TlsFile:
     """The reason why etcd cannot use the file, such as ``does not exist``."""
     unchecked: str = ""
     """The reason why etcdtui could not read the file. It may be fine for etcd."""
+    defect: Defect = Defect.INVALID
+    """The kind of `error`."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from etcdtui.model.cluster import NO_ANSWER, ClusterState, Route, State
+from etcdtui.model.cluster import ClusterState, Route, State
 from etcdtui.model.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.cross_checks import needs_comparison, quorum_in_doubt
@@ -73,8 +73,7 @@ def _unfinished(state: ClusterState, known: PollerState, began: Mapping[str, flo
             work[f"the status of {sanitize(url)}"] = url
     direct = [row.reading for row in state.rows if row.reading.route is Route.DIRECT]
     can_ask = any(reading.answered or reading.state is State.NOT_PERMITTED for reading in direct)
-    is_unasked = known.members_unasked or state.members_error == NO_ANSWER  # transitional
-    is_unread = is_unasked or not (state.members_known or state.members_error)
+    is_unread = known.members_unasked or not (state.members_known or state.members_error)
     last_joined = max((reading.answering_since or 0 for reading in known.readings.values()), default=0)
     # The first endpoint that answered may belong to another cluster than the majority.
     is_doubtful = began.get("members", 0) < last_joined and outnumbered_clusters(known.readings.values())

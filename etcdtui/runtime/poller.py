@@ -89,6 +89,10 @@ _NEVER, _FOREVER = float("-inf"), float("inf")
 _T = TypeVar("_T")
 
 
+class _NobodyToAsk(Unreachable):
+    """No endpoint has responded, so no request was sent."""
+
+
 class Poller:
     """Polls a cluster until it is closed.
 
@@ -532,7 +536,7 @@ class Poller:
         others = outnumbered_clusters(readings.values())
         live.sort(key=lambda x: x[1].cluster_id in others)
         refusing = [u for u, r in readings.items() if r.state is State.NOT_PERMITTED]
-        error: EtcdtuiError = Unreachable(NO_ANSWER)
+        error: EtcdtuiError = _NobodyToAsk(NO_ANSWER)
         for url in [*(url for url, _ in live), *refusing][:3]:
             try:
                 return self._call(url, "members", call), None, url
@@ -555,6 +559,7 @@ class Poller:
                     self._wake_members(time.monotonic())
                 members, error = None, NotPermitted(PROXY_HIDES_MEMBERS)
             self._known.members_error = error.message if error is not None else ""
+            self._known.members_unasked = isinstance(error, _NobodyToAsk)
             self._known.members_denied = isinstance(error, NotPermitted)
             if members is not None:
                 self._known.members, self._known.members_known = members, True

@@ -42,10 +42,6 @@ def fix_of(server: Dependent) -> Note:
     return task(text, server.command)
 
 
-def instruction(server: Dependent) -> str:
-    return fix_of(server).sentence()  # transitional
-
-
 def _instruction(server: Dependent) -> str:
     if not server.run:
         return (

@@ -52,9 +52,6 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
 def _mismatches(host: HostFacts) -> Iterator[Finding]:
     name = sanitize(host.name)
     for text in host.mismatches:
-        if "running but not responding" in text:  # transitional, until the provider fills `trouble`
-            yield warning(Code.PROCESS_NOT_RESPONDING, f"{name}: {text}", about=[host.name])
-            continue
         yield warning(Code.HOST_MISMATCH, f"{name}: {text}", about=[host.name])
     if host.trouble:
         text = f"{name}: it is running but not responding: {sanitize(host.trouble)}"

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
 from etcdtui.model.advertised import parse_ip
-from etcdtui.model.facts import MemberSettings
+from etcdtui.model.facts import Flaw, MemberSettings
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.config_file import load, load_or_empty, of_file, settings_of
 from etcdtui.model.settings.environment import parse_variables
@@ -58,8 +58,9 @@ class Launch:
 
     def effective(self) -> MemberSettings:
         given, problems, path = self.given, self.problems, sanitize(self.config_path, 200)
-        if path and not self.config_text:
-            problems += (f"the configuration file {path} is missing or empty",) * self.is_complete
+        flaws = {}
+        if path and not self.config_text and self.is_complete:
+            flaws[f"the configuration file {path} is missing or empty"] = Flaw.EMPTY_FILE
         try:
             given = of_file(load(self.config_text), self.config_path) if path else given
         except ValueError as error:
@@ -68,7 +69,7 @@ class Launch:
                 problems + (f"{path} is invalid: {sanitize(str(error), 200)}",) * self.is_complete,
             )
         settings = resolve(given, is_complete=self.is_complete and bool(given or not path))
-        return replace(settings, problems=(*problems, *settings.problems))
+        return replace(settings, problems=(*problems, *flaws, *settings.problems), flaws=flaws)
 
 
 def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSettings:
@@ -175,20 +176,23 @@ def moved_peer_urls(settings: MemberSettings, listed: Sequence[str]) -> tuple[st
     return advertised
 
 
-def rejoin_problems(settings: MemberSettings, peer_urls: Sequence[str], members: int) -> Iterator[str]:
-    """Yield the settings with which etcd starts, but not as a member of its cluster.
+def with_rejoin_problems(settings: MemberSettings, peer_urls: Sequence[str], members: int) -> MemberSettings:
+    """Add the settings with which etcd starts, but not as a member of its cluster.
 
     Args:
         peer_urls: of this member, in the member list.
         members: the size of the member list.
     """
     if members < 2:
-        return
+        return settings
     if is_enabled(settings, "force-new-cluster"):
-        yield f"{describe(settings.values['force-new-cluster'])} would split it from the cluster"
+        text = f"{describe(settings.values['force-new-cluster'])} would split it from the cluster"
+        settings = settings.with_problems([text])
     if moved_peer_urls(settings, peer_urls):
         listed = sanitize(", ".join(peer_urls), 120)
-        yield f"{describe(settings.values['listen-peer-urls'])} does not match the member list ({listed})"
+        text = f"{describe(settings.values['listen-peer-urls'])} does not match the member list ({listed})"
+        settings = settings.with_problems([text], Flaw.MOVED_PEER_URL)
+    return settings
 
 
 def differences(members: Mapping[str, MemberSettings], name: str, default: str) -> dict[str, list[str]]:

@@ -86,7 +86,7 @@ _FORMS = {
     "listen-metrics-urls": (r"((https?|unixs?)://[^,/]+:\d+(,|$))+", "URLs such as http://127.0.0.1:2381"),
 }
 """The pattern and the description of text values that have a structure that a trial start does not check."""
-_WORKING_RANGES = {
+WORKING_RANGES = {
     "max-request-bytes": ("256KiB", "etcd rejects every larger write", "10MiB", "large writes delay others"),
     QUOTA: ("16MiB", "NOSPACE will soon block all writes", "8GiB", "members need that much memory and disk"),
     "max-txn-ops": ("16", "etcd rejects every larger transaction", "", ""),
@@ -240,7 +240,7 @@ def change_problems(
 
 def change_warnings(changes: Changes, db_size: int) -> Iterator[str]:
     """Yield a warning for each value that etcd accepts, but that is unlikely to work."""
-    for name, (low, if_lower, high, if_higher) in _WORKING_RANGES.items():
+    for name, (low, if_lower, high, if_higher) in WORKING_RANGES.items():
         value = int(changes.get(name) or 0)
         if 0 < value < int(parse_value(name, low)):
             yield f"{name}={value} is below {low}: {if_lower}"

@@ -25,7 +25,7 @@ def name_problems(leaf: x509.Certificate, hosts: Iterable[str]) -> Iterator[Prob
     for host in hosts:
         if host and not is_named(leaf, host):
             text = f"is not valid for {sanitize(host, 120)} (its subject alternative names: {listed})"
-            yield Problem(text, is_renewable=True, name=host)
+            yield Problem(text, is_renewable=True, name=host, terms=(host, *alternative_names(leaf)))
 
 
 def path_problems(path: Chain, usage: str, *, rejects_sha1: bool) -> Iterator[Problem]:

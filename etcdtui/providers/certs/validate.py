@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from typing import Any
 
 from cryptography import x509
 from cryptography.exceptions import UnsupportedAlgorithm
@@ -12,7 +13,7 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.x509.oid import PublicKeyAlgorithmOID
 
 from etcdtui.model.advertised import parse_ip
-from etcdtui.model.facts import CertificateFact, Problem, Role
+from etcdtui.model.facts import CertificateFact, Defect, Problem, Role
 from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.text import sanitize
 from etcdtui.model.tls_settings import KEY_OF
@@ -97,10 +98,10 @@ def judge(member: MemberTls, role: Role, chain: Chain, members: Members, now: fl
 
 def key_problems(leaf: x509.Certificate, key: TlsFile, path: str) -> Iterator[Problem]:
     if key.error:
-        yield Problem(f"has no usable key: {sanitize(path, 200)} {key.error}")
+        yield Problem(f"has no usable key: {sanitize(path, 200)} {key.error}", kind=key.defect, terms=(path,))
     with contextlib.suppress(ValueError, UnsupportedAlgorithm):
         if serialization.load_pem_public_key(key.pem) != leaf.public_key():
-            yield Problem(f"does not match its key {sanitize(path, 200)}")
+            yield Problem(f"does not match its key {sanitize(path, 200)}", terms=(path,))
 
 
 def _chain(member: MemberTls, setting: str) -> Chain:
@@ -110,7 +111,7 @@ def _chain(member: MemberTls, setting: str) -> Chain:
 def _ca_facts(fact: CertificateFact, file: TlsFile, chains: Iterable[Chain]) -> Iterator[CertificateFact]:
     """Yield the CAs of a bundle that are in use. An expired CA that issued none of the chains is harmless."""
     if not (bundle := load(file.pem)):
-        yield replace(fact, problems=(Problem(file.error or _DAMAGED),))
+        yield replace(fact, problems=(Problem(file.error or _DAMAGED, kind=file.defect),))
         return
     in_use = [ca for chain in chains for ca in trust_path(chain, bundle)[-1:]]
     for ca in in_use or [max(bundle, key=lambda ca: ca.not_valid_after_utc)]:
@@ -132,7 +133,7 @@ def _leaf_facts(member: MemberTls, role: Role, members: Members) -> Iterator[Cer
         problems = tuple(key_problems(chain[0], key, key_path)) if key else ()
         yield from _Check(member, role, chain, members).facts(replace(in_file, problems=problems))
     elif file is not None:
-        yield replace(in_file, problems=(Problem(file.error or _DAMAGED),))
+        yield replace(in_file, problems=(Problem(file.error or _DAMAGED, kind=file.defect),))
         return
     presented = CertificateFact(role, member.name, None, in_file.file if file is None else "", url)
     if served and not is_same:
@@ -155,7 +156,7 @@ def _crl_facts(member: MemberTls, role: Role, side: str) -> Iterator[Certificate
     if file is None or not member.verifies(side):
         return
     if _crl(file) is None:
-        problem = Problem(f"{file.error or 'is damaged'}, so etcd rejects every {side}")
+        problem = Problem(f"{file.error or 'is damaged'}, so etcd rejects every {side}", kind=file.defect)
     elif b"-----BEGIN" in file.pem and not member.is_older_than(3, 6):
         text = f"is in PEM format, with which etcd 3.6 and later reject every {side}"
         problem = Problem(text, is_fatal=bool(member.version))
@@ -164,8 +165,8 @@ def _crl_facts(member: MemberTls, role: Role, side: str) -> Iterator[Certificate
     yield CertificateFact(role, member.name, None, member.settings.get(f"{side}-crl-file"), "", (problem,))
 
 
-def _warnings(problems: Iterable[Problem], reason: str) -> Iterator[Problem]:
-    return (replace(problem, text=problem.text + reason, is_fatal=False) for problem in problems)
+def _warnings(problems: Iterable[Problem], reason: str, **fields: Any) -> Iterator[Problem]:
+    return (replace(problem, text=problem.text + reason, is_fatal=False, **fields) for problem in problems)
 
 
 class _Check:
@@ -219,24 +220,28 @@ class _Check:
         if self.member.settings.get("tls-max-version") != "TLS1.2":
             return
         if any(peer.settings.get("tls-min-version") == "TLS1.3" for peer in peers):
-            yield Problem("is served with tls-max-version TLS1.2, but a peer has tls-min-version TLS1.3")
+            text = "is served with tls-max-version TLS1.2, but a peer has tls-min-version TLS1.3"
+            yield Problem(text, terms=("tls-max-version", "tls-min-version"))
         is_rsa = self.leaf.public_key_algorithm_oid == PublicKeyAlgorithmOID.RSAES_PKCS1_v1_5
         kind, suites = "RSA" if is_rsa else "ECDSA", self.member.settings.get("cipher-suites")
         if suites and f"_{kind}_" not in suites:
-            yield Problem(f"needs an {kind} cipher, but cipher-suites has none")
+            yield Problem(f"needs an {kind} cipher, but cipher-suites has none", terms=("cipher-suites",))
 
     def _as_server(self) -> Iterator[Problem]:
         member, client = self.member, self.member.client
         yield from self._serves(member.client_hosts, ())
         advertised = [host for host in member.advertised_hosts if host not in member.client_hosts]
-        yield from _warnings(name_problems(self.leaf, advertised), ", which the member advertises to clients")
+        reason = ", which the member advertises to clients"
+        yield from _warnings(name_problems(self.leaf, advertised), reason, kind=Defect.LACKS_ADVERTISED_NAME)
         trusted = load(client.ca) if client and client.verify else []
         if client and trusted and (self.has_chain or not member.is_answering):
             yield from self._trust(trusted, client.ca_file or "the CA of this profile", "serverAuth")
 
     def _as_gateway(self) -> Iterator[Problem]:
         if self.member.has_tls_gateway:
-            yield from _warnings(self._as_client("client", [self.member]), _GATEWAY_FAILS)
+            yield from _warnings(
+                self._as_client("client", [self.member]), _GATEWAY_FAILS, breaks_gateway=True
+            )
 
     def _as_client(self, side: str, servers: Members) -> Iterator[Problem]:
         verifiers = [server for server in servers if server.verifies(side)]
@@ -249,7 +254,8 @@ class _Check:
         for verifier in verifiers:
             revoked = {entry.serial_number for entry in _crl(verifier.file(f"{side}-crl-file")) or ()}
             if any(link.serial_number in revoked for link in self.chain):
-                yield Problem(f"is revoked by {sanitize(verifier.settings.get(f'{side}-crl-file'), 200)}")
+                path = verifier.settings.get(f"{side}-crl-file")
+                yield Problem(f"is revoked by {sanitize(path, 200)}", terms=(path,))
 
     def _source_address(self, others: Members) -> Iterator[Problem]:
         """Peers expect the source address among the names. It usually is the address in the peer URL."""
@@ -268,26 +274,30 @@ class _Check:
             if self.has_chain and (cas := tuple(_chain(verifier, setting))):
                 groups.setdefault((verifier.settings.get(setting), cas), set()).add(verifier.name)
         for (path, trusted), names in groups.items():
-            where = f"{path} on {', '.join(sorted(names))}" if any(names) else path
-            yield from self._trust(trusted, where, usage)
+            yield from self._trust(trusted, path, usage, tuple(sorted(filter(None, names))))
 
     def _allowed_by(self, verifier: MemberTls, side: str) -> Iterator[Problem]:
         own = common_name_of(self.leaf)
         allowed = verifier.settings.get(setting := f"{side}-cert-allowed-cn")
         if allowed and own not in (allowed, *allowed.split(",")):
             rule = f"{setting} is {sanitize(allowed, 80)}"
-            yield Problem(f"has the common name {sanitize(own, 80)!r}, but {rule}")
+            yield Problem(f"has the common name {sanitize(own, 80)!r}, but {rule}", terms=(setting, allowed))
         hosts = verifier.settings.get(setting := f"{side}-cert-allowed-hostname").split(",")
         if any(hosts) and not any(is_named(self.leaf, host) for host in hosts):
             text = f"is not valid for {sanitize(' or '.join(hosts), 120)}, which {setting} requires"
             # A renewal must not admit a client that the operator has excluded.
-            yield Problem(text, is_renewable=True, name=hosts[0]) if side == "peer" else Problem(text)
+            name = hosts[0] if side == "peer" else ""
+            yield Problem(text, is_renewable=side == "peer", name=name, terms=(setting, *hosts))
 
-    def _trust(self, trusted: Chain, where: str, usage: str) -> Iterator[Problem]:
+    def _trust(
+        self, trusted: Chain, file: str, usage: str, verifiers: tuple[str, ...] = ()
+    ) -> Iterator[Problem]:
         if path := trust_path(self.chain, trusted):
             self.issuers += path[1:]
             # Older versions may have been built with a Go that accepts SHA-1.
             yield from path_problems(path, usage, rejects_sha1=not self.member.is_older_than(3, 5, 8))
         else:
             issuer = sanitize(describe(self.leaf).issuer, 120)
-            yield Problem(f"is issued by {issuer}, which is not in {sanitize(where, 400)}", self.has_chain)
+            where = f"{file} on {', '.join(verifiers)}" if verifiers else file
+            text = f"is issued by {issuer}, which is not in {sanitize(where, 400)}"
+            yield Problem(text, self.has_chain, kind=Defect.UNTRUSTED, terms=(file,), verifiers=verifiers)

@@ -38,7 +38,7 @@ from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.base import HasNodes
 from etcdtui.providers.capabilities import HasDependents
-from etcdtui.providers.data_dir import DATABASE, DataDamaged
+from etcdtui.providers.data_dir import DataDamaged
 from etcdtui.providers.traits import traits
 from etcdtui.runtime.alerts import failed_deliveries
 from etcdtui.runtime.diagnosis import slow_clients
@@ -198,8 +198,7 @@ def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterab
     try:
         check = check_start(session.provider, state, node.name)
     except DataDamaged as error:
-        is_database = f"damaged: {DATABASE}" in error.message  # transitional
-        failure = startup.DAMAGED_DATABASE if is_database else startup.UNREADABLE_DATA
+        failure = startup.DAMAGED_DATABASE if error.is_database else startup.UNREADABLE_DATA
         yield from startup.explain(state, row, failure, error.message)
         return
     has_files = check.held is not None and not check.held.empty

@@ -24,7 +24,7 @@ from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
-from etcdtui.model.settings.values import _WORKING_RANGES, QUOTA, TYPES, is_per_member, parse_value
+from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_member, parse_value
 
 _REASON = "etcd reads its settings only at startup."
 _LIKELY = "No rule explains the failure, so this setting is only its likely cause."
@@ -163,7 +163,7 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
         value, own = incident.settings(row).get(name), unusual.get(name)
         if not value.isdecimal() or (name == QUOTA and own is None and not _is_edited(incident, row)):
             continue
-        lowest, if_lower, *_ = _WORKING_RANGES[name]
+        lowest, if_lower, *_ = WORKING_RANGES[name]
         is_low = 0 < int(value) < int(parse_value(name, lowest))
         status = row.reading.answer
         if is_low or (name == QUOTA and own and status and 0 < int(value) < status.db_size * 1.1):

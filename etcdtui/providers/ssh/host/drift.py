@@ -19,8 +19,9 @@ def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
     unmounted = host_storage(host).missing() if is_suspect and not has_etcd else ()
     starts_empty = _starts_empty(host)
     return HostFacts(
-        host.name, address, has_etcd, host.mismatches, starts_empty, needs_password, lost_file, unmounted
-    )
+        host.name, address, has_etcd, host.mismatches, starts_empty, needs_password, lost_file, unmounted,
+        host.silence,
+    )  # fmt: skip
 
 
 def _starts_empty(host: EtcdHost) -> bool:

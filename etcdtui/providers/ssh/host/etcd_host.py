@@ -47,6 +47,8 @@ class EtcdHost(Host):
         self._trouble = ("", 0.0)
         self._failure = ("", "")
         self.mismatches: tuple[str, ...] = ()
+        self.silence = ""
+        """The `trouble` at the last probe, if etcd was running."""
         """Mismatches between the unit, the process and the data, found by the last probe."""
         self.space: tuple[tuple[int, int], ...] = ()
         """Free and total bytes of the data and WAL disks, as of the last probe."""
@@ -191,13 +193,14 @@ class EtcdHost(Host):
             probe = self.probe()
         except ProviderError as error:
             self.probe_failed = not isinstance(error, NotYet)
-            self.mismatches, self.space = (), ()
+            self.mismatches, self.space, self.silence = (), (), ""
             node = self._node(RunState.UNKNOWN, sanitize(error.message), None)
             return replace(node, pending=not self.probe_failed)
         self.probe_failed = False
         seen = probe, self.etcd, self.configured, self.trouble
         self.mismatches, self.space = mismatches(*seen), probe.space
         state, detail, pid = describe(*seen)
+        self.silence = self.trouble if state is RunState.RUNNING else ""
         if state is RunState.FAILED and (why := self._why_failed(probe)):
             detail = f"{detail}: {why}"
         return self._node(state, detail, pid)

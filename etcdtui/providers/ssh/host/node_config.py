@@ -8,6 +8,7 @@ import re
 from dataclasses import replace
 
 from etcdtui.errors import NodeError
+from etcdtui.model.facts import Flaw
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import Launch, listen_addresses, resolve
 from etcdtui.model.settings.environment import of_environment, parse_environment_file
@@ -137,11 +138,12 @@ def read_config(host: Host) -> NodeConfig:
         name: tls_file(path, status, text, paths_are_known)
         for (name, path), (status, _, text) in zip(paths.items(), sections, strict=False)
     }
-    problems = list(settings.problems)
+    problems, flaws = list(settings.problems), dict(settings.flaws)
     writable: dict[str, str] = {}
     for (kind, value), (status, _, text) in zip(items, sections, strict=True):
         if kind == "address" and status == "missing":
             problems.append(missing_address(value, addresses[value]))
+            flaws[problems[-1]] = Flaw.LOST_ADDRESS
             settings = replace(settings, moved=settings.moved or _moved(host, value))
         elif kind == "binary" and status == "missing":
             problems.append(f"the binary {sanitize(value, 200)} does not exist")
@@ -155,7 +157,9 @@ def read_config(host: Host) -> NodeConfig:
     is_verified = any(kind == "binary" for kind, _ in items) and all(
         status != "hidden" for status, *_ in sections
     )
-    settings = replace(settings, problems=tuple(problems), is_verified=is_verified, writable=writable)
+    settings = replace(
+        settings, problems=tuple(problems), flaws=flaws, is_verified=is_verified, writable=writable
+    )
     return NodeConfig(settings, files, parse_pki(sections[-1][2]) if ca else None)
 
 

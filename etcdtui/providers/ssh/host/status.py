@@ -73,7 +73,7 @@ def _status(
         )
     parts += [text for _, text in low_disks(probe.space)]
     if state is RunState.RUNNING and trouble:
-        parts.append(Mismatch(f"it is running but not responding: {trouble}"))
+        parts.append(f"it is running but not responding: {trouble}")
     return state, parts, process
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 
+from etcdtui.model.facts import Defect
 from etcdtui.providers.node_config import TlsFile
 
 TLS_CONTENT = r"""
@@ -30,7 +31,7 @@ def tls_file(path: str, status: str, text: str, paths_are_known: bool) -> TlsFil
     if status == "missing" and paths_are_known:
         return TlsFile(error="does not exist")
     if status == "denied":
-        return TlsFile(error="is not readable for etcd's account")
+        return TlsFile(error="is not readable for etcd's account", defect=Defect.UNREADABLE)
     if status == "invalid":
         return TlsFile(error="is damaged, encrypted, or not a private key")
     if status == "no-openssl":
