@@ -45,6 +45,11 @@ class Role(StrEnum):
     KUBERNETES_CA = "Kubernetes CA"
 
     @property
+    def short(self) -> str:
+        """The value for a column of certificates. The values are released in JSON, so they never change."""
+        return self.value.removesuffix(" certificate")
+
+    @property
     def is_kubernetes(self) -> bool:
         """Whether the control plane on a member's host uses the file, and etcd itself does not."""
         return self in (Role.API_CLIENT, Role.KUBERNETES, Role.KUBELET, Role.KUBERNETES_CA)
@@ -117,6 +122,8 @@ class Problem:
     name: str = ""
     usage: str = ""
     kind: Defect = Defect.INVALID
+    is_about_key: bool = False
+    """Whether its private key is unusable or another one, so that etcd cannot load the pair."""
     breaks_gateway: bool = False
     """Whether it is etcd's JSON gateway that cannot connect."""
     terms: tuple[str, ...] = ()

@@ -137,7 +137,7 @@ def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], memb
         return False
     if fact.role.is_peer and members == 1:
         # Without peers, etcd only has to be able to load the files.
-        return fact.certificate is None or any("key" in problem.text for problem in fact.problems)
+        return fact.certificate is None or any(problem.is_about_key for problem in fact.problems)
     if fact.role in (Role.CLIENT, Role.CLIENT_CA):
         return bool(peers)
     return fact.member in restarted or (fact.role.is_peer and fact.member in peers)

@@ -18,7 +18,19 @@ DISPLAYED = {
     "next_steps", "plan_title", "problem", "reason", "refusals", "sentence", "step_results",
     "summary", "title", "why",
 }  # fmt: skip
-WITH_TEXT = {"note", "notes", "progress", "report", "task", "tasks", "event", "remark", "warning", "warnings"}
+WITH_TEXT = {
+    "note",
+    "notes",
+    "problem",
+    "progress",
+    "report",
+    "task",
+    "tasks",
+    "event",
+    "remark",
+    "warning",
+    "warnings",
+}
 """The names of values whose attribute ``text`` is ours. Elsewhere it is the output of a command."""
 STRING_METHODS = {
     "count", "endswith", "find", "index", "partition", "removeprefix", "removesuffix", "replace", "rfind",

@@ -98,10 +98,15 @@ def judge(member: MemberTls, role: Role, chain: Chain, members: Members, now: fl
 
 def key_problems(leaf: x509.Certificate, key: TlsFile, path: str) -> Iterator[Problem]:
     if key.error:
-        yield Problem(f"has no usable key: {sanitize(path, 200)} {key.error}", kind=key.defect, terms=(path,))
+        yield Problem(
+            f"has no usable key: {sanitize(path, 200)} {key.error}",
+            kind=key.defect,
+            is_about_key=True,
+            terms=(path,),
+        )
     with contextlib.suppress(ValueError, UnsupportedAlgorithm):
         if serialization.load_pem_public_key(key.pem) != leaf.public_key():
-            yield Problem(f"does not match its key {sanitize(path, 200)}", terms=(path,))
+            yield Problem(f"does not match its key {sanitize(path, 200)}", is_about_key=True, terms=(path,))
 
 
 def _chain(member: MemberTls, setting: str) -> Chain:

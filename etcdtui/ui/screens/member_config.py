@@ -167,7 +167,7 @@ class CertificatesScreen(ConfigPanel):
         cells = [
             (
                 sanitize(fact.member, 20) or "(profile)",
-                fact.role.removesuffix(" certificate"),
+                fact.role.short,
                 time.strftime("until %F", time.gmtime(fact.certificate.not_after))
                 if fact.certificate
                 else "-",

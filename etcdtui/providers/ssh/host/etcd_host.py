@@ -65,7 +65,7 @@ class EtcdHost(Host):
     def service(self) -> Service:
         from etcdtui.providers.ssh.host.service import Service
 
-        return Service(self, self.log)
+        return Service(self, self.log, lambda: self.latest.pid)
 
     @cached_property
     def log(self) -> Log:

@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
@@ -25,9 +25,6 @@ from etcdtui.providers.ssh.host.shell_command import is_server
 from etcdtui.providers.ssh.host.static_pod import StaticPod
 from etcdtui.providers.ssh.host.status import describe
 from etcdtui.providers.ssh.host.supervision import Action, supervisor_of
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 PROBE_WAIT = 15.0
 """Timeout in seconds for a probe during a change. It is long so that a busy host does not abort it."""
@@ -160,8 +157,8 @@ class Service:
     Methods that contact the host raise ProviderError if it is unreachable.
     """
 
-    def __init__(self, host: EtcdHost, log: Log) -> None:
-        self.host, self._log = host, log
+    def __init__(self, host: Host, log: Log, latest_pid: Callable[[], int | None] = lambda: None) -> None:
+        self.host, self._log, self._latest_pid = host, log, latest_pid
 
     @property
     def is_static_pod(self) -> bool:
@@ -198,7 +195,7 @@ class Service:
             self.host.probe(PROBE_WAIT)
 
     def _plan(self, verb: str, perform: Callable[[str], str]) -> Operation:
-        control = self.command(verb, self.host.latest.pid)
+        control = self.command(verb, self._latest_pid())
         known = () if control.prose else (control.command,)
         return self.host.shell.operation(control.summary, partial(perform, control.summary), *known)
 
