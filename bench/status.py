@@ -17,7 +17,7 @@ from bench.measure import ETCDTUI, IMPORT_ETCD3, Row, command, cpu_ms, etcdctl, 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime.poller import Poller
+from etcdtui.runtime.polling.poller import Poller
 from tests.support.etcd import running
 
 POLL_INTERVAL = 0.02

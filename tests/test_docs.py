@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.cli.entrypoint import command_first
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.config.parse import KINDS, LOCK_KEYS, SNAPSHOTS_KEYS, UI_KEYS, profile_keys
 from etcdtui.etcd.rpc import dial
 from etcdtui.model.cluster import GLYPHS, RunState

@@ -14,11 +14,11 @@ from typing import Any
 from textual.pilot import Pilot
 
 from docs.pictures.make import SIZE, keep
-from etcdtui.cli.bootstrap import CliWizardBackend
+from etcdtui.cli.commands.bootstrap import CliWizardBackend
 from etcdtui.config.draft import Draft
 from etcdtui.config.profiles import Config, Profile
-from etcdtui.ops.engine.audit import AuditLog
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.base import NoPrompter
 from etcdtui.providers.factory import open_for_console
 from etcdtui.runtime.session import Session

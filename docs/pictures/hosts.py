@@ -11,7 +11,7 @@ from pathlib import Path
 from docs.pictures.make import SIZE, keep, select
 from etcdtui.config.remote import SshProfile
 from etcdtui.model.cluster import State
-from etcdtui.ops.engine.audit import AuditLog
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp

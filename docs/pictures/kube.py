@@ -11,9 +11,9 @@ from pathlib import Path
 from docs.pictures.make import SIZE, keep, select
 from etcdtui.config.remote import KubeProfile
 from etcdtui.model.cluster import RunState
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.factory import open_for_console
 from etcdtui.providers.kube.provider import KubeProvider

@@ -17,7 +17,7 @@ from textual.pilot import Pilot
 
 from etcdtui.config.profiles import EndpointsProfile, UiSettings
 from etcdtui.model.cluster import State
-from etcdtui.ops.engine.audit import AuditLog
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.runtime.fleet import Fleet, NoCluster

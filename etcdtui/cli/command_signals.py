@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator
 from types import FrameType
 from typing import TYPE_CHECKING
 
-from etcdtui.cli.printing import can_redraw
+from etcdtui.cli.output.printing import can_redraw
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.cancelling import End

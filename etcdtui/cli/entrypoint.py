@@ -15,9 +15,9 @@ from importlib import import_module
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
 from etcdtui.cli.etcdctl.lines import LINES, command_at
-from etcdtui.cli.parser import build_parser
-from etcdtui.cli.printing import print_error
-from etcdtui.cli.results import OUTCOMES, Output, print_outcome, wants_json
+from etcdtui.cli.output.printing import print_error
+from etcdtui.cli.output.results import OUTCOMES, Output, print_outcome, wants_json
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import sanitize
 from etcdtui.paths import discard_unwritable, save_crash
@@ -64,7 +64,7 @@ COMMANDS = {
     "man": "manual:man",
     **{name: f"etcdctl.{line.run}" for name, line in LINES.items()},
 }
-"""``module:function`` of each command. The module is imported only when the command runs."""
+"""``module:function`` of each command, in `commands` or `etcdctl`. It is imported when the command runs."""
 ACTING = "actions:act"
 """``module:function`` that handles all other commands, which are actions."""
 _SHARED = {"defrag": "", "move-leader": "[0-9a-f]{10,16}", "compact": r"\d+"}
@@ -150,7 +150,8 @@ def _run(argv: Sequence[str]) -> int:
     args = build_parser(argv[0]).parse_args(argv)
     Output.action = getattr(args, "action", args.command)
     module, name = COMMANDS.get(args.command, ACTING).split(":")
-    run: Callable[[argparse.Namespace], int] = getattr(import_module(f"etcdtui.cli.{module}"), name)
+    package = "etcdtui.cli" if "." in module else "etcdtui.cli.commands"
+    run: Callable[[argparse.Namespace], int] = getattr(import_module(f"{package}.{module}"), name)
     if args.command in ("launch", "demo", "browse"):
         return run(args)
     with command_signals.stopping_at_once(), command_signals.deadline(getattr(args, "deadline", None)):

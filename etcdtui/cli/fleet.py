@@ -18,11 +18,11 @@ from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
-from etcdtui.cli.printing import print_error, table
-from etcdtui.cli.results import print_json
+from etcdtui.cli.output.printing import print_error, table
+from etcdtui.cli.output.results import print_json
+from etcdtui.cli.output.verdict import exit_code, problems
 from etcdtui.cli.session import GRPC_PACKAGE, running
 from etcdtui.cli.target import read_config, settings_for
-from etcdtui.cli.verdict import exit_code, problems
 from etcdtui.config.profiles import Profile
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import plural, sanitize

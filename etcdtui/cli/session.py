@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from importlib import import_module
 
 from etcdtui.cli.command_signals import deferred_signals
-from etcdtui.cli.results import Output
+from etcdtui.cli.output.results import Output
 from etcdtui.cli.target import ask_password, choose, read_config, settings_for, terminal_prompter
 from etcdtui.config.profiles import Config, Profile, UiSettings
 from etcdtui.errors import ProviderError

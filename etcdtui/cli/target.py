@@ -14,7 +14,7 @@ from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from etcdtui.cli.printing import Prompts, print_error
+from etcdtui.cli.output.printing import Prompts, print_error
 from etcdtui.config import profiles
 from etcdtui.config.etcdctl_environment import EtcdctlEnvironment, etcdctl_environment
 from etcdtui.config.load import find_file, load

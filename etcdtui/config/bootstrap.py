@@ -9,8 +9,9 @@ from typing import Any, TypeVar
 import yaml
 
 from etcdtui.config.yaml_tree import Tree, did_you_mean
-from etcdtui.model import bootstrap
-from etcdtui.model.bootstrap import (
+from etcdtui.model.bootstrap import plan as bootstrap
+from etcdtui.model.bootstrap.fields import About, Kind, filled, settings_of
+from etcdtui.model.bootstrap.plan import (
     HostsBootstrap,
     KubeBootstrap,
     MemberPlan,
@@ -20,7 +21,6 @@ from etcdtui.model.bootstrap import (
     Tls,
     bare_host,
 )
-from etcdtui.model.bootstrap_fields import About, Kind, filled, settings_of
 
 _Plan = TypeVar("_Plan", HostsBootstrap, KubeBootstrap)
 

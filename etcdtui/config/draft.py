@@ -15,8 +15,9 @@ from etcdtui.config.bootstrap import nested, section_of
 from etcdtui.config.profiles import NAME, NAME_HAS, Profile, endpoints
 from etcdtui.config.writer import as_yaml
 from etcdtui.config.yaml_tree import Tree, compose
-from etcdtui.model import bootstrap
-from etcdtui.model.bootstrap import (
+from etcdtui.model.bootstrap import plan as bootstrap
+from etcdtui.model.bootstrap.fields import About, Kind, filled, settings_of
+from etcdtui.model.bootstrap.plan import (
     Bootstrap,
     HostsBootstrap,
     KubeBootstrap,
@@ -26,7 +27,6 @@ from etcdtui.model.bootstrap import (
     Tls,
     bare_host,
 )
-from etcdtui.model.bootstrap_fields import About, Kind, filled, settings_of
 from etcdtui.model.text import sanitize
 
 

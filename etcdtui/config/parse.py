@@ -34,7 +34,7 @@ from etcdtui.config.profiles import (
 from etcdtui.config.remote import HostTls, KubeProfile, SshHost, SshProfile
 from etcdtui.config.yaml_tree import Tree, did_you_mean
 from etcdtui.errors import ConfigError
-from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap
+from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS, is_column
 

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, ClassVar
 from etcdtui.config.profiles import ClientProfile, Profile, TlsPaths
 
 if TYPE_CHECKING:
-    from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap
+    from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable
 from datetime import datetime
 
-from etcdtui.model.evidence import Start
+from etcdtui.model.observed.evidence import Start
 from etcdtui.model.untrusted import read_json
 
 _BEGIN = r'"msg":"Running: "|etcd Version: '

@@ -12,8 +12,8 @@ import etcdtui
 from etcdtui.model.text import sanitize
 
 if TYPE_CHECKING:
-    import etcdtui.model.facts
-    import etcdtui.model.measures
+    import etcdtui.model.monitoring.measures
+    import etcdtui.model.observed.facts
 
 REVISION_INTERVAL = 10.0
 """Minimum seconds between two entries of the revision history."""
@@ -473,9 +473,9 @@ class ClusterState:
     members_denied: bool = False
     """Whether `members_error` is a missing permission, so that a retry cannot help."""
     # Fully qualified, so that the history can resolve the type and startup does not have to import it.
-    measures: Mapping[str, etcdtui.model.measures.Measures] = field(default_factory=dict)
+    measures: Mapping[str, etcdtui.model.monitoring.measures.Measures] = field(default_factory=dict)
     """Performance figures by endpoint, for the members whose metrics are scraped."""
-    facts: etcdtui.model.facts.ClusterFacts | None = None
+    facts: etcdtui.model.observed.facts.ClusterFacts | None = None
     """A summary of the certificates and settings. None until they have been read."""
     backups: BackupState | None = None
     """None if no snapshots are scheduled or their state is unknown."""

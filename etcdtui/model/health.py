@@ -6,14 +6,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NamedTuple
 
-from etcdtui.model.events import Severity
-from etcdtui.model.network import Link
+from etcdtui.model.observed.network import Link
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.tables import Json
 from etcdtui.suggestions import Command
 
 if TYPE_CHECKING:
-    from etcdtui.model.facts import Problem
+    from etcdtui.model.observed.facts import Problem
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,9 +11,9 @@ from msgspec import UNSET
 from etcdtui.errors import GuardRefused, NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.notes import StepResult, effect, suggestion
-from etcdtui.model.quorum import is_unknown, quorum_status
+from etcdtui.model.state.quorum import is_unknown, quorum_status
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops import auth
+from etcdtui.ops.access import auth
 from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.bootstrap import (
     Bootstrapped,
@@ -33,7 +33,7 @@ from etcdtui.ops.engine.guards import Answer, evaluate, guard
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
 from etcdtui.providers.base import Authenticated, Provider
-from etcdtui.providers.bootstrap import Bootstrappable, BootstrapStep
+from etcdtui.providers.setup.bootstrap import Bootstrappable, BootstrapStep
 from etcdtui.suggestions import Command
 
 NODE_FAILURE_GRACE = 30.0

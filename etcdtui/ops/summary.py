@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, Topic, task, warning
-from etcdtui.model.quorum import is_responding, is_unknown, quorum_status
+from etcdtui.model.state.quorum import is_responding, is_unknown, quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.recovery import REVISION_BUMP

@@ -18,8 +18,8 @@ from etcdtui.etcd.api import EtcdWriter, ReadOnlyEtcd
 from etcdtui.model.cluster import ClusterState, Member, Node
 
 if TYPE_CHECKING:
-    from etcdtui.model.events import Event
     from etcdtui.model.health import Finding
+    from etcdtui.model.state.events import Event
     from etcdtui.providers.operation import Operation
 
 

@@ -15,16 +15,16 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.base import HasNodes, Provider, StartStop
-from etcdtui.providers.node_files import FileEdit, HasNodeFiles
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.settings.node_files import FileEdit, HasNodeFiles
 
 if TYPE_CHECKING:
     from etcdtui.etcd.api import EtcdWriter
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
-    from etcdtui.model.client_access import ApiClient
-    from etcdtui.model.dependents import Dependent
-    from etcdtui.providers.data_dir import DataFiles, Disk, StoredData
-    from etcdtui.providers.sole_member import SoleMember
+    from etcdtui.model.state.client_access import ApiClient
+    from etcdtui.model.state.dependents import Dependent
+    from etcdtui.providers.offline.data_dir import DataFiles, Disk, StoredData
+    from etcdtui.providers.offline.sole_member import SoleMember
 
 
 @dataclass(frozen=True, slots=True)

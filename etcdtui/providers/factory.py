@@ -28,7 +28,7 @@ from etcdtui.user_files import first_line, read_user_file
 
 if TYPE_CHECKING:
     from etcdtui.config.remote import KubeProfile, SshProfile
-    from etcdtui.model.bootstrap import Bootstrap
+    from etcdtui.model.bootstrap.plan import Bootstrap
     from etcdtui.providers.kube.provider import KubePods
     from etcdtui.providers.local.provider import LocalProvider
 

@@ -13,36 +13,36 @@ from etcdtui import paths
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, PlanStale, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.events import Severity
 from etcdtui.model.notes import task
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.topology import moved
 from etcdtui.model.text import sanitize
-from etcdtui.model.topology import moved
-from etcdtui.ops import nodes
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import WaitForDependents
 from etcdtui.ops.arguments.nodes import RestartNode, StartNode, StopNode
 from etcdtui.ops.arguments.recovery import CopyData, ForceNewCluster, SaveV2Keys
 from etcdtui.ops.backups import files as snapshot_copies
-from etcdtui.ops.dependent_plans import with_dependents
+from etcdtui.ops.clients.dependent_plans import with_dependents
+from etcdtui.ops.clients.patroni import with_patroni
 from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.node_names import find_target, with_current_node_names
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Rollback, check_plan
+from etcdtui.ops.engine.records.node_names import find_target, with_current_node_names
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
-from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.members.host_setup import adds_on_hosts, learner_removal
-from etcdtui.ops.owner_plans import with_owner_warnings
-from etcdtui.ops.patroni import with_patroni
+from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes.restart_check import check_resumed
 from etcdtui.ops.reach import plan_within_reach, require_nodes
 from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
-from etcdtui.ops.restart_check import check_resumed
 from etcdtui.ops.statefulset.nodes import has_member_scripts
+from etcdtui.ops.statefulset.owner_plans import with_owner_warnings
 from etcdtui.ops.summary import summarize
 from etcdtui.providers.base import StartStop, reach_hint
 from etcdtui.providers.traits import traits

@@ -9,16 +9,16 @@ from typing import Any, NamedTuple
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts
+from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts
+from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, TYPES, is_per_member, is_same
 from etcdtui.model.text import sanitize
-from etcdtui.model.versions import minor_version
 from etcdtui.ops.maintenance.executors import running_quota
-from etcdtui.ops.settings import read_settings
+from etcdtui.ops.settings.actions import read_settings
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.layout import TlsLayout
-from etcdtui.providers.facts import read_facts
-from etcdtui.providers.node_config import HasNodeConfig, NodeConfig, TlsFile
+from etcdtui.providers.settings.facts import read_facts
+from etcdtui.providers.settings.node_config import HasNodeConfig, NodeConfig, TlsFile
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 

@@ -7,7 +7,7 @@ from typing import Protocol
 
 from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.model.cluster import BackupState, ClusterState
-from etcdtui.model.events import Severity
+from etcdtui.model.state.events import Severity
 from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.base import HasLogs
 from etcdtui.runtime.diagnosis.data_loss import Depth

@@ -17,32 +17,32 @@ from etcdtui.config.profiles import ChangeLock, OnFinding, Profile, Snapshots, U
 from etcdtui.errors import EtcdtuiError, Unreachable, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, BackupState, ClusterState, DataLoss, EndpointRow
-from etcdtui.model.events import Event, ReplacementDetector, Severity, between, initial_event
-from etcdtui.model.quorum import quorum_status, voters_agree
+from etcdtui.model.state.events import Event, ReplacementDetector, Severity, between, initial_event
+from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import HasLogs, Provider, ReadOnlyProvider, Reconnectable, Remote
 
 if TYPE_CHECKING:
     from etcdtui.etcd.values import KeyValue
-    from etcdtui.model.facts import ClusterFacts
     from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+    from etcdtui.model.observed.facts import ClusterFacts
     from etcdtui.model.views.charts import Values
     from etcdtui.ops.engine.action import Action, Prompt
-    from etcdtui.ops.engine.audit import AuditLog
     from etcdtui.ops.engine.guards import Verdict
     from etcdtui.ops.engine.plan import Plan, Result
+    from etcdtui.ops.engine.records.audit import AuditLog
+    from etcdtui.ops.engine.records.store import PlanStore
     from etcdtui.ops.engine.resume import InterruptedPlan
     from etcdtui.ops.engine.runner import Progress
-    from etcdtui.ops.engine.store import PlanStore
     from etcdtui.runtime.actions import ActionService
-    from etcdtui.runtime.alerts import Alerts
-    from etcdtui.runtime.backups import Backups
     from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher, Depth
     from etcdtui.runtime.diagnosis.facts import FactsWatcher
     from etcdtui.runtime.diagnosis.remedies import RemedyPlanner, RemedyWatcher
-    from etcdtui.runtime.history import History
-    from etcdtui.runtime.planned_work import PlannedWork
-    from etcdtui.runtime.poller import Poller
+    from etcdtui.runtime.monitoring.alerts import Alerts
+    from etcdtui.runtime.monitoring.backups import Backups
+    from etcdtui.runtime.monitoring.history import History
+    from etcdtui.runtime.polling.planned_work import PlannedWork
+    from etcdtui.runtime.polling.poller import Poller
 
 MAX_EVENTS = 2000
 """The number of events that the timeline retains."""
@@ -146,12 +146,12 @@ class Session:
     def _poller(self) -> Poller:
         # Created on first use, so that the console's first frame does not wait for its imports.
         if self._reading is None:
-            from etcdtui.runtime.poller import Poller
+            from etcdtui.runtime.polling.poller import Poller
 
             refresh, timeout = self._latest.refresh, self._latest.timeout
             poller = Poller(self.provider, self._arrived, refresh=refresh, timeout=timeout)
             if self.snapshots.every:
-                from etcdtui.runtime.backups import last_state
+                from etcdtui.runtime.monitoring.backups import last_state
 
                 poller.backups = last_state(self.profile, self.snapshots.every)
             with self._lock:
@@ -192,7 +192,7 @@ class Session:
     @property
     def audit(self) -> AuditLog:
         if self._audit is None:
-            from etcdtui.ops.engine.audit import AuditLog
+            from etcdtui.ops.engine.records.audit import AuditLog
 
             self._audit = AuditLog(paths.audit_file())
         return self._audit
@@ -240,14 +240,14 @@ class Session:
     def watch_plans(self) -> PlannedWork:
         """Mark the outages that plans cause from now on. `fresh`, which guards use, is not affected."""
         if self._planned is None:
-            from etcdtui.runtime.planned_work import PlannedWork
+            from etcdtui.runtime.polling.planned_work import PlannedWork
 
             self._planned = PlannedWork(self._store.directory if self._store else paths.plans_dir())
         return self._planned
 
     def read_metrics(self, every: float) -> None:
         """Also scrape the members' metrics, at an interval of `every` seconds."""
-        from etcdtui.runtime.metrics import MetricsReader
+        from etcdtui.runtime.monitoring.metrics import MetricsReader
 
         if self._poller.metrics is None:
             self._poller.metrics = MetricsReader(every)
@@ -255,7 +255,7 @@ class Session:
 
     def keep_history(self) -> None:
         """Store states, events and metrics on disk for a day. Errors are reported in the timeline."""
-        from etcdtui.runtime.history import MAX_QUEUED_WRITES, History, history_file
+        from etcdtui.runtime.monitoring.history import MAX_QUEUED_WRITES, History, history_file
 
         def trouble(text: str) -> None:
             self.note(Severity.WARNING, f"no history is kept: {text}", "provider")
@@ -291,11 +291,11 @@ class Session:
         self.subscribe(self._data.on_poll)
         self.subscribe(self._facts.on_poll)
         if self.snapshots.every:
-            from etcdtui.runtime.backups import Backups
+            from etcdtui.runtime.monitoring.backups import Backups
 
             self._background_tasks.append(Backups(self, self.snapshots, on_saved))
         if self.on_finding.command or self.on_finding.url:
-            from etcdtui.runtime.alerts import Alerts
+            from etcdtui.runtime.monitoring.alerts import Alerts
 
             self._background_tasks.append(Alerts(self, self.on_finding))
 
@@ -349,7 +349,7 @@ class Session:
         Raises ProviderError if the Prometheus query fails.
         """
         if self.prometheus:
-            from etcdtui.runtime.prometheus import Prometheus
+            from etcdtui.runtime.monitoring.prometheus import Prometheus
 
             settings = self.provider.profile_keys() if isinstance(self.provider, Remote) else {}
             namespace = str(settings.get("namespace", ""))
@@ -452,7 +452,7 @@ class Session:
     def _remember(state: ClusterState) -> None:
         """Store the latest state of the members' data, which is checked before they are started again."""
         if state.cluster_id is not None:
-            from etcdtui.ops.engine.last_seen import remember
+            from etcdtui.ops.engine.safety.last_seen import remember
 
             remember(state)
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from etcdtui import paths
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import interrupted_plans
-from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.base import HasClusterIdentity, Provider
 from etcdtui.providers.factory import OpenCluster
 

@@ -15,21 +15,21 @@ from textual.screen import Screen
 
 from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import UsageError
-from etcdtui.model.events import Event, Severity
+from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.runtime.session import Session
 from etcdtui.shared_threads import use_single_malloc_arena
 from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
-from etcdtui.ui.column_store import remembered
 from etcdtui.ui.flow import ActionFlow
-from etcdtui.ui.footer import footer_line, useful_keys
 from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import KEYMAP_IDS, KEYS, effective_keys, format_key, keymap_problems
 from etcdtui.ui.prompter import ConsolePrompter
+from etcdtui.ui.rendering.footer import footer_line, useful_keys
+from etcdtui.ui.rendering.spans import Line, Span, width_of
 from etcdtui.ui.screens.main import MainScreen
-from etcdtui.ui.spans import Line, Span, width_of
 from etcdtui.ui.threads import EventHappened, StateReady, report_crashes, run
+from etcdtui.ui.widgets.column_store import remembered
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
@@ -275,7 +275,7 @@ class EtcdtuiApp(AppActions):
         main = self.main
         if main.room_for_findings and any(row.reading.read_at for row in main.state.rows):
             from etcdtui.model.findings import findings
-            from etcdtui.ui.finding_lines import first_lines
+            from etcdtui.ui.rendering.finding_lines import first_lines
 
             # For a demo cluster, known issues of the etcd version appear only in the health check.
             visible = [f for f in findings(main.state) if not self._demo or f.check != "known issues"]

@@ -21,7 +21,6 @@ from etcdtui.model.views.tables import status_columns
 from etcdtui.paths import replace_file, state_dir
 from etcdtui.providers.base import reach_hint
 from etcdtui.runtime.session import Session
-from etcdtui.ui.column_store import remember
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.history import Past
@@ -32,6 +31,7 @@ from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.screens.quit import LeavePanel, keepers
 from etcdtui.ui.textual_patches.terminal import Terminal
 from etcdtui.ui.threads import post, run
+from etcdtui.ui.widgets.column_store import remember
 
 if TYPE_CHECKING:
     from etcdtui.model.health import Finding, HealthReport, Remedy
@@ -229,8 +229,8 @@ class AppActions(Console):
         elif row is None or row.node is None:
             self.say(f"No log: no node is known for this row{self._reach_hint()}", "warning")
         else:
-            from etcdtui.ui.logfeed import LogFeed
             from etcdtui.ui.screens.log import LogScreen
+            from etcdtui.ui.widgets.logfeed import LogFeed
 
             self.push_screen(LogScreen(row.node.name, LogFeed(source, row.node.name), row.key))
 

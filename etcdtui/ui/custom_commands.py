@@ -18,7 +18,7 @@ from urllib.parse import urlsplit
 from etcdtui.config.profiles import OwnCommand
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.events import Severity
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
 from etcdtui.providers.base import Remote

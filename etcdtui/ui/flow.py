@@ -12,9 +12,9 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.notes import Topic
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
-from etcdtui.ui.listing import text_of
-from etcdtui.ui.spans import folded
+from etcdtui.ui.rendering.spans import folded
 from etcdtui.ui.threads import post, run
+from etcdtui.ui.widgets.listing import text_of
 
 if TYPE_CHECKING:
     from etcdtui.model.health import Remedy
@@ -276,7 +276,7 @@ class ActionFlow:
         run(self._app, work, lambda result: self._finished(panel, result), failed, "etcdtui-run")
 
     def _finished(self, panel: ProgressPanel, result: Result) -> None:
-        from etcdtui.ui.result_lines import result_lines
+        from etcdtui.ui.rendering.result_lines import result_lines
 
         self._busy = False
         self.running = None

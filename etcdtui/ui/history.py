@@ -7,14 +7,14 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.events import Event, Severity
+from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import duration
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.threads import run
 
 if TYPE_CHECKING:
-    from etcdtui.runtime.history import History
+    from etcdtui.runtime.monitoring.history import History
 
 _Choose = Callable[["History", float], float | None]
 _Moment = tuple[float, ClusterState, tuple[Event, ...]]

@@ -11,10 +11,10 @@ from textual.binding import Binding
 from textual.widgets import Input
 
 from etcdtui.model.text import sanitize
-from etcdtui.ui.listing import Entry
+from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Span
 from etcdtui.ui.threads import post
+from etcdtui.ui.widgets.listing import Entry
 
 
 class SecretPanel(Panel[str]):

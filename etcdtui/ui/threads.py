@@ -12,7 +12,7 @@ from textual.message import Message
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.events import Event
+from etcdtui.model.state.events import Event
 from etcdtui.paths import save_crash
 
 

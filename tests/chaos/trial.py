@@ -15,7 +15,7 @@ from pathlib import Path
 from random import Random
 from typing import Any
 
-from etcdtui.model.quorum import quorum_of
+from etcdtui.model.state.quorum import quorum_of
 from tests.chaos.operations import Operation
 from tests.chaos.quorum import watching_quorum
 from tests.chaos.stage import Stage, staged, writing

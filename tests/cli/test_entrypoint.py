@@ -15,9 +15,9 @@ import psutil
 import pytest
 
 from etcdtui.cli import main
-from etcdtui.cli.action_arguments import options
-from etcdtui.cli.parser import build_parser
-from etcdtui.cli.printing import table, width
+from etcdtui.cli.output.printing import table, width
+from etcdtui.cli.parsing.action_arguments import options
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.cli.target import choose
 from etcdtui.config.profiles import Config, EndpointsProfile, LocalProfile, UiSettings
 from etcdtui.config.remote import KubeProfile, SshProfile

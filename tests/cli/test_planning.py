@@ -12,7 +12,7 @@ import pytest
 
 from etcdtui.cli import planning
 from etcdtui.errors import UsageError
-from etcdtui.runtime.history import History, history_file
+from etcdtui.runtime.monitoring.history import History, history_file
 from etcdtui.runtime.session import Session
 from tests.ui.scripted import healthy
 

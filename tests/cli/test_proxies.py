@@ -8,12 +8,12 @@ import pytest
 
 from etcdtui.config.profiles import EndpointsProfile
 from etcdtui.exit_codes import NO_QUORUM
-from etcdtui.model.events import Severity
 from etcdtui.model.findings import metrics
+from etcdtui.model.state.events import Severity
 from etcdtui.model.views.fleet import Condition, summarize
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
-from etcdtui.ui.render import header_lines
+from etcdtui.ui.rendering.cluster import header_lines
 from tests.cli.incidents import problems
 from tests.providers.local.support import wait_until
 from tests.support.balancer import behind
@@ -56,7 +56,7 @@ def test_missing_metrics_are_not_checked(cli, tmp_path, monkeypatch):
     def refuse(*_):
         raise ValueError("404 Not Found")
 
-    monkeypatch.setattr("etcdtui.runtime.metrics.parse", refuse)
+    monkeypatch.setattr("etcdtui.runtime.monitoring.metrics.parse", refuse)
     with running(tmp_path / "c", 1) as cluster:
         done = cli("diagnose", "--watch", "0.6s", "--endpoints", cluster.urls[0], "-o", "json")
     (finding,) = (finding for finding in json.loads(done.stdout) if finding["check"] == "performance")

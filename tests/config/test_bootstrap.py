@@ -10,7 +10,8 @@ from etcdtui.config.bootstrap import section_of
 from etcdtui.config.load import load
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.config.writer import with_profile
-from etcdtui.model.bootstrap import (
+from etcdtui.model.bootstrap.fields import About, Kind, settings_of
+from etcdtui.model.bootstrap.plan import (
     Bootstrap,
     Discovery,
     HostsBootstrap,
@@ -22,7 +23,6 @@ from etcdtui.model.bootstrap import (
     Source,
     Tls,
 )
-from etcdtui.model.bootstrap_fields import About, Kind, settings_of
 from tests.config.test_load import EXAMPLE, complaint, write
 
 DOCUMENT = Path(__file__).parents[2] / "docs/bootstrap.md"

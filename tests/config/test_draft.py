@@ -10,7 +10,7 @@ import pytest
 from etcdtui.config.draft import Draft
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.config.writer import with_profile
-from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap
+from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
 
 ROWS = [{"host": "op@a:22"}, {"host": "b", "name": "b1", "peer_port": "3380"}, {"host": "c"}]
 

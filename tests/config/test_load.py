@@ -25,7 +25,7 @@ from etcdtui.config.profiles import (
 )
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.errors import ConfigError
-from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap, MemberPlan
+from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap, MemberPlan
 from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS
 
 EXAMPLE = Path(__file__).resolve().parents[2] / "config.example.yaml"

@@ -13,7 +13,7 @@ import pytest
 
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.metrics import MetricsConnection
-from etcdtui.model import metrics
+from etcdtui.model.monitoring import metrics
 from tests.support.timeouts import scaled_timeout
 
 

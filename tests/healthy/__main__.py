@@ -15,7 +15,7 @@ from pathlib import Path
 from etcdtui.etcd.access import ClientTls, Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
-from etcdtui.model.versions import Version, known_defect, parse_version
+from etcdtui.model.releases.versions import Version, known_defect, parse_version
 from etcdtui.providers.local.demo import open_demo
 from tests.cli.command import Cli
 from tests.support.balancer import behind

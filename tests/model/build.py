@@ -16,7 +16,7 @@ from etcdtui.model.cluster import (
     RunState,
     State,
 )
-from etcdtui.model.topology import join_rows
+from etcdtui.model.state.topology import join_rows
 
 CLUSTER = 0xC1
 

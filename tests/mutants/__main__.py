@@ -30,10 +30,10 @@ from _pytest.runner import runtestprotocol
 from tests.mutants.faults import Fault, faults
 
 MODULES = (
-    "model.quorum", "model.membership", "ops.members.checks", "ops.members.executors", "ops.engine.guards",
-    "ops.engine.data_checks", "ops.engine.lock",
-    "ops.engine.runner", "ops.engine.cancelling", "ops.engine.plan_log", "ops.engine.resume",
-    "ops.engine.last_seen", "ops.start_all", "ops.rolling.checks",
+    "model.state.quorum", "model.state.membership", "ops.members.checks", "ops.members.executors",
+    "ops.engine.guards", "ops.engine.safety.data_checks", "ops.engine.lock",
+    "ops.engine.runner", "ops.engine.cancelling", "ops.engine.records.plan_log", "ops.engine.resume",
+    "ops.engine.safety.last_seen", "ops.nodes.start_all", "ops.rolling.checks",
     "ops.rolling.executors", "ops.rolling.steps", "ops.recovery.checks", "ops.recovery.executors",
     "ops.recovery.steps", "ops.recovery.resume_guards", "ops.backups.lineage", "ops.recovery.disk_space",
     "ops.backups.retention", "ops.maintenance.compare", "ops.undelete.plan",
@@ -42,7 +42,7 @@ TESTS = ("tests/model", "tests/ops")
 """Only the tests in these folders that start no process are used."""
 SLOW = (
     "tests/model/test_untrusted.py", "tests/ops/test_no_plan_below_quorum.py",
-    "tests/ops/engine/test_audit.py",
+    "tests/ops/engine/records/test_audit.py",
     "tests/ops/engine/test_guards.py::test_no_accepted_plan_breaks_quorum",
     "tests/ops/engine/test_guards.py::test_quorum_guard_is_exact_when_all_states_are_known",
     "tests/ops/maintenance/test_plans.py::test_defrag_runs_one_at_a_time_with_the_leader_last",

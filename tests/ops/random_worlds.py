@@ -21,7 +21,7 @@ from etcdtui.model.cluster import (
     RunState,
     State,
 )
-from etcdtui.model.quorum import quorum_of
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.providers.capabilities import NewNode
 from tests.ops.worlds import CLUSTER, NOW, ManagingProvider, shown

@@ -11,12 +11,13 @@ import pytest
 
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.quorum import quorum_of
-from etcdtui.ops.engine import guards, resume, store
+from etcdtui.model.state.quorum import quorum_of
+from etcdtui.ops.engine import guards, resume
 from etcdtui.ops.engine.action import Request, Scope
 from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.engine.records import store
+from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.engine.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.random_worlds import GrowingProvider, World, disturb, draw
 

@@ -7,13 +7,13 @@ from collections import Counter
 from dataclasses import replace
 from random import Random
 
-from etcdtui.cli.action_arguments import options, remedy_line
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.action_arguments import options, remedy_line
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.config.profiles import Snapshots
 from etcdtui.model.cluster import Alarm, RevisionGap
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import manual_of
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.registry import actions_for

@@ -8,7 +8,7 @@ import pytest
 from etcdtui.model.cluster import Alarm
 from etcdtui.model.notes import StepResult, Topic, archived, suggestion, task, warning
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Rollback, Step
-from etcdtui.ops.engine.plan_migration import notes_of
+from etcdtui.ops.engine.records.plan_migration import notes_of
 from etcdtui.ops.recovery.actions import restore_notes
 from etcdtui.ops.summary import summarize
 from etcdtui.suggestions import Command

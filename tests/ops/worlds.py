@@ -12,8 +12,8 @@ from hypothesis import strategies as st
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, EndpointStatus, Member, Node, Reading, RunState, State
 from etcdtui.model.notes import effect
-from etcdtui.model.quorum import quorum_of
-from etcdtui.model.topology import join_rows
+from etcdtui.model.state.quorum import quorum_of
+from etcdtui.model.state.topology import join_rows
 from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import Orchestrated

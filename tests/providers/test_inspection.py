@@ -13,8 +13,8 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.etcd.starts import RELEVANT_LINES, read_starts
-from etcdtui.model.evidence import Address, NodeEvidence, parse_address
-from etcdtui.model.network import Layer
+from etcdtui.model.observed.evidence import Address, NodeEvidence, parse_address
+from etcdtui.model.observed.network import Layer
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
 from etcdtui.providers.inspection import NodeAccess

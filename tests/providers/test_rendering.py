@@ -12,17 +12,17 @@ from pathlib import Path
 import pytest
 import yaml
 
-from etcdtui.cli.bootstrap import render
+from etcdtui.cli.commands.bootstrap import render
 from etcdtui.config.load import load
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
-from etcdtui.model.bootstrap import HostsBootstrap, KubeBootstrap, MemberPlan, Tls
+from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap, MemberPlan, Tls
 from etcdtui.model.settings import etcd_config
-from etcdtui.providers.bootstrap import check_unchanged
 from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, probes
 from etcdtui.providers.kube.connection.kubeconfig import namespace_of
+from etcdtui.providers.setup.bootstrap import check_unchanged
 from tests.support.etcd import free_ports
 from tests.support.kube import wait_until
 from tests.support.timeouts import scaled_timeout

@@ -14,11 +14,11 @@ import pytest
 import yaml
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.bootstrap import ReleasePlan, Source
+from etcdtui.model.bootstrap.plan import ReleasePlan, Source
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import Access, open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
-from etcdtui.providers.ssh.host.releases import local_tarball
+from etcdtui.providers.ssh.host.releases.versions import local_tarball
 from tests.support.etcd import TlsFiles
 from tests.support.https import serving
 from tests.support.pki import make_pki

@@ -24,7 +24,7 @@ from tests.released.release import Release
 HERE = Path(__file__).parent
 PARSER = r"""
 import argparse, json
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.parser import build_parser
 
 def walk(name, parser):
     flags, places = {}, []

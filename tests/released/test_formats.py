@@ -12,10 +12,10 @@ from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import NodeError
 from etcdtui.model.cluster import BackupState
 from etcdtui.model.views.column_choice import ColumnChoice
-from etcdtui.ops.engine import last_seen
+from etcdtui.ops.engine.safety import last_seen
 from etcdtui.providers.capabilities import ManagesNodes
-from etcdtui.runtime.backups import last_state, state_file
-from etcdtui.ui import column_store
+from etcdtui.runtime.monitoring.backups import last_state, state_file
+from etcdtui.ui.widgets import column_store
 from tests.ops.worlds import CLUSTER, simple
 from tests.providers.ssh.conftest import release, stage
 from tests.providers.ssh.stage import Stage, run_to_its_end

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.cli.session import opened
 from etcdtui.errors import EtcdtuiError, PlanStale
 from etcdtui.model.views.tables import member_objects, status_objects

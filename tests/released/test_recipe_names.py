@@ -9,6 +9,8 @@ import pytest
 
 from etcdtui.errors import UsageError
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.executors import EXECUTORS, execute, executor
+from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.providers.endpoints import target
 from etcdtui.runtime.session import Session
 
@@ -48,3 +50,17 @@ def test_cluster_state_keeps_its_old_name_for_planners_and_executors():
 def test_invalid_target_still_raises_a_usage_error():
     with pytest.raises(UsageError):
         target("ftp://host:1")
+
+
+def test_plain_executor_gets_the_stored_mapping(monkeypatch):
+    monkeypatch.setitem(EXECUTORS, "note.write", None)
+    executor("note.write")(lambda args, _context: f"wrote {args['text']}")
+    step = Step(verb="note.write", args={"text": "hi"}, title="write", call="Put", verify=Check("quorum"))
+    assert execute(step, SimpleNamespace(state=lambda: None)).text == "wrote hi"
+
+
+def test_plan_takes_and_gives_its_consequences_as_strings():
+    lines = ("warning: it is late", "others can read it", "  + hi", "next: tell them")
+    plan = Plan("id", "note", "leave a note", "demo", None, (), consequences=lines)
+    assert plan.consequences == lines
+    assert [note.kind for note in plan.notes] == ["warning", "effect", "task"]

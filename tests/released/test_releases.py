@@ -16,25 +16,25 @@ from typing import Any
 import pytest
 
 from etcdtui.cli import main
-from etcdtui.cli.arguments import Parser
-from etcdtui.cli.parser import build_parser
-from etcdtui.cli.results import print_outcome
+from etcdtui.cli.output.results import print_outcome
+from etcdtui.cli.parsing.arguments import Parser
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.cli.target import default_keys
 from etcdtui.config.load import load
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import Member, RunState, State
-from etcdtui.model.events import Severity
+from etcdtui.model.state.events import Severity
 from etcdtui.model.views.tables import member_objects, printed_columns, status_objects
 from etcdtui.ops.backups.snapshots import Origin
 from etcdtui.ops.engine import plan as plans
-from etcdtui.ops.engine import store
-from etcdtui.ops.engine.audit import AuditLog, Phase, Record, members_of
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, Summary, read_file
+from etcdtui.ops.engine.records import store
+from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record, members_of
+from etcdtui.ops.engine.records.store import PlanStore, StepState, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan, undo_plan
-from etcdtui.ops.engine.store import PlanStore, StepState, StoredPlan
 from etcdtui.providers.local.cluster_file import SpecFile
-from etcdtui.runtime.history import History
+from etcdtui.runtime.monitoring.history import History
 from etcdtui.ui.keymap import keymap_problems
 from etcdtui.ui.themes import load as load_theme
 from tests.released.__main__ import fields

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.errors import UsageError
 
 

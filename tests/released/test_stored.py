@@ -16,13 +16,13 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.certs.files import Rotation
 from etcdtui.ops.certs.inventory import store_directory
-from etcdtui.ops.deleted_keys import DeletedKeysFile, is_deleted_keys_file
+from etcdtui.ops.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.providers.kube.bootstrap.steps import _is_marked, _with_mark
 from etcdtui.providers.kube.connection.api import ApiRequest
-from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
-from etcdtui.providers.kube.statefulset.reconfigure import _backup, _body
-from etcdtui.providers.kube.statefulset.spec import read_set
+from etcdtui.providers.kube.statefulset.observe.spec import read_set
+from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
+from etcdtui.providers.kube.statefulset.settings.reconfigure import _backup, _body
 from etcdtui.runtime.diagnosis import held_before
 from tests.ops.recovery.test_v2_real import v2_cluster
 from tests.released.test_releases import RELEASES, read

@@ -13,12 +13,12 @@ from etcdtui.config.profiles import EndpointsProfile, Profile, TlsPaths
 from etcdtui.config.remote import HostTls, KubeProfile
 from etcdtui.etcd.access import Credentials, Login, Target
 from etcdtui.etcd.rpc import dial
-from etcdtui.model.bootstrap import KubeBootstrap
+from etcdtui.model.bootstrap.plan import KubeBootstrap
 from etcdtui.model.cluster import ClusterState, State
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.providers.base import LoggedIn
 from etcdtui.providers.factory import open_for_console, open_provider
-from etcdtui.runtime.poller import Poller
+from etcdtui.runtime.polling.poller import Poller
 from tests.runtime.watch import Watch, settled
 from tests.support.etcd import Proc, running
 from tests.support.pki import make_pki

@@ -14,7 +14,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.factory import open_provider
-from etcdtui.runtime.poller import Poller
+from etcdtui.runtime.polling.poller import Poller
 from tests.runtime.watch import Watch
 from tests.support.etcd import EtcdCluster, make_cluster
 from tests.support.gate import Gate, behind_gates

@@ -11,12 +11,12 @@ from pathlib import Path
 import pytest
 
 from etcdtui.etcd.rpc import dial
-from etcdtui.model import membership
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.membership import Prediction
+from etcdtui.model.state import membership
+from etcdtui.model.state.membership import Prediction
 from etcdtui.providers.endpoints import EndpointsProvider, target
-from etcdtui.runtime.metrics import MetricsReader
-from etcdtui.runtime.poller import Poller
+from etcdtui.runtime.monitoring.metrics import MetricsReader
+from etcdtui.runtime.polling.poller import Poller
 from tests.runtime.watch import Watch
 from tests.support.etcd import EtcdCluster, free_ports, running
 from tests.support.timeouts import scaled_timeout

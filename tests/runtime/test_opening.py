@@ -12,14 +12,14 @@ import pytest
 from etcdtui.config.profiles import EndpointsProfile, UiSettings
 from etcdtui.errors import NotYet
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.events import Severity
+from etcdtui.model.state.events import Severity
 from etcdtui.model.views.fleet import Condition
-from etcdtui.ops.engine.store import PlanStore
-from etcdtui.runtime.alerts import Alerts
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.runtime.fleet import Fleet
+from etcdtui.runtime.monitoring.alerts import Alerts
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
-from tests.runtime.test_alerts import keeping, told
+from tests.runtime.monitoring.test_alerts import keeping, told
 from tests.runtime.watch import Watch
 from tests.support.etcd import EtcdCluster, running
 from tests.support.provider import EndpointProvider
@@ -65,7 +65,7 @@ def test_healthy_cluster_opens_without_a_warning(
     cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, late: int
 ) -> None:
     monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
-    monkeypatch.setattr("etcdtui.runtime.pending.DISCOVERY_TIMEOUT", 600)
+    monkeypatch.setattr("etcdtui.runtime.polling.pending.DISCOVERY_TIMEOUT", 600)
     provider = Examining(cluster, late)
     with opening(provider, tmp_path) as (session, fleet):
         assert fleet.summaries()[0].condition is Condition.CONNECTING
@@ -80,7 +80,7 @@ def test_hosts_that_stay_unknown_are_eventually_reported(
     cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("etcdtui.runtime.session.FIRST_ANSWER_WAIT", 0)
-    monkeypatch.setattr("etcdtui.runtime.pending.DISCOVERY_TIMEOUT", 0)
+    monkeypatch.setattr("etcdtui.runtime.polling.pending.DISCOVERY_TIMEOUT", 0)
     with opening(Examining(cluster, 3), tmp_path) as (session, fleet):
         assert fleet.summaries()[0].condition is Condition.UNREACHABLE
         assert session.events()[0].text.startswith("no endpoint answers")

@@ -18,7 +18,7 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.rpc.metrics import status_without_leader
 from etcdtui.model.cluster import ClusterState, EndpointStatus, State
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import EndpointsProvider, target
 from etcdtui.runtime.session import Session
@@ -134,8 +134,8 @@ def another_leads(name: str) -> Callable[[ClusterState], bool]:
 def test_election_is_not_reported_as_leader_or_quorum_loss(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("etcdtui.runtime.pending.ELECTION_TIMEOUT", 60)
-    monkeypatch.setattr("etcdtui.runtime.pending.FOLLOW_TIMEOUT", 60)
+    monkeypatch.setattr("etcdtui.runtime.polling.pending.ELECTION_TIMEOUT", 60)
+    monkeypatch.setattr("etcdtui.runtime.polling.pending.FOLLOW_TIMEOUT", 60)
     cluster = make_cluster(tmp_path, 3)
     with contextlib.closing(cluster), watching(EndpointsProvider("test", cluster.urls)) as (session, watch):
         # The console is open while the members elect their first leader.

@@ -10,7 +10,7 @@ import pytest
 
 from etcdtui.etcd.rpc import dial
 from etcdtui.providers.endpoints import EndpointsProvider, target
-from etcdtui.runtime import poller
+from etcdtui.runtime.polling import poller
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled

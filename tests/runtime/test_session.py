@@ -16,11 +16,11 @@ import pytest
 
 from etcdtui.errors import GuardRefused, PlanStale, UsageError
 from etcdtui.model.cluster import ClusterState, State
-from etcdtui.model.events import Event
-from etcdtui.model.quorum import quorum_status
-from etcdtui.ops.engine.audit import AuditLog
+from etcdtui.model.state.events import Event
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.base import Killable, StartStop
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.local.demo import open_demo

@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui import paths
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
-from etcdtui.ops.engine.store import PlanStore, StepStatus
+from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.providers.factory import OpenCluster
 from etcdtui.runtime.startup import prepare
 from tests.ops.worlds import PlanningProvider

@@ -22,7 +22,7 @@ from etcdtui.etcd.salvage.rescue import rescue
 from etcdtui.etcd.storage.wal import crc32c, frame_of
 from etcdtui.ops.backups.snapshots import snapshot_status
 from etcdtui.ops.recovery.member_files import find_files
-from etcdtui.providers.data_dir import LocalFiles, inspect
+from etcdtui.providers.offline.data_dir import LocalFiles, inspect
 from tests.salvage.damage import PAGE
 from tests.salvage.samples import Writer
 from tests.salvage.trial import read_values

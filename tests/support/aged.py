@@ -15,7 +15,7 @@ import urllib.request
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from etcdtui.model.versions import minor_version
+from etcdtui.model.releases.versions import minor_version
 from etcdtui.providers.local.cluster_file import ClusterSpec, NodeSpec, save_spec
 from etcdtui.providers.local.demo import open_demo
 from tests.providers.local.support import QUICK, wait_until

@@ -10,12 +10,12 @@ from typing import Any
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
-from etcdtui.ops.engine.audit import AuditLog
+from etcdtui.model.state.events import Severity
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.runner import Progress, StepPhase, _PlanStopped
-from etcdtui.ops.engine.store import PlanStore
 from etcdtui.providers.base import Provider
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider

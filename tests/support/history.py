@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.events import Event
-from etcdtui.runtime.history import History
+from etcdtui.model.state.events import Event
+from etcdtui.runtime.monitoring.history import History
 
 
 class Written(History):

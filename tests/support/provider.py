@@ -15,8 +15,8 @@ from etcdtui.errors import EtcdError, NodeError, NotPermitted, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState, State
-from etcdtui.model.topology import join_rows
-from etcdtui.ops.engine.audit import AuditLog
+from etcdtui.model.state.topology import join_rows
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.providers.base import HasNodes, Provider
 from etcdtui.providers.operation import Operation
 from tests.support.etcd import EtcdCluster, Proc

@@ -13,7 +13,7 @@ from typing import NoReturn
 
 import pytest
 
-from etcdtui.model.versions import Version, known_issues, parse_version, version_key
+from etcdtui.model.releases.versions import Version, known_issues, parse_version, version_key
 from tests.support.releases import BUILT, FOLDER, USUAL
 from tests.support.timeouts import scaled_timeout
 

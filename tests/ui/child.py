@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from etcdtui.config.profiles import OwnCommand, UiSettings
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.events import Severity
+from etcdtui.model.state.events import Severity
 from etcdtui.runtime.console_signals import handle_signals
 from etcdtui.ui.app import EtcdtuiApp, run_console
 from tests.ui.scripted import SCENES, ScriptedSession, interrupted

@@ -22,18 +22,18 @@ from etcdtui.model.cluster import (
     RunState,
     State,
 )
-from etcdtui.model.events import Event, Severity
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+from etcdtui.model.state.events import Event, Severity
 from etcdtui.ops.engine.action import Action, Field, Kind, Prompt, Request, Scope, prompts
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import Owner, StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.runner import Progress, StepPhase
-from etcdtui.ops.engine.store import Owner, StepState, StepStatus, StoredPlan
 from etcdtui.providers.base import HasLogs
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime.history import History
+from etcdtui.runtime.monitoring.history import History
 from etcdtui.runtime.session import Session
 from tests.support.timeouts import scaled_timeout
 

@@ -38,7 +38,7 @@ from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.prompter import ChoicePanel, HostKeyPanel, SecretPanel
 from etcdtui.ui.screens.action import DismissPanel, InterruptedScreen, QuitPanel
 from etcdtui.ui.screens.quit import LeavePanel
-from tests.model.test_stored_values import POD
+from tests.model.views.test_stored_values import POD
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd
 from tests.ui.pilot import screen_text, until

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.events import Event, Severity
-from etcdtui.model.measures import Measures
+from etcdtui.model.monitoring.measures import Measures
+from etcdtui.model.state.events import Event, Severity
 from tests.support.history import Written
 from tests.ui.pilot import console, feed, shows, until
 from tests.ui.scripted import ScriptedSession, healthy, leader_killed

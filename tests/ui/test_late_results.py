@@ -10,12 +10,13 @@ from typing import Any
 
 import pytest
 
-from etcdtui.model.events import Event, Severity
+from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ui import prompter, threads
 from etcdtui.ui.app import EtcdtuiApp
+from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens import (
     action,
     audit,
@@ -29,8 +30,7 @@ from etcdtui.ui.screens import (
     reports,
 )
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Span
-from etcdtui.ui.timeline import Timeline
+from etcdtui.ui.widgets.timeline import Timeline
 from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import NOW, ScriptedSession, healthy, interrupted, verdict
@@ -192,7 +192,7 @@ async def test_stale_snapshot_shows_its_age(monkeypatch: pytest.MonkeyPatch) -> 
 
 
 async def test_timeline_drops_the_lines_of_discarded_events(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("etcdtui.ui.timeline.MAX_EVENTS", 20)
+    monkeypatch.setattr("etcdtui.ui.widgets.timeline.MAX_EVENTS", 20)
     async with console(ScriptedSession(healthy())) as (app, _):
         timeline = app.main.query_one(Timeline)
         for at in range(50):

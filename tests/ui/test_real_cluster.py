@@ -9,9 +9,9 @@ import pytest
 from textual.pilot import Pilot
 
 from etcdtui.model.cluster import EndpointRow, State
-from etcdtui.model.events import fold_plans
-from etcdtui.ops.engine.audit import AuditLog
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.model.state.events import fold_plans
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.session import Session

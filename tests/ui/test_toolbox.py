@@ -9,14 +9,14 @@ from typing import Any
 import pytest
 
 from etcdtui.config.profiles import UiSettings
-from etcdtui.model.events import Severity
+from etcdtui.model.state.events import Severity
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.ui.keymap import KEYS, effective_keys
-from etcdtui.ui.listing import Entry, matching, text_of
-from etcdtui.ui.render import detail_lines, member_sheet, status_sheet
+from etcdtui.ui.rendering.cluster import detail_lines, member_sheet, status_sheet
+from etcdtui.ui.rendering.spans import Span, folded
 from etcdtui.ui.screens.commands import commands, search, split_target
 from etcdtui.ui.screens.help import help_lines
-from etcdtui.ui.spans import Span, folded
+from etcdtui.ui.widgets.listing import Entry, matching, text_of
 from tests.ui.pilot import console, screen_text, shows, until
 from tests.ui.scripted import IDS, ScriptedSession, healthy, newer
 

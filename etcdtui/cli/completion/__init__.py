@@ -36,9 +36,9 @@ def complete(words: Sequence[str]) -> int:
 def _table() -> Table:
     """Return the cached completion table, rebuilding it if it is missing or outdated."""
     sources = (
-        "parser.py",
-        "arguments.py",
-        "action_arguments.py",
+        "parsing/parser.py",
+        "parsing/arguments.py",
+        "parsing/action_arguments.py",
         "etcdctl/arguments.py",
         "etcdctl/lines.py",
         "completion/table.py",

@@ -6,7 +6,7 @@ import argparse
 from typing import Any
 
 from etcdtui.cli.etcdctl.lines import LINES
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.parser import build_parser
 
 Table = dict[str, dict[str, Any]]
 """Maps each command to its flags, subcommands and argument kinds."""

@@ -7,9 +7,9 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any
 
-from etcdtui.cli.arguments import Parser, add_target
 from etcdtui.cli.etcdctl.go_text import go_integer
 from etcdtui.cli.etcdctl.lines import GLOBAL, IGNORED, IGNORED_SIZES, IGNORED_SWITCHES, LINES, Flag
+from etcdtui.cli.parsing.arguments import Parser, add_target
 from etcdtui.config.etcdctl_environment import go_duration
 
 

@@ -163,7 +163,7 @@ class Cluster:
             what: description of the request for the audit log, without secrets.
             failed: format string for the error message. The braces are replaced by etcd's error.
         """
-        from etcdtui.ops.engine.audit import AuditLog, Phase, Record
+        from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record
 
         self.check_writable()
         log, began = AuditLog(paths.audit_file()), time.monotonic()

@@ -15,13 +15,13 @@ from typing import Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import Cluster, InDoubtError, explained, reason
 from etcdtui.cli.etcdctl.lines import LineError
-from etcdtui.cli.printing import confirm
+from etcdtui.cli.output.printing import confirm
 from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Unreachable
 from etcdtui.etcd.errors import is_compacted, is_response_too_large
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops import deleted_keys
+from etcdtui.ops.keys import deleted_keys
 from etcdtui.runtime.keys.cursor import Cursor
 from etcdtui.suggestions import Command, Invocation
 

@@ -7,9 +7,9 @@ import os
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from etcdtui.cli.arguments import Parser
 from etcdtui.cli.etcdctl.lines import ERROR, LINES, LineError, abbreviated, command_at, expect, pick
-from etcdtui.cli.results import Output
+from etcdtui.cli.output.results import Output
+from etcdtui.cli.parsing.arguments import Parser
 from etcdtui.config.etcdctl_environment import FALSE, TRUE, boolean, timeout
 
 Build = Callable[[str], "Parser"]
@@ -209,7 +209,7 @@ def _without_client_flags(parser: Parser, args: Sequence[str]) -> list[str]:
 
 
 def _snapshot(build: Build, parsed: argparse.Namespace) -> argparse.Namespace:
-    """Convert `snapshot save` arguments to the form that `etcdtui.cli.snapshots.save` expects.
+    """Convert `snapshot save` arguments to the form that `etcdtui.cli.commands.snapshots.save` expects.
 
     Raises LineError.
     """

@@ -13,7 +13,7 @@ from etcdtui.cli.etcdctl.cluster import deleted_count, opened
 from etcdtui.cli.etcdctl.go_text import truth
 from etcdtui.cli.etcdctl.lines import INVALID_INPUT, LineError, expect
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, show, write
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.parser import build_parser
 
 _WORDS = re.compile(r""""(?:[^"\\]|\\.)*"|'[^']*'|[^'"\s]\S*[^'"\s]?""")
 _COMPARISON = re.compile(r'(\w+)\(("(?:[^"\\]|\\.)*")\)\s*(\S+)\s*("(?:[^"\\]|\\.)*")')

@@ -20,8 +20,8 @@ from etcdtui.etcd.errors import lacks_root_role
 from etcdtui.etcd.kubernetes import holds_kubernetes
 from etcdtui.etcd.values import prefix_end
 from etcdtui.exit_codes import REFUSED
-from etcdtui.model.client_access import ROOT
 from etcdtui.model.kubernetes.keys import ROOTS
+from etcdtui.model.state.client_access import ROOT
 
 Verb = Callable[[Cluster, argparse.Namespace, list[str]], None]
 _ACCESS = {"read": 0, "write": 1, "readwrite": 2}

@@ -18,7 +18,7 @@ from etcdtui.cli.etcdctl.go_text import quoted
 from etcdtui.cli.etcdctl.lines import INTERRUPTED, INVALID_INPUT, LineError
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, plain, show
 from etcdtui.cli.etcdctl.transactions import words_of
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.errors import Unreachable
 from etcdtui.etcd.api import Verbatim
 from etcdtui.etcd.values import prefix_end

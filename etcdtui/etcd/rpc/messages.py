@@ -8,7 +8,7 @@ from typing import Any, overload
 from etcdtui.errors import Refused
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import EndpointStatus, Member
-from etcdtui.model.versions import minor_version
+from etcdtui.model.releases.versions import minor_version
 
 DOWNGRADE_ACTIONS = {"validate": 0, "enable": 1, "cancel": 2}
 """DowngradeRequest.DowngradeAction."""

@@ -25,7 +25,7 @@ from etcdtui.etcd.storage.wal import (
     STATE,
     crc32c,
 )
-from etcdtui.model.space import WAL_SEGMENT_BYTES
+from etcdtui.model.state.space import WAL_SEGMENT_BYTES
 from etcdtui.model.wire import decode
 
 MEMBERSHIP = -1

@@ -19,7 +19,7 @@ from etcdtui.etcd.errors import exit_reason
 from etcdtui.etcd.storage import wal
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot
-from etcdtui.model.facts import MemberSettings
+from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS, Place, temporary_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.wire import encode

@@ -23,8 +23,8 @@ from etcdtui.etcd.storage.raft_snapshot import (
     search_snapshots,
 )
 from etcdtui.etcd.storage.wal import CONF_CHANGE
+from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.text import sanitize
-from etcdtui.model.versions import may_have_v2_api
 from etcdtui.model.wire import decode, encode
 
 _KINDS = (requests.V2, MEMBERSHIP, requests.CLUSTER_VERSION, requests.MEMBER_ATTRIBUTES)

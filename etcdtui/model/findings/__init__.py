@@ -11,7 +11,6 @@ from dataclasses import replace
 from functools import lru_cache
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.events import Severity
 from etcdtui.model.findings import (
     availability,
     certificates,
@@ -31,6 +30,7 @@ from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_
 from etcdtui.model.findings.preconditions import withhold_unsafe
 from etcdtui.model.findings.rules import link_causes
 from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import plural, sanitize
 
 PLANNED_WORK = "planned work"

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from etcdtui.model.client_access import ApiClient, Obstacle
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.dependents import Dependent, Readiness
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import Role
 from etcdtui.model.findings import certificates
 from etcdtui.model.findings.base import critical, not_checked, ok, run
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.notes import Note, task
+from etcdtui.model.observed.facts import Role
+from etcdtui.model.state.client_access import ApiClient, Obstacle
+from etcdtui.model.state.dependents import Dependent, Readiness
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command
 

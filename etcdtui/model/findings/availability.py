@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from functools import partial
 
-from etcdtui.model.advertised import advertises_loopback, peer_hosts
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState, State
-from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.metrics import peers_see
 from etcdtui.model.health import Finding, HealthReport, Remedy
-from etcdtui.model.membership import predict_promote
-from etcdtui.model.quorum import quorum_of, quorum_status, runs, views, waits_for_peers
+from etcdtui.model.state.advertised import advertises_loopback, peer_hosts
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.membership import predict_promote
+from etcdtui.model.state.quorum import quorum_of, quorum_status, runs, views, waits_for_peers
 from etcdtui.model.text import as_sentence, plural, sanitize
 
 _DATA_IS_GONE = ("damaged data", "lost data")

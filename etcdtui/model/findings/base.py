@@ -6,10 +6,10 @@ from collections.abc import Iterable
 from functools import partial
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import Problem
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Instruction, Remedy, Step
+from etcdtui.model.observed.facts import Problem
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command
 

@@ -6,11 +6,11 @@ import posixpath
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import DAY, CertificateFact, Defect, Role, SharedProblem, shared_problems
 from etcdtui.model.findings.base import not_checked, ok, problem
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.observed.facts import DAY, CertificateFact, Defect, Role, SharedProblem, shared_problems
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import duration, plural, sanitize
 
 CHECK = "certificates"

@@ -8,10 +8,10 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route
-from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import plural, sanitize
 
 APPLY_LAG_CRITICAL = 5000

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
-from etcdtui.model.facts import DAY
 from etcdtui.model.findings.base import critical, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.observed.facts import DAY
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import as_sentence, duration, sanitize
 
 CHECK = "data loss"

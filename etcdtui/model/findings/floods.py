@@ -10,8 +10,8 @@ from typing import NamedTuple
 from etcdtui.model.findings.base import ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
+from etcdtui.model.releases.upgrade import DEFAULT_QUOTA
 from etcdtui.model.text import duration, sanitize, si_bytes
-from etcdtui.model.upgrade import DEFAULT_QUOTA
 
 MIN_SHARE = 0.7
 MIN_OBJECTS, MIN_OBJECT_BYTES = 20_000, 200_000_000

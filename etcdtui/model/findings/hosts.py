@@ -7,12 +7,12 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, ok, problem, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import START_ALL, hides_etcd
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.mounts import MissingMount
+from etcdtui.model.observed.mounts import MissingMount
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command
 

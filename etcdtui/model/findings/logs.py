@@ -7,13 +7,13 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import names, problem
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
-from etcdtui.model.log_line import read_line
+from etcdtui.model.monitoring.log_line import read_line
+from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import plural, sanitize
 
 LINES = 2000

@@ -12,7 +12,12 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.measures import SLOW_COMMIT_THRESHOLD, SLOW_FSYNC_THRESHOLD, TREND_WINDOW, Measures
+from etcdtui.model.monitoring.measures import (
+    SLOW_COMMIT_THRESHOLD,
+    SLOW_FSYNC_THRESHOLD,
+    TREND_WINDOW,
+    Measures,
+)
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
 
 MAX_AGE = 30.0

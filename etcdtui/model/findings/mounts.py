@@ -8,8 +8,8 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.base import critical, names, not_checked, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Step
-from etcdtui.model.mounts import MissingMount, NodeStorage, describe_missing, mount_step
-from etcdtui.model.quorum import quorum_status, runs
+from etcdtui.model.observed.mounts import MissingMount, NodeStorage, describe_missing, mount_step
+from etcdtui.model.state.quorum import quorum_status, runs
 from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command
 

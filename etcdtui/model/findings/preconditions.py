@@ -12,7 +12,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.findings import mounts
 from etcdtui.model.findings.base import names
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 
 _Precondition = Callable[[ClusterState, Sequence[EndpointRow]], str]

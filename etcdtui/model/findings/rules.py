@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from etcdtui.model.events import Severity
 from etcdtui.model.health import Finding
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 
 _DOCS = "https://etcd.io/docs/v3.6/"

@@ -9,13 +9,13 @@ from itertools import chain
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.durations import parse_duration
-from etcdtui.model.facts import COMPARED_SETTINGS, ClusterFacts, Flaw, MemberSettings
 from etcdtui.model.findings.base import critical, names, not_checked, ok, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts, Flaw, MemberSettings
 from etcdtui.model.settings.effective import differences
 from etcdtui.model.settings.setting import describe
-from etcdtui.model.space import spaces
+from etcdtui.model.state.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.suggestions import Command
 

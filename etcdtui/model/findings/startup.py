@@ -12,7 +12,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 
 

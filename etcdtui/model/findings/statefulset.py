@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState, RunState, State
-from etcdtui.model.events import Severity
 from etcdtui.model.findings.base import critical, ok, problem, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, StatefulSet
-from etcdtui.model.quorum import is_healthy_voter, quorum_of
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.quorum import is_healthy_voter, quorum_of
 from etcdtui.model.text import duration, sanitize
 from etcdtui.suggestions import Command
 

@@ -10,7 +10,7 @@ from etcdtui.model.findings.base import critical, names, not_checked, ok, proble
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.space import low_disks, measured_quota, summary
+from etcdtui.model.state.space import low_disks, measured_quota, summary
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.suggestions import Command
 

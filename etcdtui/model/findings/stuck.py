@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
-from etcdtui.model.facts import COMPARED_SETTINGS
 from etcdtui.model.findings.base import critical, names, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
+from etcdtui.model.observed.facts import COMPARED_SETTINGS
 
 _STEP_DOWN_MARGIN = 0.5
 """Seconds added to the two election timeouts that a cut-off leader needs to step down."""

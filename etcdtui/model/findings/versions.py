@@ -9,9 +9,8 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.base import critical, names, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.text import plural, sanitize
-from etcdtui.model.upgrade import downgrade_target
-from etcdtui.model.versions import (
+from etcdtui.model.releases.upgrade import downgrade_target
+from etcdtui.model.releases.versions import (
     OLDEST_PATCHED,
     Version,
     first_fixed,
@@ -19,6 +18,7 @@ from etcdtui.model.versions import (
     known_issues,
     parse_version,
 )
+from etcdtui.model.text import plural, sanitize
 from etcdtui.suggestions import Command
 
 

@@ -8,8 +8,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from etcdtui.model.advertised import parse_ip
-from etcdtui.model.bootstrap import (
+from etcdtui.model.bootstrap.plan import (
     CLIENT_PORT,
     CLIENT_TLS,
     METRICS_PORT,
@@ -23,6 +22,7 @@ from etcdtui.model.bootstrap import (
     Tls,
 )
 from etcdtui.model.settings.setting import FILE_KEYS
+from etcdtui.model.state.advertised import parse_ip
 
 Settings = Mapping[str, Any]
 """Settings by their configuration file names. The two transport security settings are nested mappings."""

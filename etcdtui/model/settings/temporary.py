@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from etcdtui.model.facts import MemberSettings
+from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.values import QUOTA
 from etcdtui.model.settings.versions import is_version_specific, refused
-from etcdtui.model.versions import parse_version
 
 UNKNOWN_SETTINGS = MemberSettings({}, is_complete=False)
 NO_QUOTA = "-1"

@@ -8,7 +8,7 @@ from collections.abc import Container, Iterator, Mapping
 from dataclasses import replace
 
 from etcdtui.errors import UsageError
-from etcdtui.model.facts import MemberSettings
+from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.settings.effective import GO_DURATION, startup_problems
 from etcdtui.model.settings.setting import FILE_KEYS, Changes, Setting
 from etcdtui.model.settings.versions import is_version_specific, refused

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+from etcdtui.model.releases.versions import Version, range_of
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.text import sanitize
-from etcdtui.model.versions import Version, range_of
 
 _KNOWN: Mapping[str, str] = {
     "0.0<3.5.0": "debug experimental-backend-bbolt-freelist-type log-output log-package-levels "
@@ -49,7 +49,7 @@ _KNOWN: Mapping[str, str] = {
 }
 """Maps version ranges (see `range_of`) to the settings, or setting values, that only those versions support.
 
-`tests/model/test_upgrade_settings.py` checks this table against the ``--help`` output of each version.
+`tests/model/releases/test_upgrade_settings.py` checks this table against the ``--help`` of each version.
 """
 _RELEASES = {name: releases for releases, names in _KNOWN.items() for name in names.split()}
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from etcdtui.model.measures import Measures
+from etcdtui.model.monitoring.measures import Measures
 from etcdtui.model.text import si_bytes
 
 

@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from etcdtui.model.cluster import ACTIVITY_GLYPH, ClusterState
-from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked, unchecked
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import has_words, sanitize, si_bytes
 from etcdtui.model.views.tables import Cell, ColumnLayout, Sheet
 

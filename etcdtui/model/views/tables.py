@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Member
+from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.text import coarse_rtt, duration, has_words, sanitize, si_bytes
-from etcdtui.model.versions import minor_version
 
 Json = str | int | float | bool | None | list[str]
 

@@ -20,7 +20,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.storage import NotFound, Storage
-from etcdtui.ops.engine.store import Owner, current
+from etcdtui.ops.engine.records.store import Owner, current
 
 HEARTBEAT_INTERVAL = 10.0
 _MISSED_HEARTBEATS = 4

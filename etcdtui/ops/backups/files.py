@@ -26,7 +26,7 @@ from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, all_args
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.store import PlanStore
 
 _locks: dict[Path, int] = {}
 """For each copy that this process uses, the locked descriptor of the cache directory."""

@@ -14,7 +14,7 @@ from etcdtui.ops.arguments.backups import SnapshotOfCluster
 from etcdtui.ops.backups.snapshots import Origin, SnapshotStatus
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check
-from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.offline.data_dir import StoredData
 
 
 class Lineage(Enum):

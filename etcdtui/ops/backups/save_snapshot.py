@@ -14,10 +14,10 @@ from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, State
-from etcdtui.model.quorum import is_healthy_voter, quorum_status
-from etcdtui.model.space import time_for
+from etcdtui.model.releases.versions import may_have_v2_api
+from etcdtui.model.state.quorum import is_healthy_voter, quorum_status
+from etcdtui.model.state.space import time_for
 from etcdtui.model.text import describe_v2_keys, plural, sanitize
-from etcdtui.model.versions import may_have_v2_api
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.snapshots import Origin, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.store import SnapshotStore

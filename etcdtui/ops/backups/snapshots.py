@@ -29,10 +29,10 @@ from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.storage.database import DAMAGED, Database, read_file
 from etcdtui.etcd.storage.stream_hash import Contents
-from etcdtui.model.space import time_for
+from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.untrusted import read_json
-from etcdtui.ops.engine.audit import sync_directory
+from etcdtui.ops.engine.records.audit import sync_directory
 from etcdtui.paths import find_binaries
 
 TRAILER = hashlib.sha256().digest_size

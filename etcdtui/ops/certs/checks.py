@@ -7,7 +7,7 @@ from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult
-from etcdtui.ops.reconfigure import verifier
+from etcdtui.ops.settings.reconfigure import verifier
 
 
 @verifier("certs.served")

@@ -17,7 +17,7 @@ from etcdtui.ops.arguments.certs import (
 from etcdtui.ops.certs import neighbors
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args
-from etcdtui.ops.reconfigure import producer
+from etcdtui.ops.settings.reconfigure import producer
 from etcdtui.providers.certs.kubeadm import kubeadm_on
 from etcdtui.providers.operation import Operation
 

@@ -28,7 +28,7 @@ from etcdtui.providers.certs.issue import Pair, make_ca, reissue, sign_with, utc
 from etcdtui.providers.certs.kubeadm import kubeadm_on
 from etcdtui.providers.certs.parse import describe, load, pem, public_key_of, public_pem, trust_anchor
 from etcdtui.providers.local.reconfigure import LocalFiles
-from etcdtui.providers.node_files import HasNodeFiles
+from etcdtui.providers.settings.node_files import HasNodeFiles
 from etcdtui.providers.traits import traits
 
 MOUNT_REFRESH_INTERVAL = 1.0

@@ -17,9 +17,9 @@ from etcdtui import exit_codes, paths
 from etcdtui.errors import GuardRefused, NotOffered, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.facts import CertificateFact, Problem, Role
+from etcdtui.model.observed.facts import CertificateFact, Problem, Role
+from etcdtui.model.settings.tls import KEY_OF
 from etcdtui.model.text import sanitize
-from etcdtui.model.tls_settings import KEY_OF
 from etcdtui.ops.engine.action import Request
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.client import clean_pem
@@ -27,8 +27,8 @@ from etcdtui.providers.certs.layout import HasTlsFiles, PublicFile, TlsLayout
 from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
 from etcdtui.providers.certs.parse import Chain, describe, load, pem, public_key_of, public_pem, trust_anchor
 from etcdtui.providers.certs.validate import judge, kubernetes_facts
-from etcdtui.providers.facts import read_tls
-from etcdtui.providers.node_config import TlsFile
+from etcdtui.providers.settings.facts import read_tls
+from etcdtui.providers.settings.node_config import TlsFile
 from etcdtui.user_files import read_user_file
 
 HERE = ""

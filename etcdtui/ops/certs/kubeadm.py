@@ -9,11 +9,10 @@ from dataclasses import replace
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import RunState
-from etcdtui.model.facts import CertificateFact, Problem, Role
 from etcdtui.model.notes import Note, effect, task
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.observed.facts import CertificateFact, Problem, Role
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.ops import dependents
 from etcdtui.ops.arguments.certs import (
     NewFiles,
     RestartControlPlane,
@@ -25,9 +24,10 @@ from etcdtui.ops.arguments.cluster import HasQuorum
 from etcdtui.ops.certs.files import Rotation
 from etcdtui.ops.certs.inventory import File, tls_provider
 from etcdtui.ops.certs.renew import RECOVERY_WAIT, RENEW, ROTATE_CA, FileChange, file_steps
+from etcdtui.ops.clients import dependents
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Plan, Step, wait_step
-from etcdtui.ops.engine.service import read_dependents
+from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.providers.certs.kubeadm import ETCD_CA, KUBELET, LEAVES, KubeadmFile, KubeadmPki, kubeadm_on
 from etcdtui.providers.certs.parse import describe, load, public_pem
 from etcdtui.suggestions import Command

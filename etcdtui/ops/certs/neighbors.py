@@ -17,9 +17,9 @@ from etcdtui.ops.rolling.steps import SETTLE_TIMEOUT
 from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Provider
 from etcdtui.providers.certs.layout import TlsLayout
-from etcdtui.providers.neighbors import HasNeighbors
-from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.providers.certs.neighbors import HasNeighbors
 from etcdtui.providers.operation import joined
+from etcdtui.providers.settings.node_config import HasNodeConfig
 
 QUORUM_WAIT, POLL_INTERVAL = 30.0, 0.5
 Place = tuple[str, str]

@@ -11,9 +11,9 @@ from cryptography import x509
 from msgspec import structs
 
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
-from etcdtui.model.facts import Role, shared_problems
 from etcdtui.model.notes import Note, effect, task, warning
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.observed.facts import Role, shared_problems
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.certs import NewFiles, NewLeaf, Port, ReplaceLocalFiles
 from etcdtui.ops.arguments.cluster import HasQuorum
@@ -23,11 +23,11 @@ from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, Lea
 from etcdtui.ops.certs.supplied import supplied_files
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
-from etcdtui.ops.reconfigure import NodeChange, change_steps
+from etcdtui.ops.settings.reconfigure import NodeChange, change_steps
 from etcdtui.providers.certs.issue import general_names, renewed_until, utc_now
 from etcdtui.providers.certs.parse import describe, is_named, load, pem, trust_anchor, trust_path
 from etcdtui.providers.certs.rules import permits
-from etcdtui.providers.facts import tls_urls
+from etcdtui.providers.settings.facts import tls_urls
 from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from etcdtui.errors import GuardRefused, NodeError, os_errors
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.client_access import ROOT, ApiClient
+from etcdtui.model.state.client_access import ROOT, ApiClient
 from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, tls_provider
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context

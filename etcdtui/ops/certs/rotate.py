@@ -9,10 +9,11 @@ from cryptography import x509
 from msgspec import structs
 
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.client_access import ApiClient
 from etcdtui.model.notes import Note, effect, task, warning
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.client_access import ApiClient
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops.access.lockout import api_clients
 from etcdtui.ops.arguments.certs import NewFiles, RecordRound
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
@@ -33,14 +34,13 @@ from etcdtui.ops.certs.renew import (
     read_inventory,
     verified_steps,
 )
-from etcdtui.ops.dependents import labels, restart_steps
+from etcdtui.ops.clients.dependents import labels, restart_steps
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Plan, Step, wait_step
-from etcdtui.ops.engine.service import read_dependents
-from etcdtui.ops.lockout import api_clients
-from etcdtui.ops.reconfigure import change_steps
-from etcdtui.ops.restart_check import check_restart
+from etcdtui.ops.engine.safety.service import read_dependents
+from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.rolling.steps import order_notes, plan_order
+from etcdtui.ops.settings.reconfigure import change_steps
 from etcdtui.providers.certs.issue import CA_LIFETIME, utc_now
 from etcdtui.providers.certs.kubeadm import ETCD_CA
 from etcdtui.providers.certs.parse import describe, load, pem, public_pem, trust_anchor

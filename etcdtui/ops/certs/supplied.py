@@ -11,8 +11,8 @@ from pathlib import Path, PurePath
 from cryptography import x509
 
 from etcdtui.errors import UsageError
-from etcdtui.model.facts import Role
 from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.observed.facts import Role
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.certs import CertificateDiffers, NewLeaf
 from etcdtui.ops.certs.inventory import File, InputRefused, Inventory, Leaf, read_public

@@ -16,11 +16,11 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.health import Remedy
 from etcdtui.model.notes import Note
-from etcdtui.model.space import largest_database, time_for
+from etcdtui.model.state.space import largest_database, time_for
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.plan_migration import notes_of
+from etcdtui.ops.engine.records.plan_migration import notes_of
 from etcdtui.providers.base import Provider
 
 

@@ -28,11 +28,11 @@ from etcdtui.ops.arguments.base import Lock as Lock
 from etcdtui.ops.arguments.base import StepArgs, Trait
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StartAll, StartNode, StopAll, StopNode
-from etcdtui.ops.engine.audit import AuditLog
-from etcdtui.ops.engine.data_checks import check_start
 from etcdtui.ops.engine.guards import is_in_transition
-from etcdtui.ops.engine.last_seen import accept
 from etcdtui.ops.engine.plan import Args, Step
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.safety.data_checks import check_start
+from etcdtui.ops.engine.safety.last_seen import accept
 from etcdtui.polling import attempts
 from etcdtui.providers.base import (
     STOP_TIMEOUT,

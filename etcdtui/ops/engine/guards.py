@@ -12,7 +12,7 @@ from functools import partial, wraps
 from typing import Any, TypeVar, overload
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
-from etcdtui.model.quorum import QuorumStatus, after_losing, is_responding, quorum_status
+from etcdtui.model.state.quorum import QuorumStatus, after_losing, is_responding, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import CheckArgs, Trait

@@ -28,14 +28,14 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_from_etcd, is_overloaded, is_transient
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine import store
-from etcdtui.ops.engine.audit import who
 from etcdtui.ops.engine.executors import Context, Lock, required_lock
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Check, Plan
-from etcdtui.ops.engine.store import Owner
+from etcdtui.ops.engine.records import store
+from etcdtui.ops.engine.records.audit import who
+from etcdtui.ops.engine.records.store import Owner
 from etcdtui.providers import base
 from etcdtui.providers.base import Lockable, Provider, boottime
 

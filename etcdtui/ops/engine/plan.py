@@ -34,12 +34,12 @@ from etcdtui import exit_codes
 from etcdtui.errors import PlanStale, UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, StepResult
-from etcdtui.model.service import Condition
+from etcdtui.model.state.service import Condition
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import CHECKS, VERBS, Arguments, CheckArgs, StepArgs, Trait
 from etcdtui.ops.arguments.base import Args as Args
 from etcdtui.ops.arguments.cluster import Wait
-from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
+from etcdtui.ops.engine.records.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
 from etcdtui.providers.operation import Operation
 

@@ -13,9 +13,9 @@ from functools import partial
 
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.membership import member_by_urls
 from etcdtui.model.notes import Note, Topic, effect
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.membership import member_by_urls
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import ResetDependents, Wait
@@ -31,7 +31,6 @@ from etcdtui.ops.arguments.recovery import (
 )
 from etcdtui.ops.engine import executors, guards
 from etcdtui.ops.engine.action import member_ids
-from etcdtui.ops.engine.node_names import with_current_node_names
 from etcdtui.ops.engine.plan import (
     WAIT_CALL,
     Args,
@@ -41,7 +40,8 @@ from etcdtui.ops.engine.plan import (
     bind_member,
     wait_step,
 )
-from etcdtui.ops.engine.store import PlanStore, StepStatus, StoredPlan
+from etcdtui.ops.engine.records.node_names import with_current_node_names
+from etcdtui.ops.engine.records.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.suggestions import Command
 

@@ -30,7 +30,6 @@ from etcdtui.model.notes import Note, NoteKind, StepResult, Topic, archived, tas
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
 from etcdtui.ops.engine import guards
-from etcdtui.ops.engine.audit import Phase
 from etcdtui.ops.engine.cancelling import (
     FIRST,
     End,
@@ -39,8 +38,6 @@ from etcdtui.ops.engine.cancelling import (
     end_if_cancelled,
     stopped_nodes,
 )
-from etcdtui.ops.engine.closing import Closing, ClosingCheck, check_step
-from etcdtui.ops.engine.data_checks import foreign_data
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
     Context,
@@ -58,9 +55,12 @@ from etcdtui.ops.engine.plan import (
     Step,
     bind_member,
 )
-from etcdtui.ops.engine.plan_log import PlanLog
-from etcdtui.ops.engine.split_brain import stop_foreign_nodes
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.audit import Phase
+from etcdtui.ops.engine.records.plan_log import PlanLog
+from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
+from etcdtui.ops.engine.safety.data_checks import foreign_data
+from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.providers.operation import Operation, observed_by
 from etcdtui.providers.owned import HasOwner

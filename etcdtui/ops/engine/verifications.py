@@ -14,7 +14,7 @@ from typing import Any, overload
 from msgspec import UNSET
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
-from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
+from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import count_are, sanitize
 from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum

@@ -10,7 +10,7 @@ from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
 from etcdtui.model.findings.settings import compaction_flaw
 from etcdtui.model.notes import Note, suggestion, task
-from etcdtui.model.space import (
+from etcdtui.model.state.space import (
     MIN_FREE,
     MIN_FREE_PERCENT,
     DefragRule,
@@ -24,13 +24,13 @@ from etcdtui.ops.arguments.maintenance import CanDefragment
 from etcdtui.ops.backups.actions import plan_save
 from etcdtui.ops.backups.save_snapshot import status_of
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
-from etcdtui.ops.engine.disk_space import copy_checks
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Check, Plan, Step, with_guard
+from etcdtui.ops.engine.safety.disk_space import copy_checks
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.maintenance.history import DiscardedHistory, measure
-from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.providers.settings.node_config import HasNodeConfig
 from etcdtui.suggestions import Command
 
 KEEP = 1000

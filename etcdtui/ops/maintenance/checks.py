@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.quorum import transferee
-from etcdtui.model.space import Space, space_of, spaces
+from etcdtui.model.state.quorum import transferee
+from etcdtui.model.state.space import Space, space_of, spaces
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.maintenance import (
     AlarmCauseResolved,

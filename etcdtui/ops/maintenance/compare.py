@@ -13,7 +13,7 @@ from etcdtui.etcd.errors import is_compacted
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import HashKv, prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.space import largest_database, time_for
+from etcdtui.model.state.space import largest_database, time_for
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.maintenance import CompareHashes, CountKeys
 from etcdtui.ops.engine.executors import Context, executor

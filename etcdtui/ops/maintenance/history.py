@@ -15,8 +15,8 @@ from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import EndpointStatus
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.deleted_keys import count_by_kind
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
+from etcdtui.ops.keys.deleted_keys import count_by_kind
 
 SCAN_TIMEOUT = 5.0
 """Seconds that a review spends on reading the history."""

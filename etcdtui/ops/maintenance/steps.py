@@ -7,10 +7,10 @@ from collections.abc import Sequence
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, warning
-from etcdtui.model.quorum import transferee
-from etcdtui.model.space import Space, space_of
+from etcdtui.model.releases.versions import Version, defrag_defects, parse_version
+from etcdtui.model.state.quorum import transferee
+from etcdtui.model.state.space import Space, space_of
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.model.versions import Version, defrag_defects, parse_version
 from etcdtui.ops.arguments.maintenance import (
     AlarmCauseResolved,
     AlarmGone,
@@ -27,7 +27,7 @@ from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.action import Field, Kind
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Step, wait_step
-from etcdtui.ops.engine.service import PROBE
+from etcdtui.ops.engine.safety.service import PROBE
 from etcdtui.ops.maintenance.checks import about
 from etcdtui.ops.maintenance.executors import compact_timeout, defrag_timeout
 from etcdtui.ops.rolling import steps

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.membership import joining_flags, member_by_urls, predict_add
 from etcdtui.model.notes import task
+from etcdtui.model.state.membership import joining_flags, member_by_urls, predict_add
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 
-from etcdtui.model import membership
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.findings import MEMBER_LAG_WARNING
-from etcdtui.model.membership import Prediction
-from etcdtui.model.quorum import QuorumStatus, is_healthy_voter, quorum_status
+from etcdtui.model.state import membership
+from etcdtui.model.state.membership import Prediction
+from etcdtui.model.state.quorum import QuorumStatus, is_healthy_voter, quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.members import (
     EtcdAllows,

@@ -17,8 +17,8 @@ from etcdtui.errors import (
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_member_missing, is_transient, is_unhealthy_cluster
 from etcdtui.model.cluster import ClusterState, Member
-from etcdtui.model.membership import MIN_CONNECTED, initial_cluster, member_by_urls
-from etcdtui.model.quorum import is_healthy_voter, transferee
+from etcdtui.model.state.membership import MIN_CONNECTED, initial_cluster, member_by_urls
+from etcdtui.model.state.quorum import is_healthy_voter, transferee
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.members import (
     AddMember,

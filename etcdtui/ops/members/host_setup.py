@@ -10,18 +10,18 @@ from msgspec import structs
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult
-from etcdtui.model.space import largest_database
+from etcdtui.model.state.space import largest_database
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.bootstrap import SetUpHost
 from etcdtui.ops.arguments.members import PrepareNode, RemoveMember
 from etcdtui.ops.certs.actions import CA_KEY_FIELD
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.disk_space import copy_checks
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
+from etcdtui.ops.engine.safety.disk_space import copy_checks
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode, has_hosts
-from etcdtui.providers.host_setup import SetsUpHosts
+from etcdtui.providers.setup.host_setup import SetsUpHosts
 
 CA_KEY_FLAG = replace(CA_KEY_FIELD, offered=has_hosts, in_form=False)
 

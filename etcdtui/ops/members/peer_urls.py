@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import EndpointRow, Member
+from etcdtui.model.releases.upgrade import versions_of
+from etcdtui.model.releases.versions import promotes_by_update
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade import versions_of
-from etcdtui.model.versions import promotes_by_update
 from etcdtui.ops.arguments.members import EtcdAllows, HasPeerUrls, OfMember, QuorumIfCutOff, UpdatePeerUrls
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan, Step

@@ -9,14 +9,14 @@ from dataclasses import replace
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.notes import Note, task, warning
-from etcdtui.model.quorum import transferee
+from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.guards import node_detail
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.service import read_dependents
+from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.maintenance.steps import disarm_step
 from etcdtui.ops.members import steps as members_steps
@@ -26,8 +26,8 @@ from etcdtui.ops.statefulset import members as pods
 from etcdtui.ops.statefulset.membership_plans import replacement_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasControlPlane, NewNode, is_managed, managed
-from etcdtui.providers.host_setup import SetsUpHosts
 from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.setup.host_setup import SetsUpHosts
 from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 

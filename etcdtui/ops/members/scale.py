@@ -7,8 +7,8 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.membership import MIN_CONNECTED
-from etcdtui.model.quorum import quorum_of
+from etcdtui.model.state.membership import MIN_CONNECTED
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.members import (
     AddMember,

@@ -9,13 +9,12 @@ from typing import Any, NamedTuple, TypeVar
 
 from etcdtui.errors import GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
-from etcdtui.model.membership import MIN_CONNECTED
 from etcdtui.model.notes import Note, effect, warning
-from etcdtui.model.quorum import quorum_of, quorum_status, transferee
+from etcdtui.model.releases.versions import learner_fault, parse_version
 from etcdtui.model.settings.versions import learners_allowed
+from etcdtui.model.state.membership import MIN_CONNECTED
+from etcdtui.model.state.quorum import quorum_of, quorum_status, transferee
 from etcdtui.model.text import plural, sanitize
-from etcdtui.model.versions import learner_fault, parse_version
-from etcdtui.ops import nodes
 from etcdtui.ops.arguments.members import (
     AddMember,
     Change,
@@ -37,10 +36,11 @@ from etcdtui.ops.arguments.members import (
 from etcdtui.ops.arguments.nodes import NodeRunState, StartNode, StopNode
 from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.action import Request, require_member_list
-from etcdtui.ops.engine.data_checks import check_removal
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step, checks, wait_step
+from etcdtui.ops.engine.safety.data_checks import check_removal
 from etcdtui.ops.members import executors  # noqa: F401 - registers the executors of these steps
+from etcdtui.ops.nodes import actions as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.ops.statefulset import members as pods

@@ -8,13 +8,13 @@ from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.durations import spell_duration
 from etcdtui.model.health import Remedy
-from etcdtui.model.space import defrag_order
+from etcdtui.model.state.space import defrag_order
 from etcdtui.model.text import sanitize
-from etcdtui.ops import deleted_keys
 from etcdtui.ops.arguments.keys import DeletePurged, PurgeIsSafe, SavePurged, WritesAccepted
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.keys import deleted_keys
 from etcdtui.ops.purge.executors import BATCH_KEYS, count_keys, describe_risks
 from etcdtui.ops.purge.review import review
 from etcdtui.ops.purge.selection import Selection

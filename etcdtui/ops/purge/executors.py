@@ -13,7 +13,6 @@ from etcdtui.etcd.api import Verbatim
 from etcdtui.etcd.errors import blocking_alarm, is_overloaded, is_request_too_large, is_transient
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.notes import StepResult, task
-from etcdtui.ops import deleted_keys
 from etcdtui.ops.arguments.keys import DeletePurged, SavePurged
 from etcdtui.ops.engine.executors import (
     CALL_TIMEOUT,
@@ -22,6 +21,7 @@ from etcdtui.ops.engine.executors import (
     raise_if_cancelled,
     report_progress,
 )
+from etcdtui.ops.keys import deleted_keys
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.ops.purge.selection import RISKS, Selection, Tally
 from etcdtui.suggestions import Command

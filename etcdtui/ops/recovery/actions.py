@@ -14,22 +14,24 @@ from pathlib import Path
 
 from etcdtui.errors import GuardRefused, NodeError, UsageError
 from etcdtui.etcd.storage.admin_data import read_admin_data
-from etcdtui.model.client_access import ROOT
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
 from etcdtui.model.findings import startup
 from etcdtui.model.notes import Note, Topic, effect, task, warning
+from etcdtui.model.state.client_access import ROOT
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops import api_access, lockout, nodes
+from etcdtui.ops.access import api_servers as api_access
+from etcdtui.ops.access import lockout
 from etcdtui.ops.arguments.nodes import DataIsOlder, NodeStopped, StartAll, StartNode
 from etcdtui.ops.arguments.recovery import REVISION_BUMP, ClearAlarms, CopyData, QuorumLost, ServesAlone
 from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import forget_steps, local_file
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.data_checks import quorum_to_elect, unmounted
 from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
+from etcdtui.ops.engine.safety.data_checks import quorum_to_elect, unmounted
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
+from etcdtui.ops.nodes import actions as nodes
 from etcdtui.ops.recovery import checks, executors  # noqa: F401  # registers them
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS, alarm_notes
@@ -39,8 +41,8 @@ from etcdtui.ops.recovery.v2_keys import V2Transfer, plan_transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Authenticated, Provider
 from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, offline_tools
-from etcdtui.providers.data_dir import StoredData, find_gap, largest
-from etcdtui.providers.sole_member import SoleMember
+from etcdtui.providers.offline.data_dir import StoredData, find_gap, largest
+from etcdtui.providers.offline.sole_member import SoleMember
 from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 

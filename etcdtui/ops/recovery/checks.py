@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
-from etcdtui.model.quorum import is_healthy_voter, quorum_of, quorum_status
+from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import count_are, plural, sanitize
 from etcdtui.ops.arguments.recovery import (
     NewClusterHealthy,

@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 
 from etcdtui.errors import OutcomeUnknown, ProviderError
-from etcdtui.model.space import WAL_SEGMENT_BYTES
+from etcdtui.model.state.space import WAL_SEGMENT_BYTES
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.engine.disk_space import no_space_checks
 from etcdtui.ops.engine.plan import Check
+from etcdtui.ops.engine.safety.disk_space import no_space_checks
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import managed
-from etcdtui.providers.data_dir import Disk
+from etcdtui.providers.offline.data_dir import Disk
 
 _WAL_BYTES = 2 * WAL_SEGMENT_BYTES
 """Bytes that etcd allocates for its WAL when it starts."""

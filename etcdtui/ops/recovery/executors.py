@@ -15,13 +15,13 @@ from etcdtui.ops.arguments.recovery import (
     UnstageRestore,
     UpdateSoleMember,
 )
-from etcdtui.ops.engine.data_checks import stored_data
 from etcdtui.ops.engine.executors import Context, executor, startable
-from etcdtui.ops.engine.last_seen import accept
+from etcdtui.ops.engine.safety.data_checks import stored_data
+from etcdtui.ops.engine.safety.last_seen import accept
 from etcdtui.ops.recovery.v2_keys import add_saved_keys
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import managed, offline_tools, on_hosts
-from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.traits import traits
 

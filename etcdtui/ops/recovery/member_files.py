@@ -14,13 +14,13 @@ from etcdtui.errors import EtcdtuiError, NodeError, UsageError, file_errors, os_
 from etcdtui.etcd.salvage.rescue import MemberFiles
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.etcd.storage.archive import DAMAGED_ARCHIVE, GZIP, Archive, TooLargeError
+from etcdtui.model.releases.versions import minor_version, version_key
 from etcdtui.model.text import sanitize
-from etcdtui.model.versions import minor_version, version_key
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.providers.capabilities import ManagesNodes
-from etcdtui.providers.data_dir import DATABASE, DataFiles, download
 from etcdtui.providers.local.binaries import find_releases
-from etcdtui.providers.scratch_etcd import on_this_machine
+from etcdtui.providers.offline.data_dir import DATABASE, DataFiles, download
+from etcdtui.providers.offline.scratch_etcd import on_this_machine
 
 _MAX_FILES = 100_000
 """Limit for the databases, WAL files and raft snapshots in an archive."""

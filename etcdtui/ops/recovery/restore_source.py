@@ -18,7 +18,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.recovery.disk_space import missing_space, space_checks
-from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.offline.data_dir import StoredData
 
 
 @dataclass(frozen=True, slots=True)

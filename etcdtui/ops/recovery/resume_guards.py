@@ -14,7 +14,7 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.quorum import quorum_of
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import plural
 from etcdtui.ops.arguments.maintenance import CountKeys
 from etcdtui.ops.arguments.nodes import StartAll, StartNode
@@ -28,12 +28,12 @@ from etcdtui.ops.arguments.recovery import (
     RestoreNode,
     UnarchiveData,
 )
-from etcdtui.ops.engine.data_checks import read_data, stored_data
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
 from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.engine.safety.data_checks import read_data, stored_data
 from etcdtui.providers.base import Provider
-from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.traits import traits
 
 _OWN_REVISIONS = 2

@@ -15,18 +15,18 @@ from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.health import Remedy
 from etcdtui.model.notes import suggestion
-from etcdtui.model.quorum import is_healthy_voter
+from etcdtui.model.releases.versions import parse_version
+from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.model.text import plural, sanitize
-from etcdtui.model.versions import parse_version
-from etcdtui.ops import nodes
 from etcdtui.ops.arguments.recovery import REVISION_BUMP, ConfirmSalvage, SalvageNeeded
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, target
-from etcdtui.ops.engine.data_checks import quorum_to_elect
 from etcdtui.ops.engine.executors import Context, executor, startable
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
+from etcdtui.ops.engine.safety.data_checks import quorum_to_elect
 from etcdtui.ops.maintenance.compare import compare_step, count_step
+from etcdtui.ops.nodes import actions as nodes
 from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery import steps as recovery_steps

@@ -19,8 +19,8 @@ from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import managed
-from etcdtui.providers.data_dir import DATABASE, DataFiles
-from etcdtui.providers.node_config import HasNodeConfig, settings_or_unknown
+from etcdtui.providers.offline.data_dir import DATABASE, DataFiles
+from etcdtui.providers.settings.node_config import HasNodeConfig, settings_or_unknown
 
 _COPIES = 5
 """The disk space that a salvage can need on this machine, as a multiple of the data."""

@@ -8,12 +8,11 @@ from pathlib import Path
 
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import EndpointRow, Node, State
-from etcdtui.model.membership import cluster_id, member_id
 from etcdtui.model.notes import Note, effect, warning
-from etcdtui.model.quorum import quorum_of
 from etcdtui.model.settings.effective import moved_peer_urls
+from etcdtui.model.state.membership import cluster_id, member_id
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import sanitize
-from etcdtui.ops import nodes
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
@@ -25,8 +24,9 @@ from etcdtui.ops.arguments.recovery import (
     UpdateSoleMember,
 )
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.data_checks import read_data, unmounted
 from etcdtui.ops.engine.plan import Step, wait_step
+from etcdtui.ops.engine.safety.data_checks import read_data, unmounted
+from etcdtui.ops.nodes import actions as nodes
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS
 from etcdtui.ops.recovery.executors import plan_restore, plan_stage
 from etcdtui.ops.recovery.v2_keys import V2Transfer
@@ -34,8 +34,8 @@ from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, managed, on_hosts
-from etcdtui.providers.data_dir import StoredData
-from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.settings.node_config import HasNodeConfig
 from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 

@@ -23,9 +23,9 @@ from etcdtui.etcd.storage.raft_snapshot import parse_snapshot
 from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import newer
 from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import describe_v2_keys, sanitize
-from etcdtui.model.versions import may_have_v2_api
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.recovery import SaveV2Keys
 from etcdtui.ops.backups import snapshots
@@ -35,7 +35,7 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasOfflineTools, managed, offline_tools
-from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.providers.settings.node_config import HasNodeConfig
 from etcdtui.providers.traits import traits
 
 _PATRONI = "if Patroni uses them, stop its replicas first, or a stale one can promote itself"

@@ -10,8 +10,7 @@ from etcdtui import paths
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.notes import Note, effect
-from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade import (
+from etcdtui.model.releases.upgrade import (
     DOWNGRADE_COMPAT_FLAG,
     Gate,
     cluster_version,
@@ -25,8 +24,8 @@ from etcdtui.model.upgrade import (
     upgrade_notes,
     versions_of,
 )
-from etcdtui.model.versions import Version, first_fixed, parse_version
-from etcdtui.ops import nodes
+from etcdtui.model.releases.versions import Version, first_fixed, parse_version
+from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.rolling import (
     AllRunVersion,
@@ -39,7 +38,9 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
-from etcdtui.ops.restart_check import check_restart
+from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes.restart_check import check_restart
+from etcdtui.ops.nodes.start_all import plan_start_all
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import check_crls, check_settings
 from etcdtui.ops.rolling.installations import (
@@ -49,7 +50,6 @@ from etcdtui.ops.rolling.installations import (
     with_installations,
 )
 from etcdtui.ops.rolling.steps import cancel_notes, cancel_steps, enable_steps, stale_downgrade
-from etcdtui.ops.start_all import plan_start_all
 from etcdtui.ops.statefulset.nodes import owner_remarks
 from etcdtui.ops.statefulset.rolling import IMAGE_FIELD, can_fetch, given_image, pull_steps
 from etcdtui.providers.capabilities import HasHosts, HasOfflineTools, has_hosts, is_managed, managed, on_hosts

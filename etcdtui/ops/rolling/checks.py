@@ -8,11 +8,7 @@ from collections.abc import Mapping
 from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.notes import Note, warning
-from etcdtui.model.quorum import TRANSFER_LAG, is_healthy_voter, quorum_status, raft_lag
-from etcdtui.model.settings.setting import Setting, variable_of
-from etcdtui.model.settings.versions import ignored, refused
-from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade import (
+from etcdtui.model.releases.upgrade import (
     DOWNGRADE_COMPAT_FLAG,
     MIN_DOWNGRADE_TO_34,
     Gate,
@@ -23,7 +19,11 @@ from etcdtui.model.upgrade import (
     upgrade_gates,
     version_gates,
 )
-from etcdtui.model.versions import Version, minor_version, parse_version
+from etcdtui.model.releases.versions import Version, minor_version, parse_version
+from etcdtui.model.settings.setting import Setting, variable_of
+from etcdtui.model.settings.versions import ignored, refused
+from etcdtui.model.state.quorum import TRANSFER_LAG, is_healthy_voter, quorum_status, raft_lag
+from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.rolling import (
     AllRunVersion,
     CanDowngrade,
@@ -42,7 +42,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
 from etcdtui.providers.capabilities import managed
-from etcdtui.providers.node_config import HasNodeConfig
+from etcdtui.providers.settings.node_config import HasNodeConfig
 
 NODE_FAILURE_GRACE = 20.0
 """Seconds that a node must stay failed before its service manager is assumed to have given up."""

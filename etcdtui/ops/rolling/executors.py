@@ -16,9 +16,9 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.notes import StepResult
+from etcdtui.model.releases.upgrade import downgrade_target
+from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade import downgrade_target
-from etcdtui.model.versions import minor_version
 from etcdtui.ops.arguments.nodes import QuorumAfterLoss, StartNode
 from etcdtui.ops.arguments.rolling import (
     CancelDowngrade,
@@ -43,7 +43,7 @@ from etcdtui.ops.engine.executors import (
 )
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Step
-from etcdtui.ops.restart_check import check_restart
+from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.rolling.checks import leads
 from etcdtui.ops.statefulset.rolling import upgrade_pod
 from etcdtui.polling import wait_until

@@ -10,13 +10,13 @@ from typing import NamedTuple
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, effect, task, warning
+from etcdtui.model.releases.versions import Version, parse_version
 from etcdtui.model.text import sanitize
-from etcdtui.model.versions import Version, parse_version
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SharesBinary, SwitchVersion
 from etcdtui.ops.engine.action import Field, Kind, Request
-from etcdtui.ops.engine.audit import without_secrets
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, with_guard
+from etcdtui.ops.engine.records.audit import without_secrets
 from etcdtui.providers.capabilities import HasInstallations, has_hosts, installations
 
 MAX_COMMAND_LENGTH = 700

@@ -8,11 +8,10 @@ from dataclasses import dataclass, replace
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.notes import Note, effect, warning
-from etcdtui.model.quorum import quorum_status, transferee
+from etcdtui.model.releases.upgrade import downgrade_target
+from etcdtui.model.releases.versions import Version, minor_version
+from etcdtui.model.state.quorum import quorum_status, transferee
 from etcdtui.model.text import sanitize
-from etcdtui.model.upgrade import downgrade_target
-from etcdtui.model.versions import Version, minor_version
-from etcdtui.ops import nodes
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.rolling import (
     CancelDowngrade,
@@ -32,6 +31,7 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.engine.action import require_member_list
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step, checks
+from etcdtui.ops.nodes import actions as nodes
 from etcdtui.ops.rolling import executors  # noqa: F401  # registers the verbs of these steps
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.rolling.installations import Commands

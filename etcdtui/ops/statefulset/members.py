@@ -13,11 +13,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from etcdtui.errors import GuardRefused, ProviderError, Refused
-from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, Node, RunState
-from etcdtui.model.membership import member_by_urls
 from etcdtui.model.notes import Note
-from etcdtui.model.quorum import quorum_of, quorum_status
+from etcdtui.model.state.advertised import is_loopback
+from etcdtui.model.state.membership import member_by_urls
+from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.members import (
     DiscardData,

@@ -12,9 +12,8 @@ from dataclasses import replace
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.notes import Note, Notes, effect
-from etcdtui.model.quorum import transferee
+from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops import nodes
 from etcdtui.ops.arguments.members import (
     HaltNode,
     HoldsNoVote,
@@ -36,6 +35,7 @@ from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.steps import MEMBER_STABLE_PERIOD, Scaling, join_names, size_note
+from etcdtui.ops.nodes import actions as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.statefulset import members as pods

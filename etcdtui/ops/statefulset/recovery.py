@@ -8,7 +8,6 @@ from pathlib import Path
 
 from etcdtui.model.cluster import Node
 from etcdtui.model.text import sanitize
-from etcdtui.ops import nodes
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.recovery import DryRunRestore, NodesRunning, NodesStopped
 from etcdtui.ops.backups import snapshots
@@ -17,6 +16,7 @@ from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import Check, Step
+from etcdtui.ops.nodes import actions as nodes
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated

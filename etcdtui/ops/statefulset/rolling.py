@@ -8,11 +8,11 @@ from collections.abc import Iterable
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.text import sanitize
-from etcdtui.ops import nodes
 from etcdtui.ops.arguments.rolling import PullImage, RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine.action import Field, Kind, Request
 from etcdtui.ops.engine.executors import Context, executor, startable
 from etcdtui.ops.engine.plan import AnyCheck, Step
+from etcdtui.ops.nodes import actions as nodes
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated

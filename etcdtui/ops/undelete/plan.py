@@ -7,7 +7,7 @@ from contextlib import closing
 from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult, effect
-from etcdtui.model.space import spaces
+from etcdtui.model.state.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.arguments.backups import UndeleteFits, UndeleteKeys
 from etcdtui.ops.arguments.keys import WritesAccepted
@@ -15,8 +15,8 @@ from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, all_args
-from etcdtui.ops.engine.store import PlanStore
-from etcdtui.ops.keys import to_text
+from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.ops.keys.actions import to_text
 from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.ops.undelete.chosen import ChosenKeys, delete_abandoned, delete_values

@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.asymmetric.types import CertificatePublicKey
 from cryptography.x509.oid import NameOID
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.advertised import parse_ip
+from etcdtui.model.state.advertised import parse_ip
 from etcdtui.providers.certs.parse import USAGES, extension, load, pem
 from etcdtui.suggestions import Command
 

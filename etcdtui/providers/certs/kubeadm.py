@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import NamedTuple, Protocol, runtime_checkable
 
 from etcdtui.errors import NotOffered
-from etcdtui.model.facts import Role
+from etcdtui.model.observed.facts import Role
 from etcdtui.providers.operation import Operation
 
 ETCD_CA, KUBELET = "etcd/ca", "kubelet"

@@ -8,8 +8,8 @@ from typing import NamedTuple, Protocol, runtime_checkable
 
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.errors import GuardRefused
-from etcdtui.providers.neighbors import Neighbor
-from etcdtui.providers.node_config import NodeConfig, tls_paths
+from etcdtui.providers.certs.neighbors import Neighbor
+from etcdtui.providers.settings.node_config import NodeConfig, tls_paths
 
 
 class PublicFile(NamedTuple):

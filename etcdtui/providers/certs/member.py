@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from etcdtui.etcd.access import ClientTls
-from etcdtui.model.facts import MemberSettings, Role
+from etcdtui.model.observed.facts import MemberSettings, Role
 from etcdtui.model.settings.effective import is_enabled
-from etcdtui.providers.node_config import NodeConfig, TlsFile
+from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 
 LEAF_SETTINGS = {
     Role.SERVER: "cert-file",

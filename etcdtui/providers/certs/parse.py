@@ -10,9 +10,9 @@ from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.x509.oid import ExtendedKeyUsageOID, SignatureAlgorithmOID
 
-from etcdtui.model.advertised import parse_ip
-from etcdtui.model.facts import Certificate
-from etcdtui.providers.node_config import TlsFile
+from etcdtui.model.observed.facts import Certificate
+from etcdtui.model.state.advertised import parse_ip
+from etcdtui.providers.settings.node_config import TlsFile
 
 Chain = Sequence[x509.Certificate]
 _Extension = TypeVar("_Extension", bound=x509.ExtensionType)

@@ -9,14 +9,14 @@ from pathlib import Path
 
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls
-from etcdtui.model.bootstrap import Discovery, HostsBootstrap, MemberPlan, ProvidedTls, Tls
-from etcdtui.model.facts import MemberSettings, Problem, Role
+from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, MemberPlan, ProvidedTls, Tls
+from etcdtui.model.observed.facts import MemberSettings, Problem, Role
 from etcdtui.model.settings.setting import Setting
 from etcdtui.providers.certs.client import clean_pem, load_tls
 from etcdtui.providers.certs.member import CA_SETTINGS, MemberTls
 from etcdtui.providers.certs.parse import load, public_key_of
 from etcdtui.providers.certs.validate import judge, key_problems
-from etcdtui.providers.node_config import NodeConfig, TlsFile
+from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from etcdtui.user_files import read_user_file
 
 

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 
 from cryptography import x509
 
-from etcdtui.model.facts import Problem
+from etcdtui.model.observed.facts import Problem
 from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.parse import SHA1, Chain, alternative_names, describe, extension, is_named
 

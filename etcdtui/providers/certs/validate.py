@@ -12,11 +12,11 @@ from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives import serialization
 from cryptography.x509.oid import PublicKeyAlgorithmOID
 
-from etcdtui.model.advertised import parse_ip
-from etcdtui.model.facts import CertificateFact, Defect, Problem, Role
+from etcdtui.model.observed.facts import CertificateFact, Defect, Problem, Role
 from etcdtui.model.settings.effective import is_enabled
+from etcdtui.model.settings.tls import KEY_OF
+from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
-from etcdtui.model.tls_settings import KEY_OF
 from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
 from etcdtui.providers.certs.parse import (
     Chain,
@@ -28,7 +28,7 @@ from etcdtui.providers.certs.parse import (
     trust_path,
 )
 from etcdtui.providers.certs.rules import name_problems, path_problems, usage_problems
-from etcdtui.providers.node_config import TlsFile
+from etcdtui.providers.settings.node_config import TlsFile
 
 Members = Sequence[MemberTls]
 _DAMAGED = "is damaged, or not a PEM certificate"

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Protocol, runtime_checkable
 
-from etcdtui.model.mounts import NodeStorage
+from etcdtui.model.observed.mounts import NodeStorage
 
 TIMEOUT = 12.0
 """Seconds for one command, including all probes that it runs in parallel."""

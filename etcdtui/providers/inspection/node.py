@@ -10,8 +10,8 @@ import time
 from collections.abc import Iterable
 
 from etcdtui.etcd.starts import parse_time
-from etcdtui.model.advertised import parse_ip
-from etcdtui.model.evidence import Address, FileStatus, NodeEvidence
+from etcdtui.model.observed.evidence import Address, FileStatus, NodeEvidence
+from etcdtui.model.state.advertised import parse_ip
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
 
 _SCRIPT = r"""

@@ -9,11 +9,11 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 
 from etcdtui.errors import EtcdtuiError, NodeError
-from etcdtui.model.advertised import parse_ip
 from etcdtui.model.cluster import Member
-from etcdtui.model.evidence import Address, Probe, parse_address
-from etcdtui.model.facts import MemberSettings
-from etcdtui.model.network import Layer
+from etcdtui.model.observed.evidence import Address, Probe, parse_address
+from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.observed.network import Layer
+from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
 from etcdtui.shared_threads import run_all

@@ -19,11 +19,11 @@ from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
-from etcdtui.model.dependents import Dependent
-from etcdtui.model.events import Event, Severity
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
 from etcdtui.model.notes import Note
+from etcdtui.model.state.dependents import Dependent
+from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import LoginPrompter
 from etcdtui.providers.capabilities import managed
@@ -43,28 +43,28 @@ from etcdtui.providers.kube.siblings import (
     discard_results,
     join_texts,
 )
-from etcdtui.providers.kube.statefulset.budgets import Budgets
-from etcdtui.providers.kube.statefulset.facts import collect_facts
 from etcdtui.providers.kube.statefulset.node_lock import Lease
-from etcdtui.providers.kube.statefulset.password_secret import (
+from etcdtui.providers.kube.statefulset.observe.facts import collect_facts
+from etcdtui.providers.kube.statefulset.observe.readiness import pod_readiness
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
+from etcdtui.providers.kube.statefulset.pods.budgets import Budgets
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.kube.statefulset.settings.password_secret import (
     find_root_password,
     may_have_root_password,
     read_password,
 )
-from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.readiness import pod_readiness
-from etcdtui.providers.kube.statefulset.state import StatefulSetState
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.traits import Traits
 
 if TYPE_CHECKING:
     from etcdtui.providers.certs.layout import TlsLayout
-    from etcdtui.providers.kube.statefulset.data_dir import DataDir
-    from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
-    from etcdtui.providers.kube.statefulset.owner_advice import OwnerAdvice
-    from etcdtui.providers.kube.statefulset.reconfigure import Reconfiguration
-    from etcdtui.providers.kube.statefulset.scaling import Scaling
-    from etcdtui.providers.node_config import NodeConfig
+    from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
+    from etcdtui.providers.kube.statefulset.ownership.owner_advice import OwnerAdvice
+    from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
+    from etcdtui.providers.kube.statefulset.pods.scaling import Scaling
+    from etcdtui.providers.kube.statefulset.settings.reconfigure import Reconfiguration
+    from etcdtui.providers.settings.node_config import NodeConfig
 
 FOLLOW_IDLE_TIMEOUT = 3600.0
 """A followed log stream is treated as broken after this many seconds without output."""
@@ -497,7 +497,7 @@ class KubeProvider(KubePods):
     @cached_property
     def reconfiguration(self) -> Reconfiguration:
         """Changes settings, ConfigMaps and Secrets."""
-        from etcdtui.providers.kube.statefulset.reconfigure import Reconfiguration
+        from etcdtui.providers.kube.statefulset.settings.reconfigure import Reconfiguration
 
         return Reconfiguration(self)
 
@@ -510,7 +510,7 @@ class KubeProvider(KubePods):
         return PodLogs.node_access(self.siblings.of(node), node)
 
     def node_config(self, node: str) -> NodeConfig:
-        from etcdtui.providers.kube.statefulset.node_config import read_config
+        from etcdtui.providers.kube.statefulset.settings.node_config import read_config
 
         return read_config(self.siblings.of(node), node)
 
@@ -521,7 +521,7 @@ class KubeProvider(KubePods):
         return self.profile.tls_secret
 
     def tls_layout(self, node: str) -> TlsLayout:
-        from etcdtui.providers.kube.statefulset.tls_files import read_layout
+        from etcdtui.providers.kube.statefulset.settings.tls_files import read_layout
 
         return read_layout(self.siblings.of(node), node, self._client_secret())
 
@@ -531,12 +531,12 @@ class KubeProvider(KubePods):
         return sign_with(managed(self).read_file(node, key_path) or b"", data)
 
     def plan_pull(self, node: str, image: str, version: str) -> Operation:
-        from etcdtui.providers.kube.statefulset.image_pull import plan_pull
+        from etcdtui.providers.kube.statefulset.pods.image_pull import plan_pull
 
         return plan_pull(self.siblings.of(node), image, version)
 
     def refresh_mounts(self, node: str) -> None:
-        from etcdtui.providers.kube.statefulset.tls_files import refresh_mounts
+        from etcdtui.providers.kube.statefulset.settings.tls_files import refresh_mounts
 
         refresh_mounts(self.siblings.of(node), node)
 
@@ -585,7 +585,7 @@ class KubeProvider(KubePods):
 
     @cached_property
     def lifecycle(self) -> Lifecycle:
-        from etcdtui.providers.kube.statefulset.lifecycle import Lifecycle
+        from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 
         return Lifecycle(self)
 
@@ -595,14 +595,14 @@ class KubeProvider(KubePods):
 
     @cached_property
     def scaling(self) -> Scaling:
-        from etcdtui.providers.kube.statefulset.scaling import Scaling
+        from etcdtui.providers.kube.statefulset.pods.scaling import Scaling
 
         return Scaling(self, self.lifecycle)
 
     @cached_property
     def data_dir(self) -> DataDir:
         """Archives, restores and reads the data of stopped pods."""
-        from etcdtui.providers.kube.statefulset.data_dir import DataDir
+        from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 
         return DataDir(self, self.lifecycle, self.scaling)
 
@@ -632,14 +632,14 @@ class KubeProvider(KubePods):
 
     def end_plan(self) -> tuple[Note, ...]:
         """See `HasOwner.end_plan`."""
-        from etcdtui.providers.kube.statefulset.handover import hand_over
+        from etcdtui.providers.kube.statefulset.ownership.handover import hand_over
 
         return concat_unique(
             [(*kube.lifecycle.resume_scripts(), *hand_over(kube)) for kube in self.siblings.all()]
         )
 
     def _owner_advice(self) -> OwnerAdvice:
-        from etcdtui.providers.kube.statefulset.owner_advice import OwnerAdvice
+        from etcdtui.providers.kube.statefulset.ownership.owner_advice import OwnerAdvice
 
         return OwnerAdvice(self)
 

@@ -17,13 +17,13 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
 from etcdtui.providers.kube.provider import KubePods
-from etcdtui.providers.kube.statefulset.node_config import read_config
-from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
-from etcdtui.providers.kube.statefulset.resources import Json, etcd_container, options
+from etcdtui.providers.kube.statefulset.observe.reader import StatefulSetReader
+from etcdtui.providers.kube.statefulset.observe.resources import Json, etcd_container, options
+from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state
 from etcdtui.providers.kube.statefulset.selection import SELECTOR, SYSTEM, is_static
-from etcdtui.providers.kube.statefulset.spec import EtcdSet, read_set
-from etcdtui.providers.kube.statefulset.state import StatefulSetState, pod_state
-from etcdtui.providers.node_config import NodeConfig
+from etcdtui.providers.kube.statefulset.settings.node_config import read_config
+from etcdtui.providers.settings.node_config import NodeConfig
 
 REASON = (
     "static pods: each kubelet runs them from a local manifest file, so the API server can neither start, "

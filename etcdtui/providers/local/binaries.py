@@ -14,8 +14,8 @@ from typing import Any
 
 from etcdtui import paths
 from etcdtui.errors import ProviderError
+from etcdtui.model.releases.versions import version_key
 from etcdtui.model.text import sanitize
-from etcdtui.model.versions import version_key
 from etcdtui.providers.local.cluster_file import JsonFile, write_json
 from etcdtui.suggestions import Command
 

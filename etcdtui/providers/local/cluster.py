@@ -11,12 +11,11 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from etcdtui.errors import NodeError, ProviderError
-from etcdtui.model.quorum import quorum_of
+from etcdtui.model.releases.versions import minor_version, version_key
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.untrusted import MAX_JSON_LENGTH, read_json
-from etcdtui.model.versions import minor_version, version_key
 from etcdtui.paths import cache_dir
 from etcdtui.polling import attempts
-from etcdtui.providers.data_dir import LocalFiles, find_gap, inspect, is_outvoted
 from etcdtui.providers.local import logs
 from etcdtui.providers.local.binaries import Binary, find_etcd, find_releases
 from etcdtui.providers.local.cluster_file import (
@@ -29,6 +28,7 @@ from etcdtui.providers.local.cluster_file import (
 )
 from etcdtui.providers.local.node import LocalNode, describe_exit
 from etcdtui.providers.local.ports import port_of
+from etcdtui.providers.offline.data_dir import LocalFiles, find_gap, inspect, is_outvoted
 from etcdtui.suggestions import Command
 
 _VERSION_TIMEOUT = 1.0

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import ProviderError, os_errors
-from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.untrusted import read_json
 from etcdtui.paths import read_private, replace_file
 from etcdtui.polling import acquire_flock

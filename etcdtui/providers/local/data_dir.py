@@ -16,21 +16,30 @@ from typing import Any
 from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import NodeError, ProviderError, file_errors, os_errors
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
-from etcdtui.model.facts import MemberSettings
 from etcdtui.model.formats import require_known_format
 from etcdtui.model.notes import StepResult
+from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import resolve
-from etcdtui.model.versions import minor_version
 from etcdtui.paths import replace_file
-from etcdtui.providers.archive import PART, SHELF, Archive, NodeData, Output, Restore, RestoreTool, beside
-from etcdtui.providers.data_dir import Disk, LocalFiles, StoredData, inspect
 from etcdtui.providers.local.binaries import Binary
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import JsonFile, locked
+from etcdtui.providers.offline.archive import (
+    PART,
+    SHELF,
+    Archive,
+    NodeData,
+    Output,
+    Restore,
+    RestoreTool,
+    beside,
+)
+from etcdtui.providers.offline.data_dir import Disk, LocalFiles, StoredData, inspect
+from etcdtui.providers.offline.scratch_etcd import on_this_machine
+from etcdtui.providers.offline.sole_member import RecoverableData, RecoveryTools, SoleMember
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.scratch_etcd import on_this_machine
-from etcdtui.providers.sole_member import RecoverableData, RecoveryTools, SoleMember
 
 ARCHIVES = "aside"
 """Subdirectory of the cluster directory that holds archived data."""

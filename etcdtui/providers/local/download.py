@@ -19,8 +19,8 @@ from pathlib import Path
 
 from etcdtui import paths
 from etcdtui.errors import ProviderError
+from etcdtui.model.releases.versions import OLDEST_PATCHED, known_defect, parse_version
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.model.versions import OLDEST_PATCHED, known_defect, parse_version
 from etcdtui.providers.local.binaries import find_etcd
 
 RELEASE = "3.6.17"

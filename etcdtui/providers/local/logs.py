@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 from etcdtui.etcd.errors import exit_reason
-from etcdtui.model.log_line import stamp_of
+from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.model.text import sanitize
 
 ROTATE_ABOVE = 16 * 1024 * 1024

@@ -12,8 +12,14 @@ from pathlib import Path
 
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import listen_addresses, resolve
-from etcdtui.model.tls_settings import FILE_KINDS
-from etcdtui.providers.node_config import NodeConfig, TlsFile, flag_problems, missing_address, tls_paths
+from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.providers.settings.node_config import (
+    NodeConfig,
+    TlsFile,
+    flag_problems,
+    missing_address,
+    tls_paths,
+)
 from etcdtui.user_files import read_user_file
 
 FLAG_CHECK_TIMEOUT = 10.0

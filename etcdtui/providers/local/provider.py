@@ -17,9 +17,8 @@ from etcdtui.errors import NodeError, NodesLocked, ProviderError, os_errors
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.health import Finding
-from etcdtui.model.versions import minor_version, version_key
+from etcdtui.model.releases.versions import minor_version, version_key
 from etcdtui.polling import wait_until
-from etcdtui.providers import v2store
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.endpoints import target
@@ -43,8 +42,9 @@ from etcdtui.providers.local.node_lock import NodeLock, who_locked
 from etcdtui.providers.local.ports import accepts, port_of
 from etcdtui.providers.local.provisioning import LocalProvisioning
 from etcdtui.providers.local.reconfigure import LocalSettings
-from etcdtui.providers.node_config import NodeConfig
+from etcdtui.providers.offline import v2store
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.settings.node_config import NodeConfig
 
 
 class LocalLogs:

@@ -9,14 +9,14 @@ from itertools import count as numbers
 from pathlib import Path
 
 from etcdtui.errors import NodeError, ProviderError, file_errors
-from etcdtui.model.membership import initial_cluster_flag
 from etcdtui.model.notes import StepResult
-from etcdtui.providers.archive import ASIDE
+from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, ClusterSpec, NodeSpec, locked
 from etcdtui.providers.local.data_dir import ARCHIVES, LocalData, check_no_member
 from etcdtui.providers.local.ports import free_ports, port_of
+from etcdtui.providers.offline.archive import ASIDE
 from etcdtui.providers.operation import Operation
 
 

@@ -19,8 +19,8 @@ from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, JsonFile, locked, write_json
-from etcdtui.providers.node_files import MIN_FREE_BYTES, FileEdit, mode_of_new_file
-from etcdtui.providers.trial_start import SHELL, run_trial
+from etcdtui.providers.settings.node_files import MIN_FREE_BYTES, FileEdit, mode_of_new_file
+from etcdtui.providers.settings.trial_start import SHELL, run_trial
 
 
 class LocalFiles:

@@ -8,26 +8,26 @@ from typing import TYPE_CHECKING, Concatenate, ParamSpec, TypeVar
 
 from etcdtui import paths
 from etcdtui.errors import NodeError, ProviderError
+from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
-from etcdtui.model.versions import version_key
 from etcdtui.providers.capabilities import Installation, Release
-from etcdtui.providers.node_files import FileEdit
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 
 if TYPE_CHECKING:
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
-    from etcdtui.model.client_access import ApiClient
-    from etcdtui.model.dependents import Dependent
-    from etcdtui.model.mounts import NodeStorage
     from etcdtui.model.notes import Note
-    from etcdtui.providers.archive import Restore
+    from etcdtui.model.observed.mounts import NodeStorage
+    from etcdtui.model.state.client_access import ApiClient
+    from etcdtui.model.state.dependents import Dependent
     from etcdtui.providers.inspection import NodeAccess
-    from etcdtui.providers.node_config import NodeConfig
-    from etcdtui.providers.sole_member import SoleMember
-    from etcdtui.providers.ssh.host.control_plane import ControlPlane
+    from etcdtui.providers.offline.archive import Restore
+    from etcdtui.providers.offline.sole_member import SoleMember
+    from etcdtui.providers.settings.node_config import NodeConfig
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-    from etcdtui.providers.ssh.host.releases import Releases
+    from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
+    from etcdtui.providers.ssh.host.releases.versions import Releases
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -102,7 +102,7 @@ class NodeCapabilities:
 
         Raises GuardRefused if etcdtui may not change etcd's settings or data there.
         """
-        from etcdtui.providers.ssh.host.supervision import Action
+        from etcdtui.providers.ssh.host.detect.supervision import Action
 
         host = self._host(node)
         host.require(Action.CONFIGURE)
@@ -117,7 +117,7 @@ class NodeCapabilities:
         return self.plan_stop(node).summary
 
     def require_kubelet(self, node: str) -> None:
-        from etcdtui.providers.ssh.host.kubelet import require_working
+        from etcdtui.providers.ssh.host.service.kubelet import require_working
 
         if (host := self._host(node)).service.is_static_pod:
             require_working(host)
@@ -125,7 +125,7 @@ class NodeCapabilities:
     # -- dependents ------------------------------------------------------------------------------------
 
     def _control_plane(self, node: str) -> ControlPlane:
-        from etcdtui.providers.ssh.host.control_plane import ControlPlane
+        from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
 
         urls = (url for host in self.hosts().values() for url in host.etcd.client_urls)
         return ControlPlane(self._host(node), urls)
@@ -152,14 +152,14 @@ class NodeCapabilities:
         return tuple(self._control_plane(node).tasks_after_removal(removed))
 
     def tasks_after_move(self, node: str, addresses: Mapping[str, str]) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.old_address import tasks_after_move
+        from etcdtui.providers.ssh.host.kubeadm.old_address import tasks_after_move
 
         return tuple(tasks_after_move(self._host(node), addresses))
 
     # -- data ------------------------------------------------------------------------------------------
 
     def scratch_etcd(self, node: str) -> ScratchEtcd:
-        from etcdtui.providers.ssh.host.scratch_etcd import on_host
+        from etcdtui.providers.ssh.host.data.scratch_etcd import on_host
 
         return on_host(self._host(node))
 
@@ -177,7 +177,7 @@ class NodeCapabilities:
         return self._configurable_host(node).data_dir.locate().plan_stage_restore(restore)
 
     def _restore(self, snapshot: str, nodes: Mapping[str, str], token: str, bump: int) -> Restore:
-        from etcdtui.providers.archive import Restore
+        from etcdtui.providers.offline.archive import Restore
 
         return Restore(
             snapshot, {self._host(name).member_name: urls for name, urls in nodes.items()}, token, bump
@@ -192,20 +192,20 @@ class NodeCapabilities:
     # -- settings and addresses ------------------------------------------------------------------------
 
     def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[Note, ...]:
-        from etcdtui.providers.ssh.host import reconfigure
+        from etcdtui.providers.ssh.host.settings import reconfigure
 
         del node
         return reconfigure.remarks(edits)
 
     def node_addresses(self, node: str) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.node_config import host_addresses
+        from etcdtui.providers.ssh.host.settings.node_config import host_addresses
 
         return host_addresses(self._host(node))
 
     # -- versions --------------------------------------------------------------------------------------
 
     def releases(self) -> tuple[Release, ...]:
-        from etcdtui.providers.ssh.host.releases import find_everywhere
+        from etcdtui.providers.ssh.host.releases.versions import find_everywhere
 
         per_host = [installed.releases for installed in find_everywhere(self._installed()).values()]
         if not per_host:
@@ -222,14 +222,14 @@ class NodeCapabilities:
         return [host.releases for host in self._connected_hosts()]
 
     def plan_install(self, version: str, source: str, sha256: str) -> Operation:
-        from etcdtui.providers.ssh.host.releases import plan_install, release_at
+        from etcdtui.providers.ssh.host.releases.versions import plan_install, release_at
 
         return plan_install(
             self._installed(), release_at(version, source, sha256), paths.data_dir() / "releases"
         )
 
     def installation(self, node: str) -> Installation:
-        from etcdtui.providers.ssh.host.installation import HostInstallation
+        from etcdtui.providers.ssh.host.releases.installation import HostInstallation
 
         host = self._host(node)
         address = host.connection.hop.host
@@ -245,22 +245,22 @@ class NodeCapabilities:
             return ""
 
     def node_config(self, node: str) -> NodeConfig:
-        from etcdtui.providers.ssh.host.node_config import read_config
+        from etcdtui.providers.ssh.host.settings.node_config import read_config
 
         return read_config(self._host(node))
 
     def node_access(self, node: str) -> NodeAccess:
-        from etcdtui.providers.ssh.host.access import host_access
+        from etcdtui.providers.ssh.host.detect.access import host_access
 
         return host_access(self._host(node))
 
     def node_storage(self, node: str) -> NodeStorage:
-        from etcdtui.providers.ssh.host.mounts import host_storage
+        from etcdtui.providers.ssh.host.detect.mounts import host_storage
 
         return host_storage(self._host(node))
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
-        from etcdtui.providers.ssh.host.node_config import read_launch
+        from etcdtui.providers.ssh.host.settings.node_config import read_launch
 
         host = self._host(node)
         with contextlib.suppress(NodeError):
@@ -270,6 +270,6 @@ class NodeCapabilities:
         return read_launch(host, host.probe(full=True), {}).declared()
 
     def try_settings(self, node: str, changes: Changes) -> str:
-        from etcdtui.providers.ssh.host.trial_start import try_settings
+        from etcdtui.providers.ssh.host.settings.trial_start import try_settings
 
         return try_settings(self._host(node), changes)

@@ -13,19 +13,18 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.notes import task
 from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.host_setup import HostSetup
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.setup.host_setup import HostSetup
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.endpoint import tls_files
-from etcdtui.providers.ssh.host import installer
-from etcdtui.providers.ssh.host import new_host_install as install
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.host import RETIRED
-from etcdtui.providers.ssh.host.installer import Installer
-from etcdtui.providers.ssh.host.neighbors import find_neighbors
-from etcdtui.providers.ssh.host.new_host_certs import NewHostCerts, Sibling, client_paths
-from etcdtui.providers.ssh.host.new_host_files import adapt_path, kubespray_host
-from etcdtui.providers.ssh.host.provisioning import (
+from etcdtui.providers.ssh.host.join import installer
+from etcdtui.providers.ssh.host.join import new_host_install as install
+from etcdtui.providers.ssh.host.join.installer import Installer
+from etcdtui.providers.ssh.host.join.new_host_certs import NewHostCerts, Sibling, client_paths
+from etcdtui.providers.ssh.host.join.new_host_files import adapt_path, kubespray_host
+from etcdtui.providers.ssh.host.join.provisioning import (
     Provisioning,
     is_remembered,
     like_sibling,
@@ -34,7 +33,8 @@ from etcdtui.providers.ssh.host.provisioning import (
     substitutions,
     tls_settings,
 )
-from etcdtui.providers.ssh.host.tls_files import read_layout
+from etcdtui.providers.ssh.host.tls.files import read_layout
+from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
 
 
 class Setup:

@@ -13,11 +13,11 @@ from urllib.parse import urlsplit
 from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
-from etcdtui.providers.data_dir import inspect
+from etcdtui.providers.offline.data_dir import inspect
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.kubeadm_files import KUBECONFIG_FIELD
-from etcdtui.providers.ssh.host.settings import with_host
+from etcdtui.providers.ssh.host.kubeadm.files import KUBECONFIG_FIELD
+from etcdtui.providers.ssh.host.settings.sources import with_host
 from etcdtui.providers.ssh.this_host import resolve
 
 CONNECT_TIMEOUT = 2.0

@@ -21,15 +21,15 @@ from etcdtui.errors import EtcdtuiError, NodesLocked, NotYet, ProviderError, Usa
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
-from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, ClusterState, Member, Node, RunState
-from etcdtui.model.events import Event, Severity
 from etcdtui.model.health import Finding
+from etcdtui.model.state.advertised import is_loopback
+from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.host_setup import HostSetup
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.setup.host_setup import HostSetup
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -40,10 +40,10 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.connection.connection import Connection
     from etcdtui.providers.ssh.connection.route import Route
     from etcdtui.providers.ssh.endpoint import TunneledEndpoint
-    from etcdtui.providers.ssh.host.detect import ServiceSettings
+    from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+    from etcdtui.providers.ssh.host.join.provisioning import Provisioning
     from etcdtui.providers.ssh.host.node_lock import NodeLock
-    from etcdtui.providers.ssh.host.provisioning import Provisioning
     from etcdtui.providers.ssh.host_setup import Setup
 
 CLIENT_PORT = 2379
@@ -426,7 +426,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between members, units, processes and data."""
         from etcdtui.model.findings.hosts import drift
-        from etcdtui.providers.ssh.host.drift import host_facts
+        from etcdtui.providers.ssh.host.detect.drift import host_facts
 
         lacks_host = not state.rows or any(not row.node and not row.reading.answered for row in state.rows)
         return tuple(
@@ -571,8 +571,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def tls_layout(self, node: str) -> TlsLayout:
         from etcdtui.providers.ssh.endpoint import tls_files
-        from etcdtui.providers.ssh.host.neighbors import find_neighbors
-        from etcdtui.providers.ssh.host.tls_files import read_layout
+        from etcdtui.providers.ssh.host.tls.files import read_layout
+        from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
 
         host = self._host(node)
         host.probe(full=True)
@@ -583,7 +583,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     @contextlib.contextmanager
     def open_neighbor(self, node: str, service: str) -> Iterator[SshProvider]:
-        from etcdtui.providers.ssh.host.neighbors import neighbor_host
+        from etcdtui.providers.ssh.host.tls.neighbors import neighbor_host
 
         host = self._host(node)
         view = neighbor_host(host, service)
@@ -597,12 +597,12 @@ class SshProvider(NodeCapabilities, LoggedIn):
             view.stop_probing()
 
     def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
-        from etcdtui.providers.ssh.host.tls_files import sign
+        from etcdtui.providers.ssh.host.tls.files import sign
 
         return sign(self._host(node), key_path, data)
 
     def kubeadm(self, node: str) -> Kubeadm:
-        from etcdtui.providers.ssh.host.kubeadm_certs import KubeadmCerts
+        from etcdtui.providers.ssh.host.kubeadm.certs import KubeadmCerts
 
         return KubeadmCerts(self._host(node).files)
 
@@ -670,7 +670,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     @cached_property
     def _provisioning(self) -> Provisioning:
-        from etcdtui.providers.ssh.host.provisioning import Provisioning
+        from etcdtui.providers.ssh.host.join.provisioning import Provisioning
 
         return Provisioning(self.name, self.hosts, self.dial, self._planned)
 
@@ -724,7 +724,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return replace(node, client_url=host.served_at(node.client_url))
 
     def plan_decommission(self, node: str) -> Operation:
-        from etcdtui.providers.ssh.host.provisioning import plan_decommission
+        from etcdtui.providers.ssh.host.join.provisioning import plan_decommission
 
         return plan_decommission(self._configurable_host(node))
 

@@ -8,10 +8,10 @@ from collections.abc import Callable, Sequence
 import psutil
 
 from etcdtui.errors import NodeError, ProviderError
-from etcdtui.model.advertised import parse_ip
+from etcdtui.model.state.advertised import parse_ip
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.sudo import Root
-from etcdtui.providers.ssh.host.detect import ServiceManager
+from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 

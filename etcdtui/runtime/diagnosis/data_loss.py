@@ -23,7 +23,7 @@ from etcdtui.runtime.worker import Worker
 from etcdtui.shared_threads import run_all
 
 if TYPE_CHECKING:
-    from etcdtui.providers.data_dir import StoredData
+    from etcdtui.providers.offline.data_dir import StoredData
 
 CHECK_INTERVAL = 300.0
 """Seconds between two checks in the background while nothing changes. Hosts log each sudo."""
@@ -172,7 +172,7 @@ class DataLossWatcher:
     def _read_disks(self, state: ClusterState, depth: Depth, timeout: float) -> dict[str, StoredData]:
         if not state.nodes:
             return {}
-        from etcdtui.ops.engine.data_checks import stored_data
+        from etcdtui.ops.engine.safety.data_checks import stored_data
 
         disks, names, has_pods = {}, [], traits(self._provider).has_volumes
         for name, row in voting_rows(state).items():

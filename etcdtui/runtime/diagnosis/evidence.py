@@ -13,10 +13,7 @@ from http import HTTPStatus
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.errors import EXIT_LOG_LINES
 from etcdtui.etcd.starts import read_starts
-from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, State
-from etcdtui.model.evidence import Evidence, NodeEvidence, Start, parse_address
-from etcdtui.model.facts import ClusterFacts, MemberSettings
 from etcdtui.model.findings.causes.incident import (
     client_urls,
     distinct_rows,
@@ -25,11 +22,14 @@ from etcdtui.model.findings.causes.incident import (
     without_row,
 )
 from etcdtui.model.findings.logs import LINES
-from etcdtui.model.network import Layer
+from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start, parse_address
+from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
+from etcdtui.model.observed.network import Layer
+from etcdtui.model.state.advertised import is_loopback
 from etcdtui.providers.inspection import TIMEOUT, CanInspect, NodeAccess
 from etcdtui.providers.inspection.node import read_firewall, read_node
 from etcdtui.providers.inspection.peers import PROBE_TIMEOUT, probe_urls
-from etcdtui.providers.node_config import tls_paths
+from etcdtui.providers.settings.node_config import tls_paths
 from etcdtui.runtime.diagnosis.logs import exit_error, relevant_run
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import run_all

@@ -13,11 +13,11 @@ from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.facts import ClusterFacts, Role
 from etcdtui.model.findings.settings import uncompacted_history
-from etcdtui.model.mounts import NodeStorage
+from etcdtui.model.observed.facts import ClusterFacts, Role
+from etcdtui.model.observed.mounts import NodeStorage
 from etcdtui.providers.base import Credentialed, Provider
-from etcdtui.providers.facts import HANDSHAKE_TIMEOUT, read_facts
+from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT, read_facts
 from etcdtui.runtime.diagnosis.storage import read_storage
 from etcdtui.runtime.worker import Worker
 from etcdtui.shared_threads import spawn

@@ -19,11 +19,11 @@ from etcdtui.model.findings.floods import MIN_KEYS, MIN_SHARE, DominantPrefix, f
 from etcdtui.model.health import Finding
 from etcdtui.model.kubernetes.keys import ROOTS, parse_key
 from etcdtui.model.kubernetes.objects import read_metadata
-from etcdtui.model.space import measured_quota
+from etcdtui.model.state.space import measured_quota
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.key_tree import child_of
 from etcdtui.runtime.keys.browser import KeyReader
-from etcdtui.runtime.metrics import MetricsReader
+from etcdtui.runtime.monitoring.metrics import MetricsReader
 from etcdtui.runtime.open_cluster import OpenCluster
 
 _GROWTH_INTERVAL = 1.0

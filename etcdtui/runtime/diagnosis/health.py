@@ -19,8 +19,8 @@ from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import not_checked
 from etcdtui.model.findings.versions import merge_known_issues
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.text import sanitize
-from etcdtui.model.versions import parse_version
 from etcdtui.providers.base import HasFindings, Provider
 from etcdtui.shared_threads import run_all
 

@@ -7,15 +7,15 @@ from collections.abc import Iterable
 
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.kubernetes import has_live_api_server, holds_kubernetes
-from etcdtui.model import client_access
-from etcdtui.model.client_access import ROOT, ApiClient, Obstacle
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.dependents import Dependent
 from etcdtui.model.findings import api_servers
 from etcdtui.model.health import Finding
+from etcdtui.model.state import client_access
+from etcdtui.model.state.client_access import ROOT, ApiClient, Obstacle
+from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.text import sanitize
-from etcdtui.ops import lockout
-from etcdtui.ops.engine.service import read_dependents
+from etcdtui.ops.access import lockout
+from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.providers.capabilities import HasApiClients
 from etcdtui.runtime.open_cluster import OpenCluster
 

@@ -10,7 +10,7 @@ from etcdtui.etcd.starts import READY, parse_time
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.logs import LINES, Log
-from etcdtui.model.log_line import read_line
+from etcdtui.model.monitoring.log_line import read_line
 from etcdtui.runtime.diagnosis import slow_clients
 
 HOUR = 3600.0

@@ -11,11 +11,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, EndpointStatus
-from etcdtui.model.quorum import quorum_of
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 
 if TYPE_CHECKING:
-    from etcdtui.providers.data_dir import StoredData
+    from etcdtui.providers.offline.data_dir import StoredData
 
 
 def voting_rows(state: ClusterState) -> dict[str, EndpointRow]:
@@ -109,7 +109,7 @@ class Evidence:
 
     def _is_outvoted(self, data: StoredData) -> bool:
         # Imported late, because `status` reads no data directory of a healthy cluster.
-        from etcdtui.providers.data_dir import is_outvoted
+        from etcdtui.providers.offline.data_dir import is_outvoted
 
         return is_outvoted(data, self.disks.values(), self._quorum)
 

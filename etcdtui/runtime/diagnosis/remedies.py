@@ -19,9 +19,9 @@ from etcdtui.ops.arguments.cluster import OnlyCopy
 from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, KeepsData
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
+from etcdtui.ops.nodes.restart_check import without_trials
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import actions_for
-from etcdtui.ops.restart_check import without_trials
 from etcdtui.providers.base import Provider, reach_hint
 from etcdtui.providers.traits import traits
 from etcdtui.runtime.worker import Worker

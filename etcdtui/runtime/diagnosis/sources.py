@@ -13,9 +13,6 @@ from typing import NamedTuple
 from etcdtui import paths
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
-from etcdtui.model.dependents import Readiness
-from etcdtui.model.evidence import NodeEvidence
-from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import (
     api_servers,
     availability,
@@ -33,21 +30,24 @@ from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.logs import LINES, log_findings, slow_requests
 from etcdtui.model.health import Finding, HealthReport
-from etcdtui.model.quorum import cut_off
-from etcdtui.ops.engine.data_checks import check_start
+from etcdtui.model.observed.evidence import NodeEvidence
+from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.state.dependents import Readiness
+from etcdtui.model.state.quorum import cut_off
+from etcdtui.ops.engine.safety.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.base import HasNodes
 from etcdtui.providers.capabilities import HasDependents
-from etcdtui.providers.data_dir import DataDamaged
+from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.providers.traits import traits
-from etcdtui.runtime.alerts import failed_deliveries
 from etcdtui.runtime.diagnosis import slow_clients
 from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.diagnosis.floods import find_flood
 from etcdtui.runtime.diagnosis.lockout import explain_server, find_lockout
 from etcdtui.runtime.diagnosis.logs import last_hour, read_log
+from etcdtui.runtime.monitoring.alerts import failed_deliveries
 from etcdtui.runtime.open_cluster import OpenCluster
-from etcdtui.runtime.readings import is_proxy_list
+from etcdtui.runtime.polling.readings import is_proxy_list
 from etcdtui.shared_threads import spawn
 
 DIAGNOSIS_TIMEOUT = 5.0

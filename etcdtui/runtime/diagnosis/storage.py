@@ -8,8 +8,8 @@ from functools import partial
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState, RunState
-from etcdtui.model.facts import ClusterFacts
-from etcdtui.model.mounts import NodeStorage
+from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.observed.mounts import NodeStorage
 from etcdtui.providers.base import Provider
 from etcdtui.providers.inspection import TIMEOUT, HasMounts
 from etcdtui.shared_threads import run_all

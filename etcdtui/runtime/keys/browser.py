@@ -22,7 +22,7 @@ from etcdtui.etcd.errors import is_compacted, is_future_revision, is_response_to
 from etcdtui.etcd.values import KeyEvents, KeyPage, KeyValue, Watch, prefix_end, prefix_range
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.kubernetes.objects import last_write
-from etcdtui.model.quorum import TRANSFER_LAG, raft_lag
+from etcdtui.model.state.quorum import TRANSFER_LAG, raft_lag
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.key_tree import Entry, Size, Usage, UsageTree, WriteCount, Writes, child_of
 from etcdtui.runtime.keys.cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, Sizes, is_before

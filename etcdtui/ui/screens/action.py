@@ -19,11 +19,11 @@ from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.review import command_lines, passed_checks, summary
-from etcdtui.ui.listing import Entry
-from etcdtui.ui.result_lines import TONES, result_lines
+from etcdtui.ui.rendering.result_lines import TONES, result_lines
+from etcdtui.ui.rendering.spans import Line, Span, cut
+from etcdtui.ui.rendering.step_groups import grouped_steps
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span, cut
-from etcdtui.ui.step_groups import grouped_steps
+from etcdtui.ui.widgets.listing import Entry
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Prompt

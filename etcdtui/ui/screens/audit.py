@@ -8,9 +8,9 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ui.listing import Entry
+from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span
+from etcdtui.ui.widgets.listing import Entry
 
 Records = Sequence[Mapping[str, Any]]
 MAX_LISTED_CHANGES = 2000

@@ -16,12 +16,12 @@ from etcdtui.model.text import duration, sanitize
 from etcdtui.model.views.charts import CHARTS, Chart, Values, latest, sparkline, steady
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import AboutMember, Console
+from etcdtui.ui.rendering.spans import Line, Span, fitted, spread, width_of
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span, fitted, spread, width_of
 from etcdtui.ui.threads import run
 
 if TYPE_CHECKING:
-    from etcdtui.runtime.history import History
+    from etcdtui.runtime.monitoring.history import History
 
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
 """Latency thresholds in seconds, by chart key. Above them, etcd's documentation calls a disk too slow."""

@@ -8,9 +8,9 @@ from textual.binding import Binding
 
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.model.views.tables import Column
-from etcdtui.ui.listing import Entry
+from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Span
+from etcdtui.ui.widgets.listing import Entry
 
 
 class ColumnsScreen(Panel[None]):

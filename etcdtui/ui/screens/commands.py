@@ -11,11 +11,11 @@ from textual.app import ComposeResult
 from textual.binding import Binding
 
 from etcdtui.model.text import sanitize
-from etcdtui.ui.filter import FilterField
 from etcdtui.ui.keymap import KEYS, NOT_IN_PALETTE, format_key
-from etcdtui.ui.listing import Entry
+from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Span
+from etcdtui.ui.widgets.filter import FilterField
+from etcdtui.ui.widgets.listing import Entry
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action

@@ -11,8 +11,8 @@ from etcdtui.config.profiles import OwnCommand
 from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS
 from etcdtui.model.text import sanitize
 from etcdtui.ui.keymap import GROUPS, KEYS, NOT_IN_PALETTE, format_key
+from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action

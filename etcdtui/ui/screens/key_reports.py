@@ -13,12 +13,12 @@ from etcdtui.etcd.values import KeyEvent, KeyEvents
 from etcdtui.model.kubernetes.objects import last_write
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.views.key_tree import Writes
-from etcdtui.ops.keys import to_text
+from etcdtui.ops.keys.actions import to_text
 from etcdtui.ops.purge.actions import PURGE
 from etcdtui.runtime.keys.browser import KeyReader, Space, count_writes
-from etcdtui.ui.feed import Feed
+from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.text import Sheet, TextView
-from etcdtui.ui.spans import Span
+from etcdtui.ui.widgets.feed import Feed
 
 if TYPE_CHECKING:
     from etcdtui.ui.console import Console

@@ -20,18 +20,18 @@ from etcdtui.model.views.key_tree import Entry, Size, ordered, parent_of
 from etcdtui.model.views.tables import Cell
 from etcdtui.model.views.tables import Sheet as Table
 from etcdtui.ops.engine.plan import Outcome, Result
-from etcdtui.ops.keys import kubernetes_warning, plan_delete, to_bytes, to_text
+from etcdtui.ops.keys.actions import kubernetes_warning, plan_delete, to_bytes, to_text
 from etcdtui.runtime.keys.browser import ROWS, Found, KeyReader, was_compacted
 from etcdtui.runtime.session import Session
-from etcdtui.ui.feed import Feed
-from etcdtui.ui.render import Slot
+from etcdtui.ui.rendering.cluster import Slot
+from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.key_reports import SpaceScreen, WatchScreen, WritersScreen
 from etcdtui.ui.screens.key_value import HIDDEN, EditScreen, ValueScreen, decode_key
 from etcdtui.ui.screens.text import ListSheet, TextView
 from etcdtui.ui.screens.undelete import UndeleteScreen
-from etcdtui.ui.spans import Span
 from etcdtui.ui.threads import run
-from etcdtui.ui.widgets import Grid
+from etcdtui.ui.widgets.feed import Feed
+from etcdtui.ui.widgets.tables import Grid
 
 if TYPE_CHECKING:
     from etcdtui.ui.console import Console

@@ -21,13 +21,13 @@ from textual.strip import Strip
 from textual.widgets import Input, Static
 
 from etcdtui.errors import UsageError
-from etcdtui.model.log_line import read_line, stamp_of
+from etcdtui.model.monitoring.log_line import read_line, stamp_of
 from etcdtui.model.text import has_words, sanitize
 from etcdtui.ui.console import AboutMember
-from etcdtui.ui.logfeed import MAX_LOG_LINES, LogFeed
+from etcdtui.ui.rendering.spans import Line, Span, prose
 from etcdtui.ui.screens.text import chopped
-from etcdtui.ui.spans import Line, Span, prose
-from etcdtui.ui.widgets import strip_of
+from etcdtui.ui.widgets.logfeed import MAX_LOG_LINES, LogFeed
+from etcdtui.ui.widgets.tables import strip_of
 
 EXAMPLES = "14:05, 2026-11-25 14:05 or -30m"
 _TYPED = re.compile(r"(?:(\d{4}-\d\d-\d\d)[ T]?)?(?:(\d\d?):(\d\d)(?::(\d\d))?)?")

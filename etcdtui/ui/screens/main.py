@@ -15,19 +15,19 @@ from textual.screen import Screen
 from textual.widget import Widget
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.events import Event
-from etcdtui.model.topology import moved
+from etcdtui.model.state.events import Event
+from etcdtui.model.state.topology import moved
 from etcdtui.model.views.column_choice import ColumnChoice, chosen, sort_rows
 from etcdtui.model.views.tables import Column, ColumnLayout, Sheet
-from etcdtui.ui import render
-from etcdtui.ui.filter import FilterField
-from etcdtui.ui.headline import Headline, headline, tour
 from etcdtui.ui.keymap import KEYS, format_key
-from etcdtui.ui.render import Slot, all_column_slots, fit
-from etcdtui.ui.spans import Line, Span, rule, width_of
+from etcdtui.ui.rendering import cluster as render
+from etcdtui.ui.rendering.cluster import Slot, all_column_slots, fit
+from etcdtui.ui.rendering.headline import Headline, headline, tour
+from etcdtui.ui.rendering.spans import Line, Span, rule, width_of
 from etcdtui.ui.textual_patches.terminal import PartialCompositor
-from etcdtui.ui.timeline import Timeline
-from etcdtui.ui.widgets import Grid, Lines
+from etcdtui.ui.widgets.filter import FilterField
+from etcdtui.ui.widgets.tables import Grid, Lines
+from etcdtui.ui.widgets.timeline import Timeline
 
 PANES = ("endpoints", "members", "timeline")
 CHART_LINES = 4

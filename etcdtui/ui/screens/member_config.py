@@ -8,8 +8,8 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from rich.cells import cell_len
 from textual.binding import Binding
 
-from etcdtui.model.facts import CertificateFact
 from etcdtui.model.health import Remedy
+from etcdtui.model.observed.facts import CertificateFact
 from etcdtui.model.settings.values import RETENTION, TYPES
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.member_config import (
@@ -21,10 +21,10 @@ from etcdtui.runtime.member_config import (
     settings_report,
 )
 from etcdtui.runtime.session import Session
-from etcdtui.ui.listing import Entry
+from etcdtui.ui.rendering.spans import Line, Span, cut, fitted, width_of
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span, cut, fitted, width_of
 from etcdtui.ui.threads import run
+from etcdtui.ui.widgets.listing import Entry
 
 
 class ConfigPanel(Panel[Remedy]):

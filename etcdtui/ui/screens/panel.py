@@ -12,9 +12,9 @@ from textual.content import Content
 from textual.screen import ModalScreen
 from textual.widgets import Static
 
-from etcdtui.ui.filter import FilterField
-from etcdtui.ui.listing import Entry, Listing
-from etcdtui.ui.spans import Line, Span, prose
+from etcdtui.ui.rendering.spans import Line, Span, prose
+from etcdtui.ui.widgets.filter import FilterField
+from etcdtui.ui.widgets.listing import Entry, Listing
 
 T = TypeVar("T")
 

@@ -9,8 +9,8 @@ from textual.binding import Binding
 
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.session import Session
+from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span
 
 
 @runtime_checkable

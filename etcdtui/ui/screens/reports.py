@@ -16,16 +16,16 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import advice, ranked
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
-from etcdtui.model.network import Link, matrix, unchecked_notes
-from etcdtui.model.quorum import loss_sentence
-from etcdtui.model.space import space_of
+from etcdtui.model.observed.network import Link, matrix, unchecked_notes
+from etcdtui.model.state.quorum import loss_sentence
+from etcdtui.model.state.space import space_of
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.tables import STATUS_COLUMNS
 from etcdtui.ui.console import AboutMember
-from etcdtui.ui.finding_lines import finding_lines
-from etcdtui.ui.listing import Entry
+from etcdtui.ui.rendering.finding_lines import finding_lines
+from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.spans import Line, Span
+from etcdtui.ui.widgets.listing import Entry
 
 
 def details(state: ClusterState, row: EndpointRow) -> list[tuple[str, str]]:

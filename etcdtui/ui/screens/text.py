@@ -17,10 +17,10 @@ from textual.strip import Strip
 from textual.widgets import Input, Static
 
 from etcdtui.model.text import has_words, sanitize
-from etcdtui.ui.filter import FilterField
+from etcdtui.ui.rendering.spans import Line, Span, prose, width_of
 from etcdtui.ui.screens.help import HelpScreen
-from etcdtui.ui.spans import Line, Span, prose, width_of
-from etcdtui.ui.widgets import Grid, strip_of
+from etcdtui.ui.widgets.filter import FilterField
+from etcdtui.ui.widgets.tables import Grid, strip_of
 
 T = TypeVar("T")
 V = TypeVar("V")

@@ -15,7 +15,7 @@ from etcdtui.model.text import has_words, plural, sanitize, si_bytes
 from etcdtui.model.views.tables import Cell
 from etcdtui.model.views.tables import Sheet as Table
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ops.keys import to_text
+from etcdtui.ops.keys.actions import to_text
 from etcdtui.ops.undelete.compare import Source, differences
 from etcdtui.ops.undelete.deletions import Deletion, format_time
 from etcdtui.ops.undelete.plan import discard, prepare
@@ -23,12 +23,12 @@ from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
 from etcdtui.runtime.keys.browser import was_compacted
 from etcdtui.runtime.keys.revisions import LAST, ClusterMoment, open_source, suggestions
 from etcdtui.runtime.session import Session
-from etcdtui.ui.feed import Feed
-from etcdtui.ui.filter import FilterField
-from etcdtui.ui.render import Slot
+from etcdtui.ui.rendering.cluster import Slot
+from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.text import ListSheet
-from etcdtui.ui.spans import Span
-from etcdtui.ui.widgets import Grid
+from etcdtui.ui.widgets.feed import Feed
+from etcdtui.ui.widgets.filter import FilterField
+from etcdtui.ui.widgets.tables import Grid
 
 if TYPE_CHECKING:
     from etcdtui.ui.console import Console

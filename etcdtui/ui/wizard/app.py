@@ -14,14 +14,14 @@ from textual.widgets import Input, Static
 
 from etcdtui.config.draft import HOSTS, HOW, KUBE, PLAN, WHERE, Draft
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.bootstrap import Problem
+from etcdtui.model.bootstrap.plan import Problem
 from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.bootstrap import PreflightResult
+from etcdtui.providers.setup.bootstrap import PreflightResult
 from etcdtui.ui import themes
 from etcdtui.ui.input import InputApp
 from etcdtui.ui.prompter import ConsolePrompter
+from etcdtui.ui.rendering.spans import Line, Span, prose
 from etcdtui.ui.screens.action import Choice
-from etcdtui.ui.spans import Line, Span, prose
 from etcdtui.ui.threads import run
 from etcdtui.ui.wizard import pages
 from etcdtui.ui.wizard.pages import MAX_MEMBER_ROWS, Cell, FieldPage, MemberTable, place_of

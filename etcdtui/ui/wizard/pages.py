@@ -10,12 +10,12 @@ from textual.widget import Widget
 from textual.widgets import Input, Label, Static
 
 from etcdtui.config.draft import COLUMNS, FIELDS, Draft
-from etcdtui.model.bootstrap import Problem, bare_host
-from etcdtui.model.bootstrap_fields import About
+from etcdtui.model.bootstrap.fields import About
+from etcdtui.model.bootstrap.plan import Problem, bare_host
 from etcdtui.model.text import sanitize
-from etcdtui.providers.bootstrap import PreflightResult
+from etcdtui.providers.setup.bootstrap import PreflightResult
+from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.action import Choice
-from etcdtui.ui.spans import Line, Span
 
 MAX_MEMBER_ROWS = 9
 """Maximum number of members; etcd recommends at most seven."""

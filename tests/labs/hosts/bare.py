@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.config.remote import SshProfile
-from etcdtui.model.bootstrap import HostsBootstrap, MemberPlan, ReleasePlan, Source
-from etcdtui.ops.engine.audit import AuditLog
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, ReleasePlan, Source
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.clusters import LabCluster

@@ -11,9 +11,9 @@ from typing import Any
 
 from etcdtui.config.remote import SshProfile
 from etcdtui.model.cluster import ClusterState
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Outcome, Result
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.base import Prompter
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.provider import SshProvider

@@ -13,7 +13,7 @@ import pytest
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import RunState
 from etcdtui.providers.local.node import uses_data_dir
-from etcdtui.providers.ssh.host import data_dir
+from etcdtui.providers.ssh.host.data import data_dir
 from tests.labs.hosts.clusters import MIXED, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine

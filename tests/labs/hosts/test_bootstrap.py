@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.bootstrap import Discovery, DiscoveryConfig, HostsBootstrap, Tls
+from etcdtui.model.bootstrap.plan import Discovery, DiscoveryConfig, HostsBootstrap, Tls
 from etcdtui.ops.engine.plan import Outcome
 from tests.labs.hosts.bare import DOMAIN, LEFT, assert_laid, bare, console, plan_for, tarball, zone
 from tests.labs.hosts.lab import Lab

@@ -17,7 +17,7 @@ from typing import Any
 import pytest
 
 from etcdtui.config.profiles import TlsPaths
-from etcdtui.model.bootstrap import (
+from etcdtui.model.bootstrap.plan import (
     Discovery,
     DiscoveryConfig,
     HostsBootstrap,

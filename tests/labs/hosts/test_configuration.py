@@ -6,7 +6,7 @@ import pytest
 
 from etcdtui.errors import GuardRefused
 from etcdtui.model.findings.rules import ranked
-from etcdtui.providers.facts import read_facts
+from etcdtui.providers.settings.facts import read_facts
 from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.opened import opened
 from tests.providers.local.support import wait_until

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.bootstrap import Tls
+from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.session import Session

@@ -12,12 +12,12 @@ import pytest
 
 from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState, Node, RunState
-from etcdtui.model.log_line import stamp_of
+from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.provider import SshProvider
-from etcdtui.ui.logfeed import LogFeed
+from etcdtui.ui.widgets.logfeed import LogFeed
 from tests.labs.hosts.clusters import ASIDE, LOG_FILE, MANIFEST_FILE, MIXED, OLDER, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine

@@ -12,8 +12,8 @@ import pytest
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
-from etcdtui.model.events import Severity
-from etcdtui.model.quorum import loss_sentence
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.quorum import loss_sentence
 from etcdtui.ops.engine.plan import Outcome
 from tests.cli.command import Cli
 from tests.labs.hosts.clusters import LabCluster

@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.bootstrap import Tls
+from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.archive import Restore
+from etcdtui.providers.offline.archive import Restore
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.bare import bare, console, plan_for, tarball

@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.runner import StepPhase
-from etcdtui.providers.archive import MOVE
+from etcdtui.providers.offline.archive import MOVE
 from etcdtui.providers.ssh.connection.shell import Shell
 from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.opened import opened

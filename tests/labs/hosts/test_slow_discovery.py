@@ -9,7 +9,7 @@ from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.endpoint import TunneledEndpoint
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.provider import SshProvider
-from etcdtui.runtime.poller import Poller
+from etcdtui.runtime.polling.poller import Poller
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.opened import opened
 from tests.support.delays import assert_delays_change_nothing

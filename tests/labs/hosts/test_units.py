@@ -10,9 +10,9 @@ from collections.abc import Mapping
 
 import pytest
 
-from etcdtui.providers.ssh.host.probe import PROBE, parse_probe, probe_arguments
-from etcdtui.providers.ssh.host.survey import SURVEY
-from etcdtui.providers.ssh.host.unit import Start, start_of
+from etcdtui.providers.ssh.host.detect.probe import PROBE, parse_probe, probe_arguments
+from etcdtui.providers.ssh.host.detect.survey import SURVEY
+from etcdtui.providers.ssh.host.detect.unit import Start, start_of
 from tests.labs.hosts.lab import Lab
 
 pytestmark = pytest.mark.timeout(300)

@@ -24,11 +24,11 @@ from typing import Any
 import yaml
 
 from etcdtui.config.remote import KubeProfile
-from etcdtui.model.bootstrap import KubeBootstrap
+from etcdtui.model.bootstrap.plan import KubeBootstrap
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.runtime.session import Session
 from tests.cli.command import Cli

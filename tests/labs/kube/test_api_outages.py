@@ -15,8 +15,8 @@ import yaml
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.reader import READ_INTERVAL
-from etcdtui.providers.kube.statefulset.state import StatefulSetState
+from etcdtui.providers.kube.statefulset.observe.reader import READ_INTERVAL
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from tests.labs.kube.support import (
     Console,
     as_somebody,

@@ -14,10 +14,10 @@ import pytest
 import yaml
 
 from etcdtui.config.remote import KubeProfile
-from etcdtui.model.bootstrap import KubeBootstrap, PodAntiAffinity, Tls
-from etcdtui.ops.engine.audit import AuditLog
+from etcdtui.model.bootstrap.plan import KubeBootstrap, PodAntiAffinity, Tls
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from tests.labs.kube.support import POLL_TIMEOUT, cli_on, specs

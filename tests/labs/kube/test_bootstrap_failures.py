@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
-from etcdtui.model.bootstrap import PodAntiAffinity, Tls
+from etcdtui.model.bootstrap.plan import PodAntiAffinity, Tls
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.providers.kube.bootstrap.manifests import Manifests

@@ -19,10 +19,10 @@ import pytest
 
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import KubeProfile
-from etcdtui.model.bootstrap import KubeBootstrap, Tls
-from etcdtui.ops.engine.audit import AuditLog
+from etcdtui.model.bootstrap.plan import KubeBootstrap, Tls
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from tests.labs.kube.images import name

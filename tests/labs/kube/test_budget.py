@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.bootstrap import Tls
-from etcdtui.model.quorum import quorum_of
+from etcdtui.model.bootstrap.plan import Tls
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.ops.arguments.members import SetMinAvailable
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.runner import Progress

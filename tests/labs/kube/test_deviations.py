@@ -13,7 +13,7 @@ import pytest
 from etcdtui.errors import EtcdtuiError
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.spec import read_set
+from etcdtui.providers.kube.statefulset.observe.spec import read_set
 from tests.labs.kube.support import (
     Console,
     as_somebody,

@@ -18,7 +18,7 @@ import yaml
 
 from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError
 from etcdtui.model.cluster import State
-from etcdtui.model.log_line import stamp_of
+from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.providers.kube.provider import KubeProvider
 from tests.cli.command import Cli
 from tests.labs.kube.support import (

@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 
-from etcdtui.providers.data_dir import LocalFiles, inspect
+from etcdtui.providers.offline.data_dir import LocalFiles, inspect
 from tests.labs.kube.helm.build import VARIANTS
 from tests.labs.kube.helm.release import NAME, variants
 from tests.support.kube import wait_until

@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from etcdtui.errors import GuardRefused, NotOffered
-from etcdtui.model.bootstrap import Tls
+from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.providers.kube.provider import KubeProvider

@@ -5,8 +5,8 @@ import contextlib
 import pytest
 
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
-from etcdtui.runtime.poller import Poller
+from etcdtui.providers.kube.statefulset.observe.reader import StatefulSetReader
+from etcdtui.runtime.polling.poller import Poller
 from tests.labs.kube.support import console_on
 from tests.support.delays import assert_delays_change_nothing, held
 from tests.support.kube import wait_until

@@ -14,7 +14,7 @@ import yaml
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
-from tests.cli.test_undelete import run
+from tests.cli.commands.test_undelete import run
 from tests.labs.kube import settings
 from tests.support.kube import Kube, Place, wait_until
 

@@ -16,7 +16,7 @@ import yaml
 
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import KeyValue, prefix_range
-from tests.cli.test_undelete import run
+from tests.cli.commands.test_undelete import run
 from tests.labs.kube import settings
 from tests.labs.kube.api import Api
 from tests.labs.kube.cluster import _apiserver

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.bootstrap import Tls
+from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.ops.engine.plan import Outcome
 from tests.labs.kube.support import console_on, leader_of, prepared
 from tests.labs.kube.test_bootstrap import plan_for, session_on

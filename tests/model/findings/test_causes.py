@@ -7,9 +7,6 @@ import pytest
 
 from etcdtui.errors import CertificateRefused
 from etcdtui.model.cluster import RunState
-from etcdtui.model.dependents import Dependent, Readiness
-from etcdtui.model.evidence import FileStatus, NodeEvidence, Probe, Start
-from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import api_servers, findings, startup
 from etcdtui.model.findings.base import critical, warning
 from etcdtui.model.findings.causes import explain
@@ -22,10 +19,13 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.rules import condensed, manual_of, ranked
 from etcdtui.model.health import Remedy
-from etcdtui.model.network import Layer, Link, matrix
+from etcdtui.model.observed.evidence import FileStatus, NodeEvidence, Probe, Start
+from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.observed.network import Layer, Link, matrix
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
-from etcdtui.runtime.readings import lost
+from etcdtui.model.state.dependents import Dependent, Readiness
+from etcdtui.runtime.polling.readings import lost
 from tests.model.build import down, member, node, snapshot, up
 
 NOW, CONFIG, NAMES = 1e9, "/etc/etcd.env", ("n1", "n2", "n3")

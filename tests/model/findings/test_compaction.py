@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import ClusterFacts, MemberSettings, Setting
 from etcdtui.model.findings.settings import compaction
-from etcdtui.model.measures import Measures
+from etcdtui.model.monitoring.measures import Measures
+from etcdtui.model.observed.facts import ClusterFacts, MemberSettings, Setting
+from etcdtui.model.state.events import Severity
 from tests.ops.worlds import answer, member, picture, url
 
 

@@ -17,12 +17,12 @@ from etcdtui.model.cluster import (
     RunState,
     State,
 )
-from etcdtui.model.events import Severity
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import cause_of
 from etcdtui.model.findings.startup import recognize
 from etcdtui.model.health import Finding
-from etcdtui.model.topology import join_rows
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.topology import join_rows
 from tests.model import build
 
 MIB = 1024 * 1024

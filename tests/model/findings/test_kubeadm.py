@@ -2,10 +2,10 @@
 
 import pytest
 
-from etcdtui.model.dependents import Dependent, Readiness
-from etcdtui.model.facts import DAY, Certificate, CertificateFact, ClusterFacts, Role
 from etcdtui.model.findings import api_servers, findings
 from etcdtui.model.findings.rules import ranked
+from etcdtui.model.observed.facts import DAY, Certificate, CertificateFact, ClusterFacts, Role
+from etcdtui.model.state.dependents import Dependent, Readiness
 from tests.model.findings.test_findings import snapshot
 
 NOW = 1000 * DAY

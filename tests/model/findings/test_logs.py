@@ -8,9 +8,9 @@ from datetime import UTC, datetime
 import pytest
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings.logs import log_findings
+from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.state.events import Severity
 from etcdtui.runtime.diagnosis.logs import HOUR, read_log
 from tests.model.build import down, node, snapshot
 from tests.ops.worlds import simple

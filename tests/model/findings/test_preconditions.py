@@ -11,14 +11,14 @@ import pytest
 import etcdtui
 from etcdtui.config.profiles import Snapshots
 from etcdtui.model.cluster import DataLoss, RunState
-from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import critical
 from etcdtui.model.findings.hosts import HostFacts, drift
 from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
 from etcdtui.model.findings.rules import manual_of, ranked
 from etcdtui.model.health import Remedy
-from etcdtui.model.mounts import MissingMount, NodeStorage
+from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.observed.mounts import MissingMount, NodeStorage
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.registry import ACTIONS
@@ -41,8 +41,8 @@ DELETING_COMMAND = re.compile(
 REVIEWED = {
     "etcd/errors.py", "model/findings/availability.py", "model/findings/consistency.py",
     "model/findings/statefulset.py", "providers/kube/bootstrap/preflight.py",
-    "providers/kube/bootstrap/steps.py", "providers/kube/statefulset/scaling.py",
-    "providers/ssh/host/control_plane.py", "providers/ssh/host/supervision.py",
+    "providers/kube/bootstrap/steps.py", "providers/kube/statefulset/pods/scaling.py",
+    "providers/ssh/host/kubeadm/control_plane.py", "providers/ssh/host/detect/supervision.py",
 }  # fmt: skip
 """The files whose hints have such a command, together with its precondition. See docs/diagnosis.md."""
 UNMOUNTED = NodeStorage((MissingMount("/disk", "/etc/fstab", "mount /disk"),), has_data=False)

@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import Defect
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import RULES, ranked, rule_of
 from etcdtui.model.health import Finding
+from etcdtui.model.observed.facts import Defect
+from etcdtui.model.state.events import Severity
 from tests.ui.scripted import healthy
 
 ROOT = Path(__file__).parents[3]

@@ -15,8 +15,8 @@ from etcdtui.ops.backups.snapshots import find
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.providers.endpoints import target
 from etcdtui.providers.local.demo import open_demo
+from tests.cli.commands.test_cronjob import rendered
 from tests.cli.conftest import FAST, cli, etcd, wait_healthy
-from tests.cli.test_cronjob import rendered
 from tests.support.object_storage import BUCKET
 from tests.support.writer import Writer
 

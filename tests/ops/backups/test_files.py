@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui.ops.backups import files
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.store import PlanStore
 from tests.support.timeouts import scaled_timeout
 
 

@@ -12,8 +12,8 @@ import pytest
 
 from etcdtui.errors import Refused
 from etcdtui.model.cluster import ClusterState
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import interrupted_plans
-from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.maintenance import compare
 from etcdtui.providers.local.demo import attach_demo
 from tests.cli.command import Cli

@@ -7,7 +7,7 @@ import pytest
 
 from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import Node, RunState
-from etcdtui.model.dependents import Dependent, Readiness
+from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.ops.certs.kubeadm import plan_kubeadm_renewal
 from etcdtui.ops.engine.action import Request
 from etcdtui.providers.certs.kubeadm import KubeadmFile, KubeadmPki

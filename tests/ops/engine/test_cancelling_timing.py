@@ -8,9 +8,9 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.cancelling import can_end_wait, end_if_cancelled
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.runner import run
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.random_worlds import Seat, World

@@ -13,10 +13,10 @@ import pytest
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import DeadlineExceeded, Refused
 from etcdtui.model.cluster import Alarm
-from etcdtui.ops.engine import store
-from etcdtui.ops.engine.audit import who
 from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock
 from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.records import store
+from etcdtui.ops.engine.records.audit import who
 from etcdtui.ops.engine.runner import run
 from tests.ops.engine.test_runner_timing import planned
 from tests.ops.scripted import TTL, Cluster, clock, cluster

@@ -12,7 +12,7 @@ import pytest
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.ops.engine.lock import LockOwner, held
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.store import Owner
+from etcdtui.ops.engine.records.store import Owner
 from etcdtui.providers.local.provider import LocalProvider
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, do, done, ready

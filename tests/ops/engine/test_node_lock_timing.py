@@ -11,11 +11,12 @@ import pytest
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import NodeError, NodesLocked
-from etcdtui.ops.engine import executors, store
-from etcdtui.ops.engine.audit import AuditLog
+from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.executors import Lock, executor
 from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock, find
 from etcdtui.ops.engine.plan import Outcome, Step
+from etcdtui.ops.engine.records import store
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.runner import run
 from tests.ops.engine.test_lock_timing import taken as takes_the_key
 from tests.ops.engine.test_runner_timing import planned

@@ -15,8 +15,8 @@ import pytest
 
 from etcdtui.errors import PlanStale, UsageError
 from etcdtui.model.cluster import RunState
-from etcdtui.ops.engine.data_checks import foreign_data
 from etcdtui.ops.engine.plan import Outcome, Step
+from etcdtui.ops.engine.safety.data_checks import foreign_data
 from etcdtui.runtime.session import Session
 from tests.ops.maintenance.test_real import fill
 from tests.providers.local.support import node, wait_until

@@ -10,13 +10,14 @@ import pytest
 
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
-from etcdtui.ops.engine import resume, store
+from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step
+from etcdtui.ops.engine.records import store
+from etcdtui.ops.engine.records.store import PlanStore, StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan, interrupted_plans
-from etcdtui.ops.engine.store import PlanStore, StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.registry import ACTIONS
-from tests.model.test_membership import seen
+from tests.model.state.test_membership import seen
 from tests.ops.members.test_checks import with_node
 from tests.ops.random_worlds import peer
 from tests.ops.stored_args import stored_args

@@ -13,11 +13,11 @@ import pytest
 from etcdtui.errors import AuditError, NotOffered, PlanStale
 from etcdtui.etcd.access import Target
 from etcdtui.model.cluster import RunState
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.plan import Args, Check, Outcome, Plan, Result, Step, wait_step
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.runner import Progress, StepPhase, run
 from etcdtui.ops.registry import ACTIONS
 from tests.providers.local.support import wait_until

@@ -12,11 +12,11 @@ import pytest
 from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.executors import Changed
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.runner import Progress, StepPhase, one_plan_per_cluster, run
-from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.scripted import Clock, Cluster, Signal, clock, cluster

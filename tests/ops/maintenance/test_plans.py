@@ -8,13 +8,13 @@ from hypothesis import given, settings
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState, revision_at, with_revision
-from etcdtui.model.quorum import is_healthy_voter
-from etcdtui.ops.engine import store
+from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check, Plan
+from etcdtui.ops.engine.records import store
+from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan
-from etcdtui.ops.engine.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.maintenance import actions
 from etcdtui.ops.maintenance.executors import still_compacts

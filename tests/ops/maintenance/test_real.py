@@ -13,12 +13,12 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.cli.undelete import opened_file
+from etcdtui.cli.commands.undelete import opened_file
 from etcdtui.errors import AlreadyDone, EtcdError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_transient
 from etcdtui.model.cluster import EndpointStatus, State
-from etcdtui.model.space import space_of
+from etcdtui.model.state.space import space_of
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.ops.maintenance import executors, history

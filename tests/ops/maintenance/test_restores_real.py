@@ -10,8 +10,8 @@ import pytest
 
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.data_dir import Disk
 from etcdtui.providers.local.provider import LocalProvider
+from etcdtui.providers.offline.data_dir import Disk
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, do, done, prepare, ready
 

@@ -16,7 +16,7 @@ from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, RESTART_GRACE, member_name_in
 from etcdtui.providers.capabilities import ManagesNodes, managed
-from tests.model.test_membership import at, seen, since
+from tests.model.state.test_membership import at, seen, since
 from tests.ops.random_worlds import peer
 from tests.ops.worlds import ManagingProvider
 

@@ -11,21 +11,22 @@ import pytest
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, Member, RunState
-from etcdtui.model.membership import initial_cluster, joining_flags
-from etcdtui.ops.engine import resume, store
+from etcdtui.model.state.membership import initial_cluster, joining_flags
+from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.guards import GUARDS, evaluate, review
 from etcdtui.ops.engine.plan import Check, Plan, Step, bind_member
+from etcdtui.ops.engine.records import store
+from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.engine.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.verifications import VERIFICATIONS, run_check
 from etcdtui.ops.members import steps
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasHosts, NewNode
+from tests.ops.nodes.test_plans import Bare
 from tests.ops.random_worlds import GrowingProvider, Seat, World, client, peer
-from tests.ops.test_plans import Bare
 from tests.ops.worlds import simple, stubs
 
 BY_ID = {a.id: a for a in ACTIONS if a.group == "members" and a.id != "move-leader"}

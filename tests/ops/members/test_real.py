@@ -15,7 +15,7 @@ import pytest
 
 from etcdtui.errors import NodeError, UsageError
 from etcdtui.model.cluster import RunState, State
-from etcdtui.model.quorum import quorum_status
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider

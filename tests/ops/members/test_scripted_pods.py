@@ -6,7 +6,7 @@ import itertools
 
 import pytest
 
-from etcdtui.model.quorum import quorum_of
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.ops.arguments.members import SetMinAvailable
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Step

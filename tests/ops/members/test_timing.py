@@ -10,13 +10,13 @@ from typing import Any, cast
 import pytest
 
 from etcdtui.errors import DeadlineExceeded, NodeError, OutcomeUnknown, Refused, Unreachable
-from etcdtui.model.membership import NOT_FOUND, UNHEALTHY
+from etcdtui.model.state.membership import NOT_FOUND, UNHEALTHY
 from etcdtui.ops.arguments.members import OfMember
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context, reporting_to
 from etcdtui.ops.engine.plan import Outcome, Plan
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.runner import run
-from etcdtui.ops.engine.store import PlanStore
 from etcdtui.ops.members import executors
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.random_worlds import Seat, client, peer

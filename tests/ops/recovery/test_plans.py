@@ -15,7 +15,7 @@ from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.recovery import actions
 from etcdtui.ops.recovery.steps import pairs_of
-from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.offline.data_dir import StoredData
 from tests.ops.worlds import PlanningProvider, simple
 
 

@@ -15,14 +15,14 @@ import pytest
 from etcdtui.errors import EtcdError, NodeError, UsageError
 from etcdtui.etcd.storage.wal import ENTRY, frame_of
 from etcdtui.model.cluster import RunState
-from etcdtui.model.membership import cluster_id, member_id
-from etcdtui.model.versions import Version, force_new_cluster_is_safe, parse_version
+from etcdtui.model.releases.versions import Version, force_new_cluster_is_safe, parse_version
+from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.model.wire import encode
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.providers import sole_member
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.provider import LocalProvider
+from etcdtui.providers.offline import sole_member
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import etcdctl, node, wait_until
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready

@@ -14,22 +14,22 @@ from etcdtui.errors import NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.notes import NoteKind, StepResult, Topic
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
-from etcdtui.ops.engine import last_seen
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
+from etcdtui.ops.engine.safety import last_seen
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.recovery import actions, steps
 from etcdtui.ops.recovery.v2_keys import V2Transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.capabilities import HasOfflineTools, is_managed
-from etcdtui.providers.data_dir import StoredData
+from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.offline.sole_member import SoleMember
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.sole_member import SoleMember
 from etcdtui.suggestions import Command
-from tests.model.test_membership import seen
-from tests.ops.engine.test_data_checks import EMPTY, Disks, full
+from tests.model.state.test_membership import seen
+from tests.ops.engine.safety.test_data_checks import EMPTY, Disks, full
 from tests.ops.members.test_checks import with_node
 from tests.ops.random_worlds import peer
 from tests.ops.recovery.test_orchestrated_plans import TogetherProvider

@@ -18,9 +18,9 @@ from etcdtui.ops.arguments.recovery import REVISION_BUMP, RestoreNode
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.recovery import resume_guards
-from etcdtui.providers.data_dir import StoredData
-from tests.model.test_membership import seen
-from tests.ops.engine.test_data_checks import Disks, full
+from etcdtui.providers.offline.data_dir import StoredData
+from tests.model.state.test_membership import seen
+from tests.ops.engine.safety.test_data_checks import Disks, full
 from tests.ops.engine.test_resume_steps import left
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, url

@@ -11,14 +11,14 @@ import pytest
 
 from etcdtui.errors import DeadlineExceeded, NotOffered, Refused, Unreachable
 from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState, State
-from etcdtui.model.quorum import TRANSFER_LAG
+from etcdtui.model.state.quorum import TRANSFER_LAG
 from etcdtui.ops import registry  # noqa: F401  # registers the executors
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling.checks import NODE_FAILURE_GRACE, is_healthy
-from tests.model.test_membership import at, seen
+from tests.model.state.test_membership import at, seen
 from tests.ops.members.test_checks import follows, with_node
 from tests.ops.scripted import Cluster, clock, cluster
 from tests.ops.worlds import PlanningProvider

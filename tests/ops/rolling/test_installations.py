@@ -11,7 +11,7 @@ from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.rolling import actions, executors
-from etcdtui.providers.node_config import NodeConfig, TlsFile
+from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from tests.ops.rolling.test_upgrade_plans import Packaged, ReleasesProvider, versions
 from tests.ops.worlds import simple
 

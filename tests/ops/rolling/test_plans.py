@@ -9,7 +9,7 @@ from hypothesis import given, settings
 
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
 from etcdtui.model.cluster import RunState
-from etcdtui.model.quorum import transferee
+from etcdtui.model.state.quorum import transferee
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check, Plan, read_plan

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.runner import run
 from etcdtui.ops.rolling.actions import ROLLING_RESTART
 from etcdtui.providers.local.provider import LocalProvider

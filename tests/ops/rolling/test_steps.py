@@ -14,7 +14,7 @@ from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.ops.rolling.steps import order_notes, plan_order, steps
 from etcdtui.ops.statefulset.rolling import pull_steps
 from etcdtui.providers.base import Provider
-from tests.model.test_membership import seen
+from tests.model.state.test_membership import seen
 from tests.ops.members.test_checks import with_node
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import ManagingProvider, OrchestratedProvider, PlanningProvider, shown

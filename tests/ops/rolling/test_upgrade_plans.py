@@ -15,10 +15,10 @@ from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.settings.setting import Setting
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.guards import GUARDS, evaluate
 from etcdtui.ops.engine.plan import Check, read_plan
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling import actions
 from etcdtui.providers.capabilities import HasHosts, Release

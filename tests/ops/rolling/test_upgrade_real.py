@@ -14,9 +14,9 @@ from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Plan
+from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.runner import run
 from etcdtui.ops.rolling import actions
 from etcdtui.providers.local.cluster import cluster_version

@@ -6,9 +6,9 @@ from unittest.mock import Mock
 import pytest
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.dependents import Dependent, Readiness
-from etcdtui.ops.addresses import _Move, _require_endpoints
-from etcdtui.providers.ssh.host.old_address import sed_script
+from etcdtui.model.state.dependents import Dependent, Readiness
+from etcdtui.ops.settings.addresses import _Move, _require_endpoints
+from etcdtui.providers.ssh.host.kubeadm.old_address import sed_script
 from etcdtui.providers.ssh.provider import SshProvider
 
 MOVED = {"10.0.0.1": "10.0.1.1"}

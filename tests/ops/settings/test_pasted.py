@@ -4,8 +4,8 @@ import shlex
 
 import pytest
 
-from etcdtui.cli.action_arguments import options
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.action_arguments import options
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.values import parse_value
 

@@ -10,7 +10,7 @@ from etcdtui.ops.arguments.settings import Restart
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.verifications import CheckResult
-from etcdtui.ops.reconfigure import NodeChange, change_steps, producer, verifier
+from etcdtui.ops.settings.reconfigure import NodeChange, change_steps, producer, verifier
 from tests.support.consoles import cluster, console, done, ready
 
 

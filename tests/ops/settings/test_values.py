@@ -8,12 +8,12 @@ import yaml
 
 from etcdtui.config.writer import with_bootstrap_values
 from etcdtui.errors import UsageError
+from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.values import TYPES, change_problems, check_name, file_values, parse_value
-from etcdtui.model.versions import parse_version
-from etcdtui.providers.kube.statefulset.reconfigure import _change
-from etcdtui.providers.ssh.host.settings import changed_manifest
+from etcdtui.providers.kube.statefulset.settings.reconfigure import _change
+from etcdtui.providers.ssh.host.settings.sources import changed_manifest
 from tests.support.tools import etcd, release
 
 SAMPLES = {

@@ -8,7 +8,7 @@ import pytest
 from etcdtui import paths
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.undelete.chosen import ChosenKeys
 from etcdtui.ops.undelete.compare import Source
 from etcdtui.ops.undelete.plan import discard, prepare

@@ -9,7 +9,7 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.undelete import plan
 from etcdtui.providers.endpoints import target
-from tests.cli.test_undelete import run
+from tests.cli.commands.test_undelete import run
 from tests.ops.undelete.store import claim, stored, volume
 from tests.support.etcd import running
 
@@ -51,7 +51,7 @@ def test_volume_brings_its_claim(api):
 @pytest.mark.parametrize("when", ["before the review", "during the review"])
 def test_volume_is_left_out_if_its_claim_was_recreated(api, when, monkeypatch, capsys):
     lose(api, {CLAIM: claim(), VOLUME: volume(), b"/registry/configmaps/shop/a": stored("ConfigMap", "m")})
-    monkeypatch.setattr("etcdtui.cli.actions.confirm", lambda *_: api.put(CLAIM, claim("c2"), 20))
+    monkeypatch.setattr("etcdtui.cli.commands.actions.confirm", lambda *_: api.put(CLAIM, claim("c2"), 20))
     if when == "before the review":
         api.put(CLAIM, claim("c2"), 20)
     assert undelete(api, "/registry/", "--changed") == 0
@@ -62,7 +62,7 @@ def test_volume_is_left_out_if_its_claim_was_recreated(api, when, monkeypatch, c
 def test_service_is_left_out_if_its_address_is_taken_during_the_review(api, monkeypatch, capsys):
     key, service = b"/registry/services/specs/shop/web", stored("Service", spec={"clusterIP": "10.0.0.7"})
     lose(api, {key: service, CLAIM: claim()})
-    monkeypatch.setattr("etcdtui.cli.actions.confirm", lambda *_: api.put(key + b"-2", service, 20))
+    monkeypatch.setattr("etcdtui.cli.commands.actions.confirm", lambda *_: api.put(key + b"-2", service, 20))
     assert undelete(api, "/registry/") == 0
     assert api.get(key, 20) is None
     assert "has taken their ClusterIP or node port: services shop/web" in capsys.readouterr().out

@@ -8,8 +8,15 @@ from dataclasses import replace
 from pathlib import Path
 
 from etcdtui.etcd.access import ClientTls
-from etcdtui.model.bootstrap import Discovery, DiscoveryConfig, HostsBootstrap, MemberPlan, ProvidedTls, Tls
-from etcdtui.model.facts import Role
+from etcdtui.model.bootstrap.plan import (
+    Discovery,
+    DiscoveryConfig,
+    HostsBootstrap,
+    MemberPlan,
+    ProvidedTls,
+    Tls,
+)
+from etcdtui.model.observed.facts import Role
 from etcdtui.providers.certs.issue import Names, Pair, issue, make_ca, utc_now
 from etcdtui.providers.certs.provided import client_errors, host_problems
 from etcdtui.providers.kube.bootstrap.preflight import secret_problems

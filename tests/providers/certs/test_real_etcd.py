@@ -12,17 +12,17 @@ import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from etcdtui.model.facts import MemberSettings, shared_problems
+from etcdtui.model.observed.facts import MemberSettings, shared_problems
+from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.config_file import of_file
 from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.settings.setting import variable_of
-from etcdtui.model.tls_settings import FILE_KINDS
-from etcdtui.model.versions import parse_version
+from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.providers.certs.client import client_context, load_tls
 from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
 from etcdtui.providers.certs.parse import public_key_of
 from etcdtui.providers.certs.validate import inspect
-from etcdtui.providers.node_config import NodeConfig, TlsFile, tls_paths
+from etcdtui.providers.settings.node_config import NodeConfig, TlsFile, tls_paths
 from tests.ops.certs.support import key_pem
 from tests.providers.certs.support import crl, http_status
 from tests.providers.local.support import wait_until

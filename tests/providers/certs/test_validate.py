@@ -8,14 +8,14 @@ import time
 import pytest
 
 from etcdtui.etcd.access import ClientTls
-from etcdtui.model.facts import Role, shared_problems
+from etcdtui.model.observed.facts import Role, shared_problems
 from etcdtui.model.settings.config_file import of_file
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
 from etcdtui.providers.certs.member import MemberTls
 from etcdtui.providers.certs.parse import public_key_of
 from etcdtui.providers.certs.validate import inspect
-from etcdtui.providers.node_config import NodeConfig, TlsFile
+from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from tests.support.authority import CLIENT, SERVER, Authority
 
 CA = Authority()

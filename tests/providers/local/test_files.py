@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import ProviderError, UsageError
-from etcdtui.model.versions import version_key
+from etcdtui.model.releases.versions import version_key
 from etcdtui.providers.local import logs
 from etcdtui.providers.local.binaries import find_etcd
 from etcdtui.providers.local.cluster_file import JsonFile, locked, write_json

@@ -20,7 +20,7 @@ import pytest
 
 from etcdtui.errors import NodeError, ProviderError, UsageError
 from etcdtui.model.cluster import RunState
-from etcdtui.model.log_line import stamp_of
+from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.providers.base import HasLogs, HasNodes, Killable, Provider, StartStop
 from etcdtui.providers.local import node as local_node
 from etcdtui.providers.local.demo import attach_demo, open_demo

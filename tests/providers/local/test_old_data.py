@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import NodeError
-from etcdtui.providers.data_dir import StoredData
 from etcdtui.providers.local import cluster
 from etcdtui.providers.local.demo import open_demo
-from tests.ops.test_start_all import disks
+from etcdtui.providers.offline.data_dir import StoredData
+from tests.ops.nodes.test_start_all import disks
 
 
 @pytest.mark.parametrize(

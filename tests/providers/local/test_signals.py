@@ -22,7 +22,7 @@ from tests.support.timeouts import scaled_timeout
 SCRIPT = """
 import sys, time
 from pathlib import Path
-from etcdtui.cli.launch import _Cleanup
+from etcdtui.cli.commands.launch import _Cleanup
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.runtime import console_signals
 

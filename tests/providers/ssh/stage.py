@@ -15,11 +15,11 @@ import psutil
 import yaml
 
 from etcdtui.config.remote import SshHost, SshProfile
-from etcdtui.model.bootstrap import HostsBootstrap, MemberPlan, ReleasePlan, Runner, Source
+from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, ReleasePlan, Runner, Source
 from etcdtui.model.settings import etcd_config
-from etcdtui.ops.engine.audit import AuditLog
 from etcdtui.ops.engine.plan import Outcome, Result
-from etcdtui.ops.engine.store import PlanStore
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from tests.cli.command import Cli

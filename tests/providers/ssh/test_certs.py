@@ -8,10 +8,10 @@ import pytest
 
 from etcdtui.config.remote import HostTls
 from etcdtui.errors import GuardRefused
-from etcdtui.model.bootstrap import Tls
+from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.ssh.host.supervision import supervisor_named
-from etcdtui.providers.ssh.host.tls_files import read_layout
+from etcdtui.providers.ssh.host.detect.supervision import supervisor_named
+from etcdtui.providers.ssh.host.tls.files import read_layout
 from tests.providers.ssh.stage import run_to_its_end
 
 

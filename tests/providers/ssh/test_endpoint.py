@@ -30,12 +30,12 @@ from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import Alarm, ClusterState, RunState
-from etcdtui.model.facts import ClusterFacts
 from etcdtui.model.findings import findings
-from etcdtui.model.metrics import parse
+from etcdtui.model.monitoring.metrics import parse
+from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.connection.result import CommandResult
-from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.files import InstallRecord
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.providers.local.support import wait_until

@@ -13,7 +13,7 @@ from types import SimpleNamespace
 import psutil
 import pytest
 
-from etcdtui.cli.parser import build_parser
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.cli.target import remember_invocation
 from etcdtui.config.profiles import LocalProfile
 from etcdtui.config.remote import SshProfile, this_host_name

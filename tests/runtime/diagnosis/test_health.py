@@ -17,7 +17,7 @@ from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.rpc import dial
 from etcdtui.model.cluster import ClusterState, Member, Reading, State
 from etcdtui.model.health import HealthReport
-from etcdtui.model.topology import join_rows
+from etcdtui.model.state.topology import join_rows
 from etcdtui.runtime.diagnosis.health import LEARNER_NOTE, check
 from tests.support.etcd import EtcdCluster, joining, running
 from tests.support.timeouts import scaled_timeout

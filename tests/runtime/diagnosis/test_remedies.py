@@ -9,8 +9,8 @@ from etcdtui.config.profiles import Snapshots
 from etcdtui.model.cluster import Alarm
 from etcdtui.model.findings import findings
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner, RemedyWatcher
-from etcdtui.ui.finding_lines import finding_lines
-from etcdtui.ui.headline import headline
+from etcdtui.ui.rendering.finding_lines import finding_lines
+from etcdtui.ui.rendering.headline import headline
 from tests.ops.test_remedies import Endpoints
 from tests.support.timeouts import scaled_timeout
 from tests.ui.scripted import IDS, healthy

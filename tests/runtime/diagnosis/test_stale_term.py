@@ -5,9 +5,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import ClusterFacts, MemberSettings
+from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
 from etcdtui.model.settings.setting import Setting
+from etcdtui.model.state.events import Severity
 from etcdtui.runtime.diagnosis import sources
 from tests.ops.worlds import answer, member, node, picture, url
 

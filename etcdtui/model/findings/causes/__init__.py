@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.events import Severity
 from etcdtui.model.findings import mounts
 from etcdtui.model.findings.causes import files, network, odd_one, settings
 from etcdtui.model.findings.causes.folding import explanation, fold, lacks_quorum
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.unknown import unknown
 from etcdtui.model.health import Finding
-from etcdtui.model.network import Layer, Link
+from etcdtui.model.observed.network import Layer, Link
+from etcdtui.model.state.events import Severity
 
 _Check = Callable[[Incident, EndpointRow], Cause | None]
 _PROVEN: tuple[_Check, ...] = (

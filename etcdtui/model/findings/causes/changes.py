@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.facts import DAY
 from etcdtui.model.findings.causes.incident import Incident
+from etcdtui.model.observed.facts import DAY
+from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import duration
-from etcdtui.model.tls_settings import FILE_KINDS
 
 
 def changes(incident: Incident, row: EndpointRow) -> Iterator[str]:

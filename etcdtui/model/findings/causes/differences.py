@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.evidence import parse_address
 from etcdtui.model.findings.base import names
 from etcdtui.model.findings.causes.incident import Incident, peer_urls
+from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.settings.values import TYPES, is_per_member, is_same, parse_value
 

@@ -7,13 +7,13 @@ import re
 import shlex
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.evidence import FileStatus
-from etcdtui.model.facts import Flaw
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Step
+from etcdtui.model.observed.evidence import FileStatus
+from etcdtui.model.observed.facts import Flaw
 
 _LIMITS = (
     (

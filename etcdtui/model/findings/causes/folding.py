@@ -7,8 +7,6 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow, State
-from etcdtui.model.events import Severity
-from etcdtui.model.facts import Role
 from etcdtui.model.findings import api_servers
 from etcdtui.model.findings.base import names, problem, run
 from etcdtui.model.findings.causes.changes import changes
@@ -16,7 +14,9 @@ from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding, Instruction, Step
-from etcdtui.model.quorum import quorum_of, quorum_status
+from etcdtui.model.observed.facts import Role
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command
 

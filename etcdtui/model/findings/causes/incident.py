@@ -9,10 +9,10 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState
-from etcdtui.model.evidence import Evidence, NodeEvidence, Start, parse_address
-from etcdtui.model.facts import ClusterFacts, MemberSettings
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Manual, Remedy
+from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start, parse_address
+from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
 
 PROBATION_PERIOD = 3600.0
 """Seconds during which a start is not yet taken as good: a member can start and still be unusable."""

@@ -6,14 +6,14 @@ from collections.abc import Iterable, Sequence
 from functools import partial
 from http import HTTPStatus
 
-from etcdtui.model.advertised import is_loopback, parse_ip
 from etcdtui.model.cluster import EndpointRow, State
-from etcdtui.model.evidence import Address, Probe, parse_address
 from etcdtui.model.findings import metrics
 from etcdtui.model.findings.base import not_checked, ok
 from etcdtui.model.findings.causes.incident import Incident, client_urls, is_running, peer_urls
 from etcdtui.model.health import Finding
-from etcdtui.model.network import Layer, Link
+from etcdtui.model.observed.evidence import Address, Probe, parse_address
+from etcdtui.model.observed.network import Layer, Link
+from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import plural
 
 

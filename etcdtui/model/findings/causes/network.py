@@ -7,15 +7,15 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.events import Severity
-from etcdtui.model.evidence import parse_address
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, without_row
 from etcdtui.model.findings.causes.links import are_connected, client_links, own_link
 from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Remedy, Step
-from etcdtui.model.network import Layer, Link
+from etcdtui.model.observed.evidence import parse_address
+from etcdtui.model.observed.network import Layer, Link
+from etcdtui.model.state.events import Severity
 
 _BLOCKED = "etcd runs, so a firewall, a NetworkPolicy or a route blocks it. A restart does not help."
 _OPEN_CONNECTIONS = "Open connections still work, so this becomes an outage at the next restart."

@@ -6,7 +6,6 @@ import re
 from collections.abc import Callable, Hashable, Iterator, Sequence
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.facts import CertificateFact, Defect, Role
 from etcdtui.model.findings.base import names, on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
 from etcdtui.model.findings.causes.links import identity_of
@@ -14,7 +13,8 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
 from etcdtui.model.health import Remedy, Step
-from etcdtui.model.quorum import quorum_of, quorum_status
+from etcdtui.model.observed.facts import CertificateFact, Defect, Role
+from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import duration
 
 _CAS = (Role.PEER_CA, Role.SERVER_CA)

@@ -6,9 +6,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import EndpointRow, State
-from etcdtui.model.evidence import parse_address
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.differences import (
     DATA_SETTINGS,
@@ -23,8 +21,10 @@ from etcdtui.model.findings.causes.odd_one import JOIN_ERROR
 from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
 from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_member, parse_value
+from etcdtui.model.state.advertised import is_loopback
 
 _REASON = "etcd reads its settings only at startup."
 _LIKELY = "No rule explains the failure, so this setting is only its likely cause."

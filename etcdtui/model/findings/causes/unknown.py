@@ -11,8 +11,8 @@ from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.links import own_link
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.metrics import peers_see
-from etcdtui.model.log_line import read_line
-from etcdtui.model.network import Layer, Link
+from etcdtui.model.monitoring.log_line import read_line
+from etcdtui.model.observed.network import Layer, Link
 from etcdtui.model.text import plural
 
 RECENT_LINES = 300

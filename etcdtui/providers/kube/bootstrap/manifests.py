@@ -6,7 +6,7 @@ import base64
 from collections.abc import Sequence
 from typing import Any
 
-from etcdtui.model.bootstrap import (
+from etcdtui.model.bootstrap.plan import (
     CLIENT_PORT,
     METRICS_PORT,
     PEER_PORT,
@@ -15,11 +15,11 @@ from etcdtui.model.bootstrap import (
     Tls,
     planned_version,
 )
-from etcdtui.model.quorum import quorum_of
 from etcdtui.model.settings.etcd_config import KUBE_TLS, as_yaml, pod_settings
+from etcdtui.model.state.quorum import quorum_of
 from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.store import OPERATOR, PkiStore
-from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER
+from etcdtui.providers.kube.statefulset.observe.resources import MANAGED_BY, MANAGER
 
 Json = dict[str, Any]
 

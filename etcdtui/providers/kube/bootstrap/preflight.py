@@ -7,14 +7,14 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from etcdtui.etcd.access import ClientTls
-from etcdtui.model.bootstrap import KubeBootstrap, PodAntiAffinity, Tls
-from etcdtui.model.facts import Problem, Role
+from etcdtui.model.bootstrap.plan import KubeBootstrap, PodAntiAffinity, Tls
+from etcdtui.model.observed.facts import Problem, Role
 from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.bootstrap import PreflightResult
 from etcdtui.providers.certs.issue import utc_now
 from etcdtui.providers.certs.provided import problems_of
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.connection.api import Api, ApiForbidden
+from etcdtui.providers.setup.bootstrap import PreflightResult
 
 _FILES = ("ca.crt", "tls.crt", "tls.key")
 _DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class"

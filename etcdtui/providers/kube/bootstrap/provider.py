@@ -12,14 +12,13 @@ from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.bootstrap import KubeBootstrap, Tls, problems, sentence
+from etcdtui.model.bootstrap.plan import KubeBootstrap, Tls, problems, sentence
 from etcdtui.model.cluster import Node
 from etcdtui.model.health import Finding
 from etcdtui.model.notes import Note, StepResult, effect
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.text import plural
 from etcdtui.polling import wait_until
-from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult, is_bootstrapped
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight, steps
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
@@ -28,14 +27,15 @@ from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import Api, Json
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.provider import CONNECT_TIMEOUT, KubeProvider
+from etcdtui.providers.kube.statefulset.observe.resources import MANAGER
+from etcdtui.providers.kube.statefulset.observe.state import has_started
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
 )
-from etcdtui.providers.kube.statefulset.resources import MANAGER
-from etcdtui.providers.kube.statefulset.state import has_started
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
+from etcdtui.providers.setup.bootstrap import BootstrapStep, PreflightResult, is_bootstrapped
 
 _CLUSTER = "initial-cluster"
 _FIRST_START = (_CLUSTER, "initial-cluster-token")

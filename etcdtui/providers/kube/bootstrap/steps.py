@@ -13,20 +13,20 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.bootstrap import Tls
+from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.model.formats import read_annotations, with_format
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import is_token_of, token_of, unique_token
 from etcdtui.model.text import plural, sanitize
 from etcdtui.polling import attempts, wait_until
-from etcdtui.providers.bootstrap import BootstrapStep, check_unchanged, is_bootstrapped
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, tls_secrets
 from etcdtui.providers.kube.connection.api import Api, ApiError, ApiRequest, Json, lines_of
+from etcdtui.providers.kube.statefulset.observe.resources import MANAGED_BY, MANAGER, container_of
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL
-from etcdtui.providers.kube.statefulset.resources import MANAGED_BY, MANAGER, container_of
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.setup.bootstrap import BootstrapStep, check_unchanged, is_bootstrapped
 
 PVC_RELEASE_TIMEOUT = 30.0
 """Timeout in seconds for the controller to release the PVCs before their StatefulSet is deleted."""

@@ -12,7 +12,7 @@ from typing import Any
 from urllib.parse import SplitResult, unquote, urlsplit
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.advertised import parse_ip
+from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
 from etcdtui.paths import install_command
 from etcdtui.providers.certs.client import client_context

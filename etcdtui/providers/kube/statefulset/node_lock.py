@@ -12,8 +12,8 @@ from typing import Any
 from etcdtui.errors import NodesLocked, ProviderError
 from etcdtui.providers.base import boottime
 from etcdtui.providers.kube.connection.api import ApiError, Json
+from etcdtui.providers.kube.statefulset.observe.state import timestamp_of
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.kube.statefulset.state import timestamp_of
 
 LEASE_DURATION = 15.0
 """The Lease expires after this many seconds without a renewal."""

@@ -20,12 +20,12 @@ from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, 
 from etcdtui.providers.kube.connection.permissions import Permission, missing_permissions
 from etcdtui.providers.kube.connection.port_forward import PortForwards
 from etcdtui.providers.kube.connection.websocket import Container
-from etcdtui.providers.kube.statefulset.events import KubernetesEvents
-from etcdtui.providers.kube.statefulset.reader import StatefulSetReader
-from etcdtui.providers.kube.statefulset.resources import HELPER_POD_LABEL, Json
+from etcdtui.providers.kube.statefulset.observe.events import KubernetesEvents
+from etcdtui.providers.kube.statefulset.observe.reader import StatefulSetReader
+from etcdtui.providers.kube.statefulset.observe.resources import HELPER_POD_LABEL, Json
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, run_of
+from etcdtui.providers.kube.statefulset.pods.update_strategy import ON_DELETE, with_on_delete
 from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
-from etcdtui.providers.kube.statefulset.state import StatefulSetState, run_of
-from etcdtui.providers.kube.statefulset.update_strategy import ON_DELETE, with_on_delete
 
 POD_TERMINATION_GRACE = 90.0
 """Extra seconds allowed beyond a pod's grace period. A busy kubelet can take more than a minute."""

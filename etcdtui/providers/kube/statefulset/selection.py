@@ -10,8 +10,8 @@ from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.api import Api, ApiForbidden
-from etcdtui.providers.kube.statefulset.resources import command_of, etcd_container, runs_etcd
-from etcdtui.providers.kube.statefulset.spec import read_set
+from etcdtui.providers.kube.statefulset.observe.resources import command_of, etcd_container, runs_etcd
+from etcdtui.providers.kube.statefulset.observe.spec import read_set
 
 SYSTEM = "kube-system"
 """Namespace of the control plane's static pods."""

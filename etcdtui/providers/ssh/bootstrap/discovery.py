@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 from etcdtui.errors import ConnectionLost, EtcdError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import prefix_range
-from etcdtui.model.bootstrap import Discovery, HostsBootstrap, Tls
+from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, Tls
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.ssh.connection.connection import ChannelException

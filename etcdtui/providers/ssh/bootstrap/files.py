@@ -12,29 +12,30 @@ from typing import Any
 
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import NodeError
-from etcdtui.model.bootstrap import Discovery, HostsBootstrap, MemberPlan, Runner, Source, Tls
-from etcdtui.model.membership import initial_cluster_flag
+from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, MemberPlan, Runner, Source, Tls
 from etcdtui.model.notes import StepResult
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.settings.config_file import load_or_empty
+from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import sanitize
-from etcdtui.providers import bootstrap
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.parse import describe, load, trust_anchor
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.setup import bootstrap
 from etcdtui.providers.ssh.connection.shell import HostCommand, script
-from etcdtui.providers.ssh.host import installer, releases
-from etcdtui.providers.ssh.host.detect import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import UNDO, UNDO_DATA, UNDO_FILES, UNDO_LINK, InstallRecord, Run
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.host.installer import Installer, Item
-from etcdtui.providers.ssh.host.new_host_files import UNIT
-from etcdtui.providers.ssh.host.releases import link_of, target_of
-from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR
+from etcdtui.providers.ssh.host.join import installer
+from etcdtui.providers.ssh.host.join.installer import Installer, Item
+from etcdtui.providers.ssh.host.join.new_host_files import UNIT
+from etcdtui.providers.ssh.host.releases import versions as releases
+from etcdtui.providers.ssh.host.releases.versions import link_of, target_of
+from etcdtui.providers.ssh.host.settings.sources import ADMIN_UNIT_DIR
 from etcdtui.providers.ssh.host.writer import WRITER
 
 BOOTSTRAP_PROBE_TIMEOUT = 20.0

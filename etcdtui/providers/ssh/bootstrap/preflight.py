@@ -10,22 +10,22 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from etcdtui.errors import EtcdtuiError, OutcomeUnknown, ProviderError
-from etcdtui.model.advertised import parse_ip
-from etcdtui.model.bootstrap import HostsBootstrap, MemberPlan, Runner, Source, Tls, problems, sentence
+from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, Runner, Source, Tls, problems, sentence
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings
+from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.bootstrap import PreflightResult, changes, is_bootstrapped
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import BACKDATE_PERIOD, utc_now
+from etcdtui.providers.setup.bootstrap import PreflightResult, changes, is_bootstrapped
 from etcdtui.providers.ssh.bootstrap import files
 from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
-from etcdtui.providers.ssh.host import releases
+from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.host.mounts import require_mounted
-from etcdtui.providers.ssh.host.settings import ADMIN_UNIT_DIR
+from etcdtui.providers.ssh.host.releases import versions as releases
+from etcdtui.providers.ssh.host.settings.sources import ADMIN_UNIT_DIR
 from etcdtui.suggestions import Command
 
 MAX_CLOCK_SKEW = 1.0

@@ -15,7 +15,7 @@ from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
-from etcdtui.model.bootstrap import (
+from etcdtui.model.bootstrap.plan import (
     CLIENT_PORT,
     PEER_PORT,
     Discovery,
@@ -30,13 +30,13 @@ from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Prompter
-from etcdtui.providers.bootstrap import BootstrapStep, PreflightResult
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import utc_now
 from etcdtui.providers.certs.store import PkiStore
-from etcdtui.providers.host_setup import HostSetup
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.setup.bootstrap import BootstrapStep, PreflightResult
+from etcdtui.providers.setup.host_setup import HostSetup
 from etcdtui.providers.ssh.bootstrap import files, steps
 from etcdtui.providers.ssh.bootstrap.discovery import (
     announce,
@@ -50,12 +50,12 @@ from etcdtui.providers.ssh.bootstrap.discovery import (
 from etcdtui.providers.ssh.bootstrap.files import BOOTSTRAP_PROBE_TIMEOUT, MemberInstall
 from etcdtui.providers.ssh.bootstrap.preflight import preflight_hosts
 from etcdtui.providers.ssh.connection.hop import parse_host
-from etcdtui.providers.ssh.host import releases
-from etcdtui.providers.ssh.host.detect import ServiceSettings, is_configured
+from etcdtui.providers.ssh.host.detect.detection import ServiceSettings, is_configured
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.provisioning import is_remembered
-from etcdtui.providers.ssh.host.requirements import port_faults
-from etcdtui.providers.ssh.host.settings import member_name
+from etcdtui.providers.ssh.host.join.provisioning import is_remembered
+from etcdtui.providers.ssh.host.join.requirements import port_faults
+from etcdtui.providers.ssh.host.releases import versions as releases
+from etcdtui.providers.ssh.host.settings.sources import member_name
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.suggestions import Command
 

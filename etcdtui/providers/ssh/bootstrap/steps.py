@@ -9,15 +9,15 @@ from functools import reduce
 from typing import TypeVar
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.bootstrap import HostsBootstrap, MemberPlan, ReleasePlan, Source
+from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, ReleasePlan, Source
 from etcdtui.model.notes import StepResult
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.bootstrap import files
 from etcdtui.providers.ssh.bootstrap.files import MemberInstall
-from etcdtui.providers.ssh.host import provisioning
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
-from etcdtui.providers.ssh.host.settings import read
+from etcdtui.providers.ssh.host.join import provisioning
+from etcdtui.providers.ssh.host.settings.sources import read
 
 T = TypeVar("T")
 

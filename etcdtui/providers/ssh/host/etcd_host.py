@@ -13,23 +13,23 @@ from urllib.parse import urlsplit
 from etcdtui.config.remote import HostTls
 from etcdtui.errors import NodeError, NotYet, OutcomeUnknown, ProviderError
 from etcdtui.etcd.access import ClientTls
-from etcdtui.model.advertised import is_loopback
 from etcdtui.model.cluster import Node, RunState
+from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.shell import Shell
-from etcdtui.providers.ssh.host.detect import ServiceManager, ServiceSettings
+from etcdtui.providers.ssh.host.detect.detection import ServiceManager, ServiceSettings
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult
+from etcdtui.providers.ssh.host.detect.status import describe, mismatches
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.host.log import Log
-from etcdtui.providers.ssh.host.probe import ProbeResult
-from etcdtui.providers.ssh.host.status import describe, mismatches
+from etcdtui.providers.ssh.host.service.log import Log
 
 if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.data_dir import DataDir
-    from etcdtui.providers.ssh.host.reconfigure import Reconfiguration
-    from etcdtui.providers.ssh.host.releases import Releases
-    from etcdtui.providers.ssh.host.service import Service
+    from etcdtui.providers.ssh.host.data.data_dir import DataDir
+    from etcdtui.providers.ssh.host.releases.versions import Releases
+    from etcdtui.providers.ssh.host.service.control import Service
+    from etcdtui.providers.ssh.host.settings.reconfigure import Reconfiguration
 
 UNRESPONSIVE_GRACE = 5.0
 """Seconds that a running etcd may be unresponsive before this is reported. It may still be starting."""
@@ -63,7 +63,7 @@ class EtcdHost(Host):
 
     @cached_property
     def service(self) -> Service:
-        from etcdtui.providers.ssh.host.service import Service
+        from etcdtui.providers.ssh.host.service.control import Service
 
         return Service(self, self.log, lambda: self.latest.pid)
 
@@ -77,19 +77,19 @@ class EtcdHost(Host):
 
     @cached_property
     def data_dir(self) -> DataDir:
-        from etcdtui.providers.ssh.host.data_dir import DataDir
+        from etcdtui.providers.ssh.host.data.data_dir import DataDir
 
         return DataDir(self.files)
 
     @cached_property
     def reconfiguration(self) -> Reconfiguration:
-        from etcdtui.providers.ssh.host.reconfigure import Reconfiguration
+        from etcdtui.providers.ssh.host.settings.reconfigure import Reconfiguration
 
         return Reconfiguration(self.files)
 
     @cached_property
     def releases(self) -> Releases:
-        from etcdtui.providers.ssh.host.releases import Releases
+        from etcdtui.providers.ssh.host.releases.versions import Releases
 
         return Releases(self.files)
 

@@ -11,13 +11,13 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError, os_errors
-from etcdtui.model.space import time_for
+from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.node_files import MIN_FREE_BYTES, mode_of_new_file
 from etcdtui.providers.progress import report_progress
+from etcdtui.providers.settings.node_files import MIN_FREE_BYTES, mode_of_new_file
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.shell import HostCommand, checked
-from etcdtui.providers.ssh.host.detect import ServiceManager
+from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.writer import CHECK, READ, REPLACE, RESTORE, WRITER
 

@@ -20,8 +20,8 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.shell import TAKE, CommandLost, Shell, Watch, checked
 from etcdtui.providers.ssh.connection.sudo import Root
-from etcdtui.providers.ssh.host import detect
-from etcdtui.providers.ssh.host.detect import (
+from etcdtui.providers.ssh.host.detect import detection as detect
+from etcdtui.providers.ssh.host.detect.detection import (
     DetectedService,
     ServiceManager,
     ServiceSettings,
@@ -29,7 +29,7 @@ from etcdtui.providers.ssh.host.detect import (
     served_by,
     unit_process,
 )
-from etcdtui.providers.ssh.host.manifest import (
+from etcdtui.providers.ssh.host.detect.manifest import (
     MANIFEST,
     USUAL_PORT,
     client_urls,
@@ -37,11 +37,11 @@ from etcdtui.providers.ssh.host.manifest import (
     read_pod,
     settings_in,
 )
-from etcdtui.providers.ssh.host.probe import PROBE, ProbeResult, Process, parse_probe, probe_arguments
-from etcdtui.providers.ssh.host.status import describe
-from etcdtui.providers.ssh.host.supervision import KNOWN_UNITS, Action, Supervisor, supervisor_named
-from etcdtui.providers.ssh.host.survey import SURVEY
-from etcdtui.providers.ssh.host.unit import environment_files, unit_variables
+from etcdtui.providers.ssh.host.detect.probe import PROBE, ProbeResult, Process, parse_probe, probe_arguments
+from etcdtui.providers.ssh.host.detect.status import describe
+from etcdtui.providers.ssh.host.detect.supervision import KNOWN_UNITS, Action, Supervisor, supervisor_named
+from etcdtui.providers.ssh.host.detect.survey import SURVEY
+from etcdtui.providers.ssh.host.detect.unit import environment_files, unit_variables
 
 
 def exclude_others(

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError, NodesLocked, ProviderError
-from etcdtui.providers.ssh.host.detect import ServiceManager
+from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.connection.shell import Background

@@ -1,0 +1,1 @@
+"""One file for each command, or for a group of related commands."""

@@ -1,0 +1,398 @@
+"""Commands that change a cluster: run actions, run saved plans, and resume interrupted plans."""
+
+from __future__ import annotations
+
+import argparse
+import dataclasses
+import json
+import os
+import signal
+import sys
+from collections.abc import Sequence
+from contextlib import closing, suppress
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from etcdtui import exit_codes
+from etcdtui.cli import command_signals
+from etcdtui.cli.commands import bootstrap
+from etcdtui.cli.fleet import Reply, Stop, run_on_each
+from etcdtui.cli.output.plan_output import PlanLines
+from etcdtui.cli.output.printing import can_redraw, confirm, print_error, table
+from etcdtui.cli.output.results import print_json, print_outcome
+from etcdtui.cli.parsing.action_arguments import options
+from etcdtui.cli.planning import prepared
+from etcdtui.cli.session import opened
+from etcdtui.cli.target import choose_several, read_config, target_arguments
+from etcdtui.config.profiles import DEMO, Profile
+from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError, os_errors
+from etcdtui.model.notes import NoteKind
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.action import Kind
+from etcdtui.ops.engine.guards import Verdict
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, plan_object, read_file
+from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.engine.review import command_lines, leading_warnings, summary
+from etcdtui.ops.engine.runner import Progress
+from etcdtui.ops.registry import follow_up
+from etcdtui.ops.summary import next_steps
+from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
+
+if TYPE_CHECKING:
+    from etcdtui.cli.output.live_output import LivePlan
+
+
+def act(args: argparse.Namespace) -> int:
+    """Run the action that the arguments select, and return the exit code."""
+    if bootstrap.wants_wizard(args):
+        return bootstrap.wizard(args)
+    given, config = options(args), read_config(args)
+    if profiles := choose_several(args, config):
+        return act_on_each(profiles, args, given)
+    with opened(args, config, read_only=False) as session:
+        plan = prepared(session, args, given)
+        if args.save:
+            return save(args, plan, session)
+        return _decide_and_offer(args, session, plan)
+
+
+def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) -> int:
+    """Decide on a plan. If the operator confirmed it at the prompt, offer the action that follows it."""
+    code = decide(args, session, plan)
+    offer = follow_up(plan)
+    if code or offer is None or args.yes or args.dry_run or args.output == "json":
+        return code
+    row = session.fresh().row_by_key(offer.row)
+    try:
+        plan = session.prepare(offer.action, row, dict(offer.options))
+    except EtcdtuiError as error:
+        print_error(f"{offer.action} is not possible now: {error}")
+        return 0
+    verdicts = session.verdicts(plan)
+    failed, name = [verdict for verdict in verdicts if not verdict.ok], sanitize(plan.cluster_name)
+    print("\nNext:", "\n".join(review(plan, verdicts, args)), file=sys.stderr)
+    if not all(verdict.overridable for verdict in failed):
+        return 0
+    # An --override on the command line was meant for the first plan.
+    question = f"Type {name} to override, or press Enter to skip:" if failed else "[y/N]"
+    print(f"{sanitize(plan.title)}? {question} ", end="", file=sys.stderr, flush=True)
+    answer = sys.stdin.readline().strip()
+    if answer != name if failed else answer.lower() not in ("y", "yes"):
+        print(f"{offer.action} was skipped", file=sys.stderr)
+        return 0
+    args.override, args.accept_data_loss = plan.cluster_name if failed else None, False
+    return _run_plan(args, session, plan)
+
+
+def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: Any) -> int:
+    """Show, confirm or run a plan according to --dry-run and --yes, and return the exit code.
+
+    Args:
+        details: additional fields for the JSON output.
+    """
+    verdicts = session.verdicts(plan)
+    if not all(verdict.ok for verdict in verdicts) and (reason := session.changes.already_done(plan)):
+        raise AlreadyDone(reason)
+    if args.dry_run:
+        return _dry_run(args, session, plan, verdicts, **details)
+    if not args.yes:
+        print("\n".join(review(plan, verdicts, args)), file=sys.stderr)
+        confirm(sanitize(plan.title), "--yes or --dry-run", "cancelled")
+    elif not _refusals(args, plan, verdicts):
+        for warning in leading_warnings(plan):
+            print(warning.labelled(target_arguments(args)), file=sys.stderr)
+    return _run_plan(args, session, plan, **details)
+
+
+def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
+    """Save a plan to a new file with mode 0600, for `etcdtui run`."""
+    path = Path(args.save).expanduser()
+    action = next(candidate for candidate in session.actions() if candidate.id == plan.action)
+    if any(field.kind is Kind.SECRET for field in action.fields):
+        raise UsageError(f"{sanitize(plan.title)}: plans with passwords cannot be saved", "run it directly")
+    text = json.dumps(plan_object(plan, session.profile), indent=2)
+    with os_errors(UsageError, f"{path}: cannot save the plan"):
+        descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+        with os.fdopen(descriptor, "w") as file:
+            file.write(text + "\n")
+    message = f"saved to {path}; run it with {Command('run', (str(path),))}"
+    if args.output == "json":
+        print_outcome("saved", message, plan=plan, state=session.state(), file=str(path))
+    else:
+        print(f"{sanitize(plan.title)}: {message}")
+    return 0
+
+
+def review(plan: Plan, verdicts: Sequence[Verdict], args: argparse.Namespace) -> list[str]:
+    """Format a plan for review: refusals, effects and warnings, then its steps.
+
+    With --verbose, each step has its exact commands.
+    """
+    prefixes = {"refused": "REFUSED: ", "warning": "warning: ", "task": "  next: ", "passed": "ok: "}
+    lines = [sanitize(plan.title)]
+    for remark in summary(plan, verdicts, target_arguments(args)):
+        lines += [prefixes.get(remark.kind, "  ") + remark.text, *(f"    {line}" for line in remark.lines)]
+    for number, step in enumerate(plan.steps, 1):
+        lines += [f"{number}. {sanitize(step.title)}", f"     {sanitize(step.call)}"]
+        lines += [f"       {line}" for line in command_lines(step) if args.verbose]
+    if not args.verbose and any(step.commands for step in plan.steps):
+        lines.append("To see the exact commands, add --verbose")
+    failed = [verdict for verdict in verdicts if not verdict.ok]
+    if all(verdict.overridable or verdict.loses_data for verdict in failed):
+        if any(verdict.overridable for verdict in failed):
+            lines.append(f"Override with --override {sanitize(plan.cluster_name)}")
+        if any(verdict.loses_data for verdict in failed):
+            lines.append("To give up the data, add --accept-data-loss")
+    return lines
+
+
+def _dry_run(
+    args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Verdict], **details: Any
+) -> int:
+    failed = [v for v in verdicts if not v.ok]
+    refused = _refusals(args, plan, verdicts)
+    if args.output == "json":
+        print_outcome(
+            "refused" if refused else "planned",
+            "; ".join(verdict.reason for verdict in refused) or "nothing was done",
+            plan=plan,
+            state=session.state(),
+            overridable=bool(failed) and all(verdict.overridable for verdict in failed),
+            verdicts=[dataclasses.asdict(verdict) for verdict in verdicts],
+            refused=bool(refused),
+            **details,
+        )
+    else:
+        print("\n".join(review(plan, verdicts, args)))
+    return exit_codes.REFUSED if refused else 0
+
+
+def _refusals(args: argparse.Namespace, plan: Plan, verdicts: Sequence[Verdict]) -> list[Verdict]:
+    """Return the failed checks that the command's flags do not lift."""
+    override = bool(args.override) and args.override == plan.cluster_name
+    return [v for v in verdicts if not v.yields(override=override, accept_data_loss=args.accept_data_loss)]
+
+
+def _display(args: argparse.Namespace) -> PlanLines | LivePlan:
+    if args.verbose or args.output == "json" or not can_redraw(sys.stdout):
+        return PlanLines()
+    from etcdtui.cli.output.live_output import LivePlan
+
+    return LivePlan()
+
+
+def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details: Any) -> int:
+    stop, display = command_signals.OrderlyStop(plan), _display(args)
+
+    def show(progress: Progress) -> None:
+        stop.follow(progress)
+        try:
+            if args.output != "json":
+                display.show(progress)
+        except OSError:
+            # stdout was closed. Stop after the current step instead of interrupting it.
+            stop.request(signal.SIGPIPE)
+
+    try:
+        with command_signals.handling(stop.handle), command_signals.ignoring_suspend(), closing(display):
+            result = session.execute(
+                plan,
+                override=args.override,
+                accept_data_loss=args.accept_data_loss,
+                progress=show,
+                cancel=stop.cancel,
+            )
+    except command_signals.Stopped as stopped:
+        return _stopped(args, session, plan, stop, stopped)
+    if result.outcome is Outcome.DONE and plan.steps and not result.steps_done:
+        raise AlreadyDone(result.message)
+    target = target_arguments(args)
+    if args.output == "json":
+        print_outcome(
+            result.outcome.value,
+            _message(result, target),
+            plan=result.plan,
+            state=session.state(),
+            steps_done=result.steps_done,
+            overridable=result.overridable,
+            next_steps=[
+                (note.sentence if note.kind is NoteKind.TASK else note.labelled)(target)
+                for note in next_steps(result)
+            ],
+            summary=result.summary.to_json(target),
+            **details,
+        )
+    if result.outcome is not Outcome.DONE:
+        _print_failure(result, target, is_brief=not isinstance(display, PlanLines))
+    if args.output != "json":
+        with suppress(OSError):
+            display.summarize(result, target)
+    if result.outcome is Outcome.CANCELLED and stop.number:
+        return exit_codes.after_signal(stop.number)
+    return result.exit_code
+
+
+def _message(result: Result, target: Sequence[str]) -> str:
+    """Return the result's message, with the command that resumes the plan right after the cause."""
+    if not result.can_resume or result.broken:
+        return result.message
+    cause = f"{result.cause}; {next_steps(result)[0].sentence(target)}"
+    return dataclasses.replace(result, cause=cause).message
+
+
+def _print_failure(result: Result, target: Sequence[str], *, is_brief: bool) -> None:
+    """Print the cause to stderr. With `is_brief`, omit the completed steps and tasks, which are on screen."""
+    brief = dataclasses.replace(result, completed="", to_undo="")
+    message = brief.message if is_brief else _message(result, target)
+    print_error(f"{result.outcome.value}: {sanitize(message)}{_hint(result)}")
+    for note in () if is_brief else next_steps(result)[result.can_resume and not result.broken :]:
+        print_error(note.labelled(target))
+
+
+def _stopped(
+    args: argparse.Namespace,
+    session: Session,
+    plan: Plan,
+    stop: command_signals.OrderlyStop,
+    stopped: command_signals.Stopped,
+) -> int:
+    """Report the step at which a signal aborted the plan, and return the exit code."""
+    outcome, text = "cancelled", f"{stopped} before the first step"
+    if where := stop.where():
+        outcome = "unknown"
+        finish, undo = Command("resume", (plan.id,)), Command("undo", (plan.id,))
+        text = f"{stopped} in {sanitize(where)} ({finish} or {undo})"
+    if args.output == "json":
+        print_outcome(outcome, text, plan=plan, state=session.state())
+    print_error(f"{outcome}: {text}")
+    return exit_codes.after_signal(stopped.number)
+
+
+def _hint(result: Result) -> str:
+    if result.outcome is Outcome.REFUSED and result.overridable:
+        return f" (override with --override {sanitize(result.plan.cluster_name)})"
+    if result.loses_data:
+        return " (to give up the data, add --accept-data-loss)"
+    if result.outcome is Outcome.UNKNOWN and not result.can_resume:
+        return f" (check with {Command('status')} before you retry)"
+    return ""
+
+
+def plans(args: argparse.Namespace) -> int:
+    """List a cluster's interrupted plans. The exit code is 1 if there are any."""
+    with opened(args, read_only=False) as session:
+        session.settled()
+        interrupted = session.changes.interrupted()
+        for problem in session.changes.store.problems:
+            print_error(problem)
+    if args.output == "json":
+        print_json([_object(plan) for plan in interrupted])
+    elif interrupted:
+        rows = [(u.id, u.entry.saved[:19], sanitize(u.title, 60), sanitize(u.why, 100)) for u in interrupted]
+        print(table(("ID", "started", "plan", "reason"), rows))
+        print(
+            "Continue with {}, {} or {}".format(
+                *(Command(name, ("ID",)) for name in ("resume", "undo", "forget"))
+            )
+        )
+    else:
+        print("no interrupted operations")
+    return 1 if interrupted else 0
+
+
+def resume(args: argparse.Namespace) -> int:
+    """Resume, undo or dismiss an interrupted plan. The ID is optional if the cluster has only one."""
+    if args.profile is None and (args.id == DEMO or args.id in read_config(args).profiles):
+        args.profile, args.id = args.id, ""
+    with opened(args, read_only=False) as session:
+        session.settled()
+        interrupted = _find(session, args.id)
+        if args.command == "forget":
+            session.dismiss(interrupted)
+            print(
+                "\n".join(
+                    (
+                        f"dismissed: {sanitize(interrupted.title)}",
+                        *(note.sentence() for note in interrupted.archives),
+                    )
+                )
+            )
+            return 0
+        plan = session.undo(interrupted) if args.command == "undo" else session.resume(interrupted)
+        return _decide_and_offer(args, session, plan)
+
+
+def run(args: argparse.Namespace) -> int:
+    """Run a saved plan if it was created for this cluster."""
+    saved = read_file(Path(args.file).expanduser())
+    with opened(args, read_only=False) as session:
+        session.settled()
+        if session.read_only:
+            raise UsageError("this profile is read-only")
+        # Rebuild the plan, because an edited file could display one call but run another.
+        return _decide_and_offer(args, session, session.changes.replan(saved))
+
+
+def _find(session: Session, word: str) -> InterruptedPlan:
+    interrupted = session.changes.interrupted()
+    matches = [e for e in interrupted if e.id == word] or [e for e in interrupted if e.id.startswith(word)]
+    if len(matches) == 1:
+        return matches[0]
+    if not interrupted and not word:
+        raise UsageError("no interrupted operations")
+    ids = ", ".join(plan.id for plan in interrupted)
+    problem = "plan ID required" if matches else f"no interrupted plan {sanitize(word)!r}"
+    raise UsageError(problem, f"available: {ids}" if ids else "no interrupted operations")
+
+
+def _object(interrupted: InterruptedPlan) -> dict[str, object]:
+    steps = zip(interrupted.entry.plan.steps, interrupted.entry.states, strict=True)
+    return {
+        "id": interrupted.id,
+        "title": interrupted.title,
+        "action": interrupted.entry.plan.action,
+        "begun": interrupted.entry.saved,
+        "who": dict(interrupted.entry.who),
+        "why": interrupted.why,
+        "steps": [{"title": step.title, "state": str(state.mark)} for step, state in steps],
+    }
+
+
+_STEP_END_WAIT = 86_400.0
+"""Seconds to wait for the current step to finish after a signal. A second signal stops immediately."""
+
+
+def act_on_each(profiles: Sequence[Profile], args: argparse.Namespace, given: dict[str, Any]) -> int:
+    """Plan and run an action on each cluster, and return the most severe exit code. Raises UsageError.
+
+    Args:
+        given: the action's options.
+    """
+    if args.save or args.override:
+        raise UsageError("--save and --override work only with one cluster", "specify a single profile")
+    if args.accept_data_loss:
+        raise UsageError("--accept-data-loss works only with one cluster", "specify a single profile")
+    if not (args.yes or args.dry_run):
+        raise UsageError("cannot ask for confirmation with several clusters", "use --yes or --dry-run")
+    stop = Stop(_STEP_END_WAIT)
+    return run_on_each(profiles, args, partial(_reply, args, given, stop), read_only=False, stop=stop)
+
+
+def _reply(args: argparse.Namespace, given: dict[str, Any], stop: Stop, session: Session) -> Reply:
+    plan = prepared(session, args, given)
+    if args.dry_run:
+        refused = [verdict.reason for verdict in session.verdicts(plan) if not verdict.ok]
+        text = f"refused: {'; '.join(refused)}" if refused else f"would {plan.title}"
+        return Reply(
+            exit_codes.REFUSED if refused else 0, text, {"steps": [step.title for step in plan.steps]}
+        )
+    result = session.execute(plan, cancel=stop)
+    code = result.exit_code
+    details = {"outcome": result.outcome.value, "steps": len(plan.steps), "steps_done": result.steps_done}
+    text = "done" if result.outcome is Outcome.DONE else result.outcome.value
+    report = result.summary.to_json(target_arguments(args, session.profile))
+    return Reply(
+        code, f"{text}: {result.message}. {result.summary.sentence()}", {**details, "summary": report}
+    )

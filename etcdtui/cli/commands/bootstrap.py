@@ -1,0 +1,311 @@
+"""The bootstrap wizard and the `render` and `adopt` commands."""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import os
+import re
+import sys
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from etcdtui import exit_codes
+from etcdtui.cli.commands import cronjob
+from etcdtui.cli.output.printing import manifests, print_error
+from etcdtui.cli.session import opened
+from etcdtui.cli.target import by_name, choose, read_config
+from etcdtui.config.draft import HOSTS, KUBE, Draft, without_empty
+from etcdtui.config.load import find_file
+from etcdtui.config.profiles import DEMO, NAME, NAME_HAS, Config, EndpointsProfile, Profile, TlsPaths
+from etcdtui.config.remote import KubeProfile, SshProfile
+from etcdtui.config.writer import as_yaml, check_writable, save, with_profile
+from etcdtui.errors import ConfigError, ProviderError, UsageError
+from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, Tls, problems, sentence
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.settings import etcd_config
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.access import auth
+from etcdtui.providers.base import Connectable, Prompter, Provider, Remote
+from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
+from etcdtui.providers.kube.connection.kubeconfig import namespace_of
+from etcdtui.providers.setup.bootstrap import Bootstrappable, PreflightResult
+from etcdtui.runtime import console_signals
+
+NAMESPACE = "default"
+"""Namespace to use if neither the profile nor its context sets one."""
+CONNECT_TIMEOUT = 15.0
+"""Timeout in seconds for connecting to all hosts. The preflight checks report any that are not connected."""
+
+
+def render(profile: Profile, *, bootstrapped: bool = False, only: str = "") -> str:
+    """Return the host files or Kubernetes manifests of a profile. Private keys are never included.
+
+    Args:
+        bootstrapped: render them in their state after the bootstrap.
+        only: select one manifest, such as ``service/etcd-client``. Empty for all.
+
+    Raises UsageError if the profile has no `bootstrap` section or the manifest does not exist.
+    """
+    if isinstance(profile, KubeProfile) and profile.bootstrap is not None:
+        return _manifests(profile, bootstrapped, only)
+    if isinstance(profile, SshProfile) and profile.bootstrap is not None:
+        if only:
+            raise UsageError("--only requires a profile of kind kube")
+        return "\n".join(_hosts(profile.name, profile.bootstrap, bootstrapped))
+    if isinstance(profile, KubeProfile | SshProfile):
+        hint = "add one; config.example.yaml describes its keys"
+        raise UsageError(f"profile {profile.name} has no `bootstrap` section", hint)
+    text = f"profile {profile.name}: clusters of kind {profile.kind} cannot be bootstrapped from a profile"
+    raise UsageError(text, "use kind ssh or kube")
+
+
+def _manifests(profile: KubeProfile, bootstrapped: bool, only: str) -> str:
+    from etcdtui.providers.kube.bootstrap.manifests import Manifests
+
+    assert profile.bootstrap is not None  # noqa: S101  # checked by the caller
+    namespace = profile.namespace or namespace_of(profile.context, profile.kubeconfig) or NAMESPACE
+    builder = Manifests(profile.bootstrap, profile.statefulset or DEFAULT_STATEFULSET_NAME, namespace)
+
+    objects = {
+        f"{o['kind']}/{o['metadata']['name']}".lower(): o for o in builder.all(bootstrapped=bootstrapped)
+    }
+    if only and only.lower() not in objects:
+        raise UsageError(f"--only: unknown object {sanitize(only, 60)!r}", f"available: {', '.join(objects)}")
+    selected = [objects[only.lower()]] if only else list(objects.values())
+    documents = manifests(selected)
+    if profile.bootstrap.tls is Tls.NONE or only:
+        return documents
+    names = " and ".join(builder.secrets)
+    return f"# Create the Secrets {names} (ca.crt, tls.crt, tls.key) first.\n{documents}"
+
+
+def _hosts(name: str, plan: HostsBootstrap, bootstrapped: bool) -> Iterator[str]:
+    from etcdtui.providers.ssh.bootstrap import files
+
+    for member in plan.members:
+        yield f"### {member.host}: member {member.name}"
+        if plan.tls in (Tls.GENERATED, Tls.PROVIDED):
+            folder = etcd_config.tls_dir(plan, member)
+            yield f"# {folder}: CA, certificate and key for clients (server*.pem) and peers (peer*.pem)"
+        for file in files.files_of(plan, member, name, bootstrapped=bootstrapped):
+            yield f"\n# {file.path} (mode {file.mode:04o}, root:{file.group})"
+            yield file.text.rstrip()
+        yield "\n# Equivalent command:"
+        yield "# " + files.full_command(plan, member, name).replace("\n", "\n# ") + "\n"
+    if plan.discovery.by is Discovery.SRV:
+        yield "### DNS"
+        yield "\n".join(etcd_config.srv_records(plan))
+
+
+def wants_wizard(args: argparse.Namespace) -> bool:
+    """Return whether `bootstrap` was run without a cluster, --yes, --dry-run or --save."""
+    named = args.profile or args.local or args.endpoints
+    return args.action == "bootstrap" and not (named or args.yes or args.dry_run or args.save)
+
+
+def wizard(args: argparse.Namespace) -> int:
+    """Run the wizard, save the profile, and open the console at the bootstrap review."""
+    from etcdtui.cli.commands.launch import console
+    from etcdtui.ui.prompter import ConsolePrompter
+    from etcdtui.ui.wizard.app import WizardApp
+
+    if args.this_host:
+        raise UsageError("a new cluster cannot be bootstrapped with --this-host", "use --ssh")
+    if not (sys.stdin.isatty() and sys.stdout.isatty()):
+        hint = "for a profile with a `bootstrap` section: etcdtui bootstrap PROFILE --dry-run"
+        raise UsageError("the wizard needs a terminal", hint)
+    config = read_config(args, required=False)
+    file = find_file(args.config)[0]
+    check_writable(file)
+    prompter = ConsolePrompter()
+    with (
+        console_signals.handle_signals(),
+        contextlib.closing(CliWizardBackend(file, config, prompter)) as backend,
+    ):
+        draft = WizardApp(first_draft(args), backend, theme=config.ui.theme, prompter=prompter).run_or_raise()
+    if draft is None:
+        if console_signals.received():
+            return exit_codes.after_signal(console_signals.received())
+        print("Cancelled")
+        return 0
+    try:
+        written = with_profile(file, draft.name, draft.mapping())
+        save(written)
+    except ConfigError:
+        # Print the profile, so that the user does not have to enter it again.
+        sys.stdout.write(as_yaml({draft.name: draft.mapping()}))
+        raise
+    print(f"Profile {draft.name} saved to {file}; bootstrap it with `etcdtui bootstrap {draft.name}`")
+    return console(args, read_config(args, required=False), written.profile, begin="bootstrap")
+
+
+def first_draft(args: argparse.Namespace) -> Draft:
+    """Return a wizard draft that is prefilled from the command-line arguments."""
+    draft = Draft()
+    if args.ssh:
+        draft.rows = [{"host": host} for host in args.ssh]
+        draft.values["jump"] = ",".join(args.jump or ())
+    if args.context:
+        draft.values |= {"kind": KUBE, "context": args.context, "namespace": args.namespace or ""}
+        draft.values["statefulset"] = args.statefulset or ""
+    return draft
+
+
+class CliWizardBackend:
+    """Implements `etcdtui.ui.wizard.app.WizardBackend`."""
+
+    def __init__(self, file: Path, config: Config, prompter: Prompter) -> None:
+        self._path = file
+        self._config = config
+        self._prompter = prompter
+        self._provider: Provider | None = None
+        self._connection: dict[str, Any] = {}
+
+    @property
+    def file(self) -> str:
+        return str(self._path)
+
+    def taken(self, name: str) -> bool:
+        return name == DEMO or name in self._config.profiles
+
+    def preflight(self, draft: Draft) -> tuple[PreflightResult, ...]:
+        """Run the preflight checks.
+
+        Connections are reused as long as the connection settings are unchanged.
+        """
+        connection = {key: value for key, value in draft.mapping().items() if key != "bootstrap"}
+        if self._provider is None or connection != self._connection:
+            self.close()
+            self._provider, self._connection = self._open(draft.profile()), connection
+            if isinstance(self._provider, Connectable) and draft.kind == HOSTS:
+                # Ignore errors here, because the preflight results report unreachable hosts.
+                with contextlib.suppress(ProviderError):
+                    self._provider.connect(CONNECT_TIMEOUT)
+        provider = self._provider
+        assert isinstance(provider, Bootstrappable)  # noqa: S101  # the profile has a plan
+        provider.replan(draft.plan())
+        return provider.preflight()
+
+    def _open(self, profile: Profile) -> Provider:
+        """Open a provider without an etcd user, because authentication is enabled only at the end."""
+        if isinstance(profile, SshProfile) and profile.bootstrap is not None:
+            profile = replace(profile, etcd_user="", bootstrap=replace(profile.bootstrap, auth=False))
+        elif isinstance(profile, KubeProfile) and profile.bootstrap is not None:
+            profile = replace(profile, user="", bootstrap=replace(profile.bootstrap, auth=False))
+        return open_provider(profile, prompter=self._prompter)
+
+    def preview(self, draft: Draft) -> Sequence[tuple[str, str]]:
+        """Return the profile, the steps with their calls, and all files or manifests."""
+        profile = with_profile(self._path, draft.name, draft.mapping()).profile
+        with contextlib.closing(self._open(profile)) as provider:
+            assert isinstance(provider, Bootstrappable)  # noqa: S101  # the profile has a plan
+            steps = provider.bootstrap_steps()
+            advice = provider.advice()
+        calls = [(step.title, step.operation.summary) for step in steps]
+        if draft.plan().auth:
+            calls += [(step.title, step.call) for step in (auth.root_step(""), auth.enable_step(""))]
+        listed = "\n".join(f"{n}. {title}\n   {call}" for n, (title, call) in enumerate(calls, 1))
+        return (
+            *((("Recommendations", "\n".join(advice)),) if advice else ()),
+            (f"Profile, saved to {self._path}", as_yaml({draft.name: draft.mapping()})),
+            ("Steps, after another review", listed),
+            ("Files and commands" if draft.kind == HOSTS else "Manifests", render(profile)),
+        )
+
+    def close(self) -> None:
+        if self._provider is not None:
+            self._provider.close()
+            self._provider = None
+
+
+def render_command(args: argparse.Namespace) -> int:
+    """Run `etcdtui render`. Recommendations are printed to stderr."""
+    if args.name is not None:
+        if args.profile != "cronjob":
+            raise UsageError(f"unexpected argument: {sanitize(args.name)}", "etcdtui render cronjob PROFILE")
+        sys.stdout.write(cronjob.render(args))
+        return 0
+    profile = by_name(args.profile, read_config(args))
+    text = render(profile, bootstrapped=args.existing, only=args.only)
+    if isinstance(profile, KubeProfile | SshProfile) and profile.bootstrap is not None:
+        for problem in problems(profile.bootstrap):
+            print_error(f"warning: {sentence(problem)}")
+    sys.stdout.write(text if text.endswith("\n") else text + "\n")
+    return 0
+
+
+def adopt(args: argparse.Namespace) -> int:
+    """Run `etcdtui adopt`."""
+    file = find_file(args.config)[0]
+    config = read_config(args, required=False)
+    if not re.fullmatch(NAME, args.name) or args.name == DEMO:
+        raise UsageError(f"invalid profile name {sanitize(args.name)!r}", NAME_HAS)
+    if args.name in config.profiles and not args.overwrite:
+        text = f"{file}: profile {args.name} already exists"
+        raise UsageError(text, "use another name or --overwrite")
+    profile = choose(args, config)
+    if not isinstance(profile, SshProfile | KubeProfile | EndpointsProfile):
+        raise UsageError("no cluster specified", "use --this-host, --ssh, --context or --endpoints")
+    with opened(args, config) as session:
+        state = session.settled()
+        mapping = mapping_of(profile, session.provider, state)
+    if not state.members_known:
+        why = sanitize(state.members_error or state.provider_error) or "no endpoint is responding"
+        raise UsageError(f"cannot read the member list: {why}")
+    written = with_profile(file, args.name, mapping, replace=args.overwrite)
+    sys.stdout.write(as_yaml({args.name: mapping}))
+    versions = sorted({s.version for s in state.answers})
+    summary = f"{plural(len(state.members), 'member')}, etcd {', '.join(map(sanitize, versions))}"
+    if args.dry_run:
+        print_error(f"{summary}; profile not saved")
+        return 0
+    backup = save(written)
+    backup_note = f"; backup: {backup}" if backup else ""
+    print_error(f"{summary}; saved to {file}{backup_note}; open it with `etcdtui launch {args.name}`")
+    return 0
+
+
+def mapping_of(profile: Profile, provider: Provider, state: ClusterState) -> dict[str, Any]:
+    """Return the config keys of a profile, both given and detected. Passwords are omitted."""
+    detected = dict(provider.profile_keys()) if isinstance(provider, Remote) else {}
+    out: dict[str, Any] = {"kind": profile.kind}
+    if isinstance(profile, SshProfile):
+        out |= {"hosts": list(profile.hosts), "jump": list(profile.jump), "etcd_user": profile.etcd_user}
+    elif isinstance(profile, KubeProfile):
+        out |= {
+            "context": profile.context,
+            "kubeconfig": _kubeconfig(),
+            "tls_secret": profile.tls_secret,
+            "password_secret": profile.password_secret,
+            "helper_image": profile.helper_image,
+            "user": profile.user,
+        }
+    elif isinstance(profile, EndpointsProfile):
+        given = {_address(endpoint) for endpoint in profile.endpoints}
+        answering = [row.endpoint for row in state.rows if row.endpoint and row.reading.answered]
+        more = [endpoint for endpoint in answering if _address(endpoint) not in given]
+        out |= {"endpoints": list(dict.fromkeys([*profile.endpoints, *more])), "user": profile.user}
+    tls = getattr(profile, "tls", None)
+    return without_empty({**out, **detected, "tls": _tls(tls) if tls else {}})
+
+
+def _address(endpoint: str) -> str:
+    """Return host:port for comparison. etcdctl endpoints may omit the scheme, but member URLs have one."""
+    return endpoint.split("://")[-1].rstrip("/")
+
+
+def _kubeconfig() -> str:
+    """Return the only path in ``KUBECONFIG``, if any, so that the profile also works in other shells."""
+    named = [part for part in os.environ.get("KUBECONFIG", "").split(os.pathsep) if part]
+    return str(Path(named[0]).expanduser().absolute()) if len(named) == 1 else ""
+
+
+def _tls(files: TlsPaths) -> dict[str, str]:
+    def text(path: Path | None) -> str:
+        return str(path.expanduser().absolute()) if path else ""
+
+    paths = {"ca": text(files.ca), "cert": text(files.cert), "key": text(files.key)}
+    return without_empty({**paths, "server_name": files.server_name})

@@ -1,0 +1,232 @@
+"""The commands `snapshot save`, `list`, `verify` and `delete`."""
+
+from __future__ import annotations
+
+import argparse
+import re
+import sys
+import time
+from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
+from fnmatch import fnmatchcase
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from etcdtui.cli.etcdctl.cluster import select
+from etcdtui.cli.output.printing import can_redraw, confirm, table
+from etcdtui.cli.output.results import Output, print_json, print_outcome
+from etcdtui.cli.session import opened
+from etcdtui.cli.target import by_name, choose_several, read_config
+from etcdtui.config.profiles import Config, Snapshots
+from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.releases.versions import minor_version
+from etcdtui.model.state.quorum import quorum_status
+from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.ops.backups import save_snapshot
+from etcdtui.ops.backups.address import is_address
+from etcdtui.ops.backups.files import locate
+from etcdtui.ops.backups.snapshots import directory_for, origin_of, snapshot_status
+from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.ops.engine.retry import retry_during_transition
+from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
+
+if TYPE_CHECKING:
+    from etcdtui.cli.fleet import Reply
+
+
+def save(args: argparse.Namespace) -> int:
+    """Run `etcdtui snapshot save`."""
+    config = read_config(args)
+    # etcdctl takes a file where etcdtui takes a profile.
+    as_etcdctl = Output.as_etcdctl
+    if not as_etcdctl and _is_file(args.profile or "", config):
+        as_etcdctl, args.file, args.profile = True, args.profile, None
+    if as_etcdctl:
+        select(args, config.default)
+    elif profiles := choose_several(args, config):
+        from etcdtui.cli.fleet import run_on_each
+
+        if args.file:
+            raise UsageError("--file cannot be used with several clusters", "use --directory")
+        return run_on_each(profiles, args, partial(_reply, args, config))
+    with opened(args, config) as session:
+        saved = _save(args, config, session, has_bar=can_redraw(sys.stderr))
+    if as_etcdctl:
+        print(f"Snapshot saved at {args.file}")
+        if (version := minor_version(saved.version)) >= (3, 6):
+            # Older servers do not report their version to etcdctl.
+            print(f"Server version {version[0]}.{version[1]}.0")
+    elif args.output == "json":
+        print_outcome("done", saved.text, state=saved.state, **saved.figures)
+    else:
+        print("\n".join(filter(None, (saved.text, saved.deleted))))
+    return 0
+
+
+def _is_file(word: str, config: Config) -> bool:
+    """Return whether the profile argument is really a file path."""
+    patterns = (profile.name for profile in config.profiles.values() if fnmatchcase(profile.name, word))
+    return re.search(r"[./]", word) is not None and next(patterns, None) is None
+
+
+class _Saved(NamedTuple):
+    """The result of saving one cluster."""
+
+    state: ClusterState
+    version: str
+    text: str
+    deleted: str
+    """The message about deleted older snapshots; empty if there are none."""
+    figures: dict[str, Any]
+    """The fields of the JSON output."""
+
+
+def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar: bool = False) -> _Saved:
+    """Save one cluster. Flags override the profile's ``snapshots`` settings."""
+    profile = session.profile
+    settings = config.profiles[profile].snapshots if profile in config.profiles else Snapshots()
+    recipient = args.recipient or settings.recipient
+    if args.file and recipient:
+        raise UsageError("--file cannot be encrypted", "use --to or --directory")
+    state = _wait_for_quorum(session, allow_stale=args.allow_stale)
+    if loss := session.check_data(state).data_loss:
+        if not args.accept_data_loss:
+            hint = f"see {Command('diagnose')}, or save it anyway with --accept-data-loss"
+            raise GuardRefused(f"{sanitize(state.name)}: {loss.sentence()}", hint)
+        if not loss.keeper:
+            session.accept_data()
+    row = save_snapshot.source(state)
+    file = Path(args.file).expanduser().absolute() if args.file else None
+    location = file.parent if file else args.to or args.directory or settings.to or directory_for(profile)
+    api = session.reader(row.endpoint)
+    with _progress(save_snapshot.status_of(row).db_size, is_shown=has_bar) as progress:
+        saved = save_snapshot.save(
+            api,
+            state,
+            row,
+            SnapshotStore.at(location),
+            progress,
+            cluster=profile,
+            name=file.name if file else "",
+            recipient=recipient,
+        )
+    if warning := save_snapshot.v2_warning(api, row):
+        print(f"{sanitize(profile)}: warning: {warning}", file=sys.stderr)
+    behind = save_snapshot.revisions_behind(state, row, saved.status.revision)
+    deleted = save_snapshot.apply_retention(api, saved, args.keep or settings.keep, args.days)
+    text = f"{saved.sentence()}, {save_snapshot.describe_lag(behind)}"
+    return _Saved(state, saved.origin.version, text, deleted, saved.to_json(behind))
+
+
+def _reply(args: argparse.Namespace, config: Config, session: Session) -> Reply:
+    from etcdtui.cli.fleet import Reply
+
+    saved = _save(args, config, session)
+    return Reply(0, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
+
+
+def _wait_for_quorum(session: Session, *, allow_stale: bool) -> ClusterState:
+    """Return the cluster's state once it has quorum, waiting for an election if necessary.
+
+    Raises GuardRefused if there is no quorum and stale data is not allowed.
+    """
+
+    def require_quorum(state: ClusterState) -> ClusterState:
+        quorum = quorum_status(state)
+        if quorum.has_quorum or allow_stale or not state.answers:
+            return state
+        raise GuardRefused(
+            f"{sanitize(state.name)}: {quorum.sentence()}; recent writes may be missing",
+            "save it anyway with --allow-stale",
+        )
+
+    return retry_during_transition(require_quorum, session)
+
+
+def _progress(expected: int, *, is_shown: bool) -> AbstractContextManager[Callable[[int], None]]:
+    if not is_shown:
+        return nullcontext(lambda _size: None)
+    from etcdtui.cli.output.live_output import transfer_bar
+
+    return transfer_bar("saving the snapshot", expected)
+
+
+def list_snapshots(args: argparse.Namespace) -> int:
+    """Run `etcdtui snapshot list`."""
+    store = SnapshotStore.at(_location(args))
+    saved, damaged = store.listing()
+    if args.output == "json":
+        names = ("cluster", "cluster_id", "member", "time", "revision", "keys", "size", "sha256")
+        print_json([
+            {"file": f"{store.storage}{item.path.name}", "encrypted": bool(item.origin.stored)}
+            | {name: getattr(item.origin, name) for name in names}
+            for item in saved
+        ])  # fmt: skip
+        return 0
+    if saved:
+        rows = (
+            (
+                sanitize(item.path.name),
+                time.strftime("%Y-%m-%d %H:%M", time.localtime(item.origin.time)),
+                str(item.origin.revision or ""),
+                si_bytes(item.origin.size),
+                sanitize(item.origin.cluster, 40),
+                sanitize(item.origin.member, 40),
+            )
+            for item in saved
+        )
+        print(table(("snapshot", "saved at", "revision", "size", "cluster", "member"), rows))
+    print(f"{store.storage}: {plural(len(saved), 'snapshot')}")
+    print("".join(f"{line}\n" for line in damaged), end="")
+    return 0
+
+
+def _location(args: argparse.Namespace) -> str:
+    """Return the given directory or address, or else the profile's snapshot location."""
+    word, config = args.place or "", read_config(args)
+    if is_address(word) or "/" in word or word in (".", ".."):
+        return word
+    profile = by_name(word, config) if (word := word or config.default) else None
+    if profile is None:
+        raise UsageError(
+            "no profile, directory or address given", "name one, as in `etcdtui snapshot list prod`"
+        )
+    return profile.snapshots.to or str(directory_for(profile.name))
+
+
+def verify(args: argparse.Namespace) -> int:
+    """Run `etcdtui snapshot verify`."""
+    store, name = locate(args.file)
+    if is_address(args.file) or name.endswith(".age"):
+        location = store.location(name)
+        status, record = (
+            store.verify(name, Path(args.identity) if args.identity else None),
+            store.record(name),
+        )
+    else:
+        path = Path(args.file).expanduser()
+        location, status, record = str(path), snapshot_status(path), origin_of(path)
+    print(f"{location}: {status.sentence()}")
+    revision = status.revision
+    if record is not None and revision and (record.revision or 0) > revision:
+        text = f"its record says revision {record.revision}, which is wrong; restore uses the file"
+        print(f"etcdtui: note: the snapshot is valid, but {text}", file=sys.stderr)
+    return 0
+
+
+def delete(args: argparse.Namespace) -> int:
+    """Run `etcdtui snapshot delete`."""
+    targets = [locate(word) for word in args.files]
+    for store, name in targets:
+        if store.record(name) is None:
+            hint = "this command deletes only snapshots that etcdtui has saved"
+            raise UsageError(f"{store.location(name)}: no snapshot with a record", hint)
+    for store, name in targets:
+        if not args.yes:
+            confirm(f"Delete {store.location(name)}", "--yes", "nothing was deleted")
+        store.delete(name)
+        print(f"{store.location(name)}: deleted")
+    return 0

@@ -1,0 +1,203 @@
+"""The read-only commands `status`, `members`, `health` and `doctor`."""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import dataclasses
+from functools import partial
+from typing import TYPE_CHECKING
+
+from etcdtui.cli.output.printing import print_error, table
+from etcdtui.cli.output.results import print_json
+from etcdtui.cli.output.verdict import exit_code, problems
+from etcdtui.cli.session import opened
+from etcdtui.cli.target import (
+    ask_password,
+    choose,
+    choose_several,
+    read_config,
+    settings_for,
+    target_arguments,
+    terminal_prompter,
+)
+from etcdtui.errors import NotOffered
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.quorum import quorum_status
+from etcdtui.model.text import sanitize
+from etcdtui.model.views.tables import (
+    MEMBER_TITLES,
+    member_cells,
+    member_objects,
+    printed_columns,
+    status_objects,
+)
+from etcdtui.providers.base import PermissionChecked
+from etcdtui.providers.factory import open_provider
+from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
+
+if TYPE_CHECKING:
+    from etcdtui.cli.fleet import Reply
+    from etcdtui.model.health import HealthReport
+
+
+def _verdict(messages: list[str], state: ClusterState) -> int:
+    """Print the cluster's problems and return the exit code."""
+    if messages:
+        is_ours = state.timed_out and messages == [sanitize(state.timeout_sentence())]
+        print_error(f"{'incomplete' if is_ours else 'unhealthy'}: {'; '.join(messages)}")
+    return exit_code(messages, state)
+
+
+def status(args: argparse.Namespace) -> int:
+    """Run `etcdtui status`."""
+    config = read_config(args)
+    if profiles := choose_several(args, config):
+        from etcdtui.cli.fleet import status_of
+
+        return status_of(profiles, args)
+    with opened(args, config) as session:
+        state = session.check_data(session.settled())
+    if args.output == "json":
+        print_json(status_objects(state))
+    else:
+        columns = printed_columns(state)
+        rows = [[column.text(state, row) for column in columns] for row in state.rows]
+        print(table([column.title for column in columns], rows))
+        print(quorum_status(state).sentence())
+    return _verdict(problems(state), state)
+
+
+def members(args: argparse.Namespace) -> int:
+    """Run `etcdtui members`."""
+    with opened(args) as session:
+        state = session.settled()
+    if args.output == "json":
+        print_json(member_objects(state))
+    elif state.members_known:
+        print(table(MEMBER_TITLES, [member_cells(state, member) for member in state.members]))
+        print(quorum_status(state).sentence())
+    return 0 if state.members_known else _verdict(problems(state) or [state.members_error], state)
+
+
+def health(args: argparse.Namespace) -> int:
+    """Run `etcdtui health`."""
+    from etcdtui.model.findings.rules import manual_of, unchecked
+
+    config = read_config(args)
+    if profiles := choose_several(args, config):
+        from etcdtui.cli.fleet import run_on_each
+
+        return run_on_each(profiles, args, partial(_health_reply, args))
+    with opened(args, config) as session:
+        state = session.settled()
+        report = _check_health(session, state, args.timeout)
+    if args.output == "json":
+        print_json(report.objects())
+    elif args.output == "report":
+        print_json(_report(report, target_arguments(args)))
+    else:
+        from etcdtui.cli.parsing.action_arguments import remedy_line
+
+        print(table(("endpoint", "name", "health", "took", "error"), _health_rows(report)))
+        for finding in report.findings:
+            target = target_arguments(args)
+            fix = remedy_line(finding, state, target) or manual_of(finding, target)
+            text = f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
+            print(f"{text} ({fix})" if fix else text)
+    warnings = [f.message for f in report.findings if f.severity is Severity.WARNING]
+    if args.output == "json" and warnings:
+        print_error("warning: " + "; ".join(warnings))
+    if args.output == "json" and (skipped := unchecked(report.findings)):
+        print_error("not checked: " + "; ".join(f"{f.check}: {f.message}" for f in skipped))
+    return _verdict(_unhealthy(report), state)
+
+
+def _check_health(session: Session, state: ClusterState, timeout: float | None) -> HealthReport:
+    from etcdtui.model.findings import combine
+    from etcdtui.runtime.diagnosis.storage import with_storage
+
+    state = with_storage(session.provider, session.check_data(state))
+    report = session.check_health(state, timeout)
+    findings = session.plan_remedies(combine(state, report.findings), state)
+    return dataclasses.replace(report, findings=findings)
+
+
+def _unhealthy(report: HealthReport) -> list[str]:
+    """Return the problems that make a cluster unhealthy. Learners and warnings are ignored."""
+    messages = [
+        f"{sanitize(e.name or e.endpoint)}: {sanitize(e.error)}"
+        for e in report.endpoints
+        if e.health is False
+    ]
+    messages += [sanitize(f.message) for f in report.findings if f.severity is Severity.CRITICAL]
+    return messages if report.endpoints else [*messages, "no endpoints"]
+
+
+def _health_reply(args: argparse.Namespace, session: Session) -> Reply:
+    from etcdtui.cli.fleet import Reply
+
+    state = session.settled()
+    report = _check_health(session, state, args.timeout)
+    messages = _unhealthy(report)
+    text = f"unhealthy: {'; '.join(messages)}" if messages else "healthy"
+    return Reply(exit_code(messages, state), text, _report(report, target_arguments(args, session.profile)))
+
+
+def _health_rows(report: HealthReport) -> list[list[str]]:
+    texts = {True: "true", False: "false", None: "-"}
+    return [
+        [
+            sanitize(e.endpoint),
+            sanitize(e.name),
+            texts[e.health],
+            "-" if e.took is None else f"{e.took * 1000:.2f}ms",
+            sanitize(e.error or e.note),
+        ]
+        for e in report.endpoints
+    ]
+
+
+def _report(report: HealthReport, target: list[str]) -> dict[str, object]:
+    from etcdtui.model.findings.rules import manual_of
+
+    return {
+        "healthy": report.healthy,
+        "wall_time": report.wall_time,
+        "endpoints": report.objects(),
+        "findings": [
+            {
+                **{
+                    name: getattr(finding, name)
+                    for name in ("check", "code", "severity", "remedy", "row", "cause", "follows")
+                },
+                "message": sanitize(finding.message),
+                "manual": manual_of(finding, target),
+                "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
+            }
+            for finding in report.findings
+        ],
+    }
+
+
+def doctor(args: argparse.Namespace) -> int:
+    """Run `etcdtui doctor`; return 1 if required permissions are missing."""
+    config = read_config(args)
+    profile = choose(args, config)
+    with contextlib.closing(
+        open_provider(profile, ask=ask_password(), prompter=terminal_prompter())
+    ) as provider:
+        if not isinstance(provider, PermissionChecked):
+            raise NotOffered(
+                f"{profile.name}: permission checks are not available for kind {provider.kind}",
+                f"use {Command('health')} to check etcd",
+            )
+        findings = provider.check_permissions(settings_for(args, config, profile).read_only)
+    if args.output == "json":
+        print_json([dataclasses.asdict(finding) for finding in findings])
+    else:
+        for finding in findings:
+            print(f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}")
+    return 1 if any(finding.severity is Severity.CRITICAL for finding in findings) else 0

@@ -1,0 +1,1 @@
+"""Prints tables, JSON, verdicts and the progress of plans."""

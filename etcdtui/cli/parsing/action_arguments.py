@@ -1,0 +1,208 @@
+"""The arguments of actions: each action is a command, and each field of its form an argument."""
+
+from __future__ import annotations
+
+import argparse
+import getpass
+import re
+import shlex
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from etcdtui.cli.parsing.arguments import (
+    Parser,
+    Subparsers,
+    add_command,
+    add_decision,
+    add_several,
+    add_target,
+)
+from etcdtui.errors import UsageError, os_errors
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.health import Finding
+from etcdtui.model.settings.pasted import split_assignments
+from etcdtui.model.settings.setting import flag_name
+from etcdtui.model.settings.values import is_setting
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.action import Action, Field, Kind, Scope, values
+from etcdtui.ops.registry import ACTIONS
+from etcdtui.suggestions import Invocation
+from etcdtui.user_files import first_line, read_user_file
+
+CONFIRMATION_FIELD = "again"
+"""Name of a field in which a secret is repeated."""
+OWN_COMMAND = frozenset(
+    {
+        "settings-set",
+        "settings-unset",
+        "snapshot-save",
+        "certs-renew",
+        "certs-renew-kubeadm",
+        "certs-rotate-ca",
+    }
+)
+"""Actions that have a command of another name: ``snapshot save``."""
+WORD_LISTS = {"settings-set": "NAME=VALUE", "settings-unset": "NAME", "change-address": "NODE=ADDRESS"}
+"""Actions whose required field takes several words, with the name of one word."""
+
+ON_SEVERAL = frozenset({"defrag"})
+"""Actions that can run on several clusters, as from a timer."""
+
+
+def add_actions(commands: Subparsers) -> None:
+    """Add a command for every action: ``stop`` for ``stop-node``, else its ID."""
+    for action in ACTIONS:
+        if action.id not in OWN_COMMAND:
+            add_action(commands, action, action.id.removesuffix("-node"))
+
+
+def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
+    command = add_command(commands, name, _lower_first(action.help))
+    command.examples = action.examples
+    command.set_defaults(action=action.id)
+    if action.id.startswith("settings-"):
+        command.takes_flag = lambda word: "=" in word or is_setting(flag_name(word))
+    if action.scope is Scope.NODE:
+        command.add_argument("node", metavar="NODE", help="name, host, member ID or endpoint")
+    for field in action.fields:
+        if field.required and field.kind is not Kind.SECRET:
+            word = WORD_LISTS.get(action.id)
+            metavar, count = (word, "+") if word else (_metavar(field), None)
+            command.add_argument(_dest(field), metavar=metavar, nargs=count, help=_help(field))
+    group = command.add_argument_group("options of this operation")
+    for field in action.fields:
+        if field.kind is Kind.SECRET or not field.required:
+            _add_option(group, field)
+    if action.id == "salvage":
+        text = "only write a snapshot; NODE is then a local data directory, database file or archive"
+        group.add_argument("--to", metavar="FILE", help=text)
+        group.add_argument("--wal-dir", metavar="DIR", help="with --to: etcd's --wal-dir, if it has one")
+    add_target(command)
+    if action.id in ON_SEVERAL:
+        add_several(command)
+    add_decision(command)
+    command.add_argument("--save", metavar="FILE", help="save the plan for `etcdtui run` and exit")
+    return command
+
+
+def _add_option(group: Any, field: Field) -> None:
+    flag, dest = _flag(field), _dest(field)
+    if field.kind is Kind.SECRET:
+        if field.name != CONFIRMATION_FIELD:
+            text = f"file with {_lower_first(field.label)} in its first line (default: prompt)"
+            group.add_argument(f"{flag}-file", dest=dest, metavar="FILE", help=text)
+    elif field.kind is Kind.BOOL:
+        group.add_argument(flag, dest=dest, action=argparse.BooleanOptionalAction, help=_help(field))
+    elif field.is_filter:
+        group.add_argument(flag, dest=dest, action="append", metavar=_metavar(field), help=_help(field))
+    else:
+        group.add_argument(flag, dest=dest, metavar=_metavar(field), help=_help(field))
+
+
+def remedy_line(finding: Finding, state: ClusterState, target: Sequence[str]) -> str:
+    """Return the command that runs the planned remedy of a finding; empty if there is none.
+
+    Args:
+        target: the arguments that select the cluster; see `target_arguments`.
+    """
+    action = next((action for action in ACTIONS if action.id == finding.remedy), None)
+    if action is None:
+        return ""
+    remedy = finding.remedies[0]
+    words = action.id.split("-", 1) if action.id in OWN_COMMAND else [action.id.removesuffix("-node")]
+    if action.scope is Scope.NODE and (row := state.row_by_key(remedy.row)) is not None:
+        # A member's name is untrusted: it may be ambiguous, unprintable, or look like a flag.
+        usable = state.find(row.name) == row and re.fullmatch(r"\w[\w.:/@-]*", row.name, re.ASCII)
+        words.append(row.name if usable else row.key.removeprefix("node:"))
+    given, flags = dict(remedy.options), []
+    for field in (field for field in action.fields if field.name in given):
+        if field.required:
+            words.append(given[field.name])
+        elif field.kind is Kind.BOOL:
+            flags.append(_flag(field) if given[field.name] == "yes" else f"--no-{_flag(field)[2:]}")
+        else:
+            flags.append(f"{_flag(field)}={given[field.name]}")
+    if remedy.override:
+        flags.append(f"--override={state.name}")
+    return sanitize(shlex.join([*Invocation.program, *words, *target, *flags]), 4000)
+
+
+def options(args: argparse.Namespace) -> dict[str, Any]:
+    """Return the values for the fields of an action. Raises UsageError."""
+    action = next(a for a in ACTIONS if a.id == args.action)
+    given = {field.name: getattr(args, _dest(field), None) for field in action.fields}
+    for field in action.fields:
+        if field.is_filter and (words := given[field.name]):
+            # An unset shell variable must not turn a filter off.
+            if not all(word.strip() for word in words):
+                raise UsageError(f"{_flag(field)}: the value is empty")
+            given[field.name] = ",".join(words)
+    if action.id in WORD_LISTS:
+        given[action.fields[0].name] = _without_profile(args, given[action.fields[0].name] or [])
+    secret = [
+        field for field in action.fields if field.kind is Kind.SECRET and field.name != CONFIRMATION_FIELD
+    ]
+    for field in secret:
+        needed = field.required or bool(given.get(field.beside))
+        given[field.name] = _read_secret(field, given[field.name], needed)
+    if CONFIRMATION_FIELD in given and secret:
+        # The prompt asks twice, and a file needs no repetition.
+        given[CONFIRMATION_FIELD] = given[secret[0].name]
+    return values(action, given)
+
+
+def _without_profile(args: argparse.Namespace, words: list[str]) -> str:
+    """Join a list of words. argparse has added the optional PROFILE to it, so move that to `args`."""
+    own, before = (list(split_assignments("\n".join(part))) for part in (words, words[:-1]))
+    is_value = args.action == "settings-set" and own[: len(before)] != before
+    if (
+        len(words) > 1
+        and not is_value
+        and not re.search("=|: ", words[-1])
+        and not is_setting(flag_name(words[-1]))
+    ):
+        *words, args.profile = words
+    return " ".join(re.sub(r"\s#.*", "", word) for word in words)
+
+
+def _read_secret(field: Field, file: str | None, needed: bool) -> str | None:
+    """Read a secret from its file or the terminal. Raises UsageError."""
+    if file:
+        with os_errors(UsageError, file):
+            line = first_line(read_user_file(Path(file).expanduser()))
+        if not line:
+            raise UsageError(f"{file}: its first line is empty")
+        return line
+    if not needed:
+        return None
+    if not sys.stdin.isatty():
+        raise UsageError(f"{field.label}: no terminal for the prompt", f"use {_flag(field)}-file FILE")
+    typed = getpass.getpass(f"{field.label}: ")
+    if typed != getpass.getpass(f"Confirm {_lower_first(field.label)}: "):
+        raise UsageError(f"{field.label}: entries do not match")
+    return typed
+
+
+def _flag(field: Field) -> str:
+    return f"--{field.name.replace('_', '-')}"
+
+
+def _dest(field: Field) -> str:
+    return f"field_{field.name}"
+
+
+def _metavar(field: Field) -> str:
+    names = {Kind.INT: "N", Kind.DURATION: "TIME", Kind.PATH: "FILE"}
+    return names.get(field.kind, field.name.upper().replace("_", "-"))
+
+
+def _help(field: Field) -> str:
+    # argparse takes a percent sign for a placeholder of its own.
+    text = _lower_first(field.label) + (f": {field.help}" if field.help else "")
+    return text.replace("%", "%%")
+
+
+def _lower_first(text: str) -> str:
+    return f"{text[0].lower()}{text[1:]}"

@@ -1,0 +1,263 @@
+"""The argument parser class, and arguments that several commands share."""
+
+from __future__ import annotations
+
+import argparse
+import re
+from collections.abc import Callable, Sequence
+from typing import Any, NoReturn
+
+from etcdtui.cli.output.printing import print_error
+from etcdtui.cli.parsing.help import help_text, usage
+from etcdtui.config import profiles
+from etcdtui.errors import UsageError
+from etcdtui.model.text import as_sentence
+from etcdtui.renamed import current_name_of
+
+Subparsers = Any
+"""Alias for argparse's subparsers type, which is private."""
+
+
+class Parser(argparse.ArgumentParser):
+    """An argument parser that reports errors in one line.
+
+    Args:
+        read: a custom function that parses the arguments in place of argparse.
+    """
+
+    def __init__(
+        self, *, read: Callable[[Parser, Any], argparse.Namespace] | None = None, **kwargs: Any
+    ) -> None:
+        super().__init__(**{"allow_abbrev": False, **kwargs})
+        self.read = read
+        self.default_verb = ""
+        """The subcommand to use if the first argument is none, as in ``settings prod``."""
+        self.examples: tuple[str, ...] = ()
+        """Command lines for `--help` and the manual page, without ``etcdtui``. A test parses them."""
+        self.takes_flag: Callable[[str], bool] = lambda _: False
+        """Whether an unknown flag is a positional argument, such as a pasted flag of etcd."""
+        self._intermixing = False
+
+    def _parse_optional(self, word: str) -> Any:
+        is_own = word.partition("=")[0] in self._option_string_actions
+        return None if not is_own and self.takes_flag(word) else super()._parse_optional(word)
+
+    def parse_args(self, args: Any = None, namespace: Any = None) -> Any:
+        """Parse a full command line. Old command and flag names from earlier releases are accepted too."""
+        parsed, rest = self.parse_known_args(_with_current_names(args or ()), namespace)
+        if rest:
+            command = parsed.command.removesuffix("-node")
+            raise UsageError(f"unrecognized arguments: {' '.join(rest)}", f"{self.prog} {command} --help")
+        return parsed
+
+    def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
+        """Allow options between positional arguments, as in ``scale 5 --yes prod``.
+
+        By default, argparse treats the optional PROFILE as omitted as soon as it sees a flag.
+        """
+        if self.read is not None:
+            return self.read(self, args), []
+        if self.default_verb:
+            (verbs,) = (action for action in self._actions if isinstance(action, argparse._SubParsersAction))
+            if not args or args[0] not in (*verbs.choices, "-h", "--help"):
+                args = [self.default_verb, *args]
+        if self._subparsers is not None or self._intermixing:
+            return super().parse_known_args(args, namespace)
+        self._intermixing = True
+        try:
+            return self.parse_known_intermixed_args(args, namespace)
+        finally:
+            self._intermixing = False
+
+    def format_usage(self) -> str:
+        """Return the usage in one line."""
+        return f"usage: {self.usage or usage(self)}\n"
+
+    def format_help(self) -> str:
+        """Return the help, with examples."""
+        return help_text(self)
+
+    def _check_value(self, action: argparse.Action, value: Any) -> None:
+        """For an unknown command, suggest a similar one instead of listing all commands."""
+        if isinstance(action, argparse._SubParsersAction) and value not in action.choices:
+            from etcdtui.config.yaml_tree import did_you_mean
+
+            near = did_you_mean(value, action.choices, lists_all=False)
+            raise UsageError(f"unknown command {value!r}{near}", f"{self.prog} --help")
+        super()._check_value(action, value)
+
+    def error(self, message: str) -> NoReturn:
+        """Raise UsageError instead of printing the usage."""
+        raise UsageError(message, f"{self.prog} --help")
+
+
+def _with_current_names(args: Sequence[str]) -> list[str]:
+    """Replace old command and flag names with their current names, and print a notice for each."""
+    if not args:
+        return []
+    words = [current_name_of("command", args[0]), *args[1:]]
+    end = words.index("--") if "--" in words else len(words)
+    for number, word in enumerate(words[1:end], 1):
+        flag, equals, value = word.partition("=")
+        words[number] = f"{current_name_of(words[0], flag)}{equals}{value}"
+    for old, new in zip(args, words, strict=True):
+        if old != new:
+            print_error(f"{old.partition('=')[0]} is now called {new.partition('=')[0]}")
+    return words
+
+
+def add_command(commands: Subparsers, name: str, text: str) -> Parser:
+    command: Parser = commands.add_parser(name, help=text, description=as_sentence(text))
+    return command
+
+
+def checked(check: Callable[[str], Any]) -> Callable[[str], Any]:
+    """Wrap a parser function from `profiles` as an argparse type."""
+
+    def convert(text: str) -> Any:
+        try:
+            return check(text)
+        except ValueError as error:
+            raise argparse.ArgumentTypeError(str(error)) from None
+
+    return convert
+
+
+def number(low: int, high: int) -> Callable[[str], int]:
+    """Return an argparse type that accepts integers from `low` to `high`."""
+
+    def convert(text: str) -> int:
+        if not text.isdecimal() or not low <= int(text) <= high:
+            raise argparse.ArgumentTypeError(f"expected an integer from {low} to {high}, got {text!r}")
+        return int(text)
+
+    return convert
+
+
+def _comma_list(text: str) -> tuple[str, ...]:
+    items = tuple(word.strip() for word in text.split(",") if word.strip())
+    if not items:
+        raise argparse.ArgumentTypeError("expected a comma-separated list")
+    return items
+
+
+def add_output(command: argparse.ArgumentParser, *forms: str) -> None:
+    """Add the output format option. The first format is the default."""
+    flags = ("-o", "--output", "-w", "--write-out")
+    command.add_argument(*flags, dest="output", choices=forms, default=forms[0], help="output format")
+
+
+def add_deadline(command: argparse.ArgumentParser, help_text: str) -> None:
+    """Add --deadline, which limits the duration of the whole command."""
+    command.add_argument("--deadline", type=span, metavar="TIME", help=help_text)
+
+
+def span(text: str) -> float:
+    """Parse a duration of any length, such as 90, 5m or 2h, for argparse."""
+    match = re.fullmatch(r"(\d+(?:\.\d+)?)(ms|s|m|h|)", text)
+    seconds = float(match[1]) * {"ms": 0.001, "s": 1, "": 1, "m": 60, "h": 3600}[match[2]] if match else 0
+    if not seconds:
+        raise argparse.ArgumentTypeError(f"expected a duration such as 90, 5m or 2h, got {text!r}")
+    return seconds
+
+
+def add_decision(command: argparse.ArgumentParser) -> None:
+    """Add the options for running a plan."""
+    command.add_argument("-y", "--yes", action="store_true", help="skip the confirmation prompt")
+    add_deadline(command, "stop after this time, once the current step is finished")
+    command.add_argument(
+        "--dry-run", action="store_true", help="show the plan and its safety checks, then exit"
+    )
+    command.add_argument(
+        "--override", metavar="CLUSTER", help="override a safety check; requires the cluster name"
+    )
+    command.add_argument(
+        "--accept-data-loss", action="store_true", help="run even if the only copy of some data is lost"
+    )
+    command.add_argument(
+        "--verbose", action="store_true", help="print the exact commands and every check of each step"
+    )
+    add_output(command, "text", "json")
+
+
+def add_config(command: argparse.ArgumentParser) -> None:
+    command.add_argument("--config", metavar="FILE", help="configuration file")
+
+
+def add_timeout(command: argparse.ArgumentParser, *flags: str) -> None:
+    text = "timeout per request, such as 500ms"
+    command.add_argument(*flags, type=checked(profiles.seconds), metavar="TIME", help=text)
+
+
+def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> None:
+    """Add the arguments that select a cluster.
+
+    Args:
+        named: whether to add the positional PROFILE argument.
+    """
+    if named:
+        command.add_argument("profile", nargs="?", metavar="PROFILE", help="profile name, or demo")
+    else:
+        command.set_defaults(profile=None)
+    add_config(command)
+    if timeout:
+        add_timeout(command, "--timeout", "--command-timeout")
+    group = command.add_argument_group("clusters without a profile")
+    group.add_argument("--local", action="store_true", help="the local cluster of `etcdtui demo`")
+    group.add_argument("--dir", metavar="DIR", help="with --local: data directory")
+    group.add_argument("--this-host", action="store_true", help="the etcd on this host; needs no SSH")
+    group.add_argument("--ssh", type=_comma_list, metavar="HOST,HOST", help="hosts to connect to over SSH")
+    group.add_argument("-J", dest="jump", type=_comma_list, metavar="JUMP", help="with --ssh: jump hosts")
+    group.add_argument("--endpoints", type=checked(profiles.endpoints), metavar="URL,URL", help="client URLs")
+    group.add_argument("--cacert", metavar="FILE", help="trusted CA certificates")
+    group.add_argument("--cert", metavar="FILE", help="client certificate")
+    group.add_argument("--key", metavar="FILE", help="client key")
+    group.add_argument("--server-name", metavar="NAME", help="server name for certificate verification")
+    group.add_argument(
+        "--insecure-skip-tls-verify",
+        action="store_true",
+        help="do not verify the members' certificates (insecure)",
+    )
+    group.add_argument(
+        "--user",
+        metavar="NAME[:PASSWORD]",
+        help="etcd user; prefer ETCDCTL_PASSWORD or the prompt for the password",
+    )
+    group = command.add_argument_group("Kubernetes")
+    group.add_argument("--context", metavar="CTX", help="kubeconfig context")
+    group.add_argument("-n", "--namespace", metavar="NS", help="with --context: namespace")
+    group.add_argument("--statefulset", metavar="NAME", help="with --context: StatefulSet")
+    group.add_argument(
+        "--static-pods",
+        action="store_true",
+        help="with --context: static pods of a kubeadm control plane",
+    )
+    group.add_argument(
+        "--tls-secret", metavar="NAME", help="with --context: Secret with CA and client certificate"
+    )
+    group.add_argument(
+        "--password-secret",
+        metavar="NAME[/KEY]",
+        help="with --context: Secret with the password of --user (default: root)",
+    )
+    group.add_argument(
+        "--helper-image",
+        metavar="IMAGE",
+        help="image with a shell, to restore volumes if the etcd image has none",
+    )
+
+
+def add_all(command: Parser) -> None:
+    """Add --all, for commands that also accept a group or a pattern as PROFILE."""
+    text = "all profiles; PROFILE may also be a group or a pattern such as 'prod-*'"
+    command.add_argument("--all", action="store_true", help=text)
+
+
+def add_several(command: Parser) -> None:
+    add_all(command)
+    command.add_argument(
+        "--parallel",
+        type=number(1, 1000),
+        metavar="N",
+        help="with several clusters: number to process in parallel (default: 8)",
+    )

@@ -1,0 +1,1 @@
+"""Metrics, performance figures and log lines."""

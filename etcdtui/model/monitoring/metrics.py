@@ -1,0 +1,291 @@
+"""Parses a member's `/metrics` and computes performance figures from two scrapes.
+
+Only about 100 of the 1,700 lines are needed, and a general parser takes 60 times as long for each scrape, so
+this module has its own. etcd sorts the families by name, so one pass finds them all.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import lru_cache
+
+from etcdtui.model.monitoring.measures import (
+    RATE_WINDOW,
+    SLOW_COMMIT_THRESHOLD,
+    SLOW_FSYNC_THRESHOLD,
+    TREND_WINDOW,
+    Measures,
+)
+
+Series = Mapping[tuple[str, ...], float]
+"""The values of one metric family. The key is the suffix of the sample name, followed by the label values."""
+
+FSYNC = "etcd_disk_wal_fsync_duration_seconds"
+COMMIT = "etcd_disk_backend_commit_duration_seconds"
+ROUND_TRIP = "etcd_network_peer_round_trip_time_seconds"
+ACTIVE_PEERS = "etcd_network_active_peers"
+SEND_FAILURES = "etcd_network_peer_sent_failures_total"
+LEADER_CHANGES = "etcd_server_leader_changes_seen_total"
+HANDLED = "grpc_server_handled_total"
+STARTED = "process_start_time_seconds"
+SERVER_ID = "etcd_server_id"
+
+_WANTED = tuple(
+    sorted(
+        (
+            *(FSYNC, COMMIT, ROUND_TRIP, ACTIVE_PEERS, SEND_FAILURES, LEADER_CHANGES, HANDLED, STARTED),
+            SERVER_ID,
+            "etcd_debugging_mvcc_compact_revision",
+            "etcd_debugging_mvcc_keys_total",
+            "etcd_debugging_mvcc_slow_watcher_total",
+            "etcd_debugging_mvcc_watcher_total",
+            "etcd_mvcc_db_total_size_in_bytes",
+            "etcd_mvcc_db_total_size_in_use_in_bytes",
+            "etcd_network_client_grpc_received_bytes_total",
+            "etcd_server_proposals_committed_total",
+            "etcd_server_quota_backend_bytes",
+            "go_memstats_heap_released_bytes",
+            "go_memstats_sys_bytes",
+            "process_max_fds",
+            "process_open_fds",
+            "process_resident_memory_bytes",
+        )
+    )
+)
+MAX_SAMPLES = 5000
+"""Limit of non-zero series per member. A real member has a few hundred in the wanted families."""
+_LABEL = re.compile(rb'\w+="((?:[^"\\]|\\.)*)"')
+
+
+@dataclass(frozen=True, slots=True)
+class Scrape:
+    """One scrape of `/metrics`. Series with the value 0 are omitted."""
+
+    at: float
+    """Time of the scrape, in monotonic seconds."""
+    families: Mapping[str, Series]
+
+    def value(self, family: str) -> float | None:
+        """Return the sum of a family's values, or None if the member does not publish it."""
+        series = self.families.get(family)
+        return None if series is None else math.fsum(series.values())
+
+
+def parse(text: bytes, at: float) -> Scrape:
+    """Parse the wanted families. Raises ValueError for an invalid number or too many series."""
+    families: dict[str, Series] = {}
+    position = 0
+    for name in _WANTED:
+        start = text.find(b"\n# TYPE %s " % name.encode(), position)
+        if start < 0:
+            continue
+        end = text.find(b"\n# HELP ", start)
+        position = end if end >= 0 else len(text)
+        families[name] = dict(_series(name, text[start:position].split(b"\n")[2:]))
+        if sum(map(len, families.values())) > MAX_SAMPLES:
+            raise ValueError("too many series")
+    return Scrape(at, families)
+
+
+def _series(family: str, lines: Iterable[bytes]) -> Iterator[tuple[tuple[str, ...], float]]:
+    for line in lines:
+        if line and not line.endswith(b" 0"):
+            key, _, value = line.rpartition(b" ")
+            yield _key(family, key), _number(value)
+
+
+@lru_cache(maxsize=2 * MAX_SAMPLES)
+def _key(family: str, text: bytes) -> tuple[str, ...]:
+    """Return the key of a series. It is cached so that the many retained scrapes share one object."""
+    sample, _, labels = text.partition(b"{")
+    suffix = sample[len(family) :].decode(errors="replace")
+    return (suffix, *(value.decode(errors="replace") for value in _LABEL.findall(labels)))
+
+
+def _number(text: bytes) -> float:
+    number = float(text)
+    # Summing larger values could overflow.
+    return number if abs(number) < 1e100 else 0.0
+
+
+def _bound(text: str) -> float:
+    """Return the upper bound of a bucket, or infinity if the text is not a number."""
+    try:
+        return float(text)
+    except ValueError:
+        return math.inf
+
+
+@dataclass(frozen=True, slots=True)
+class Period:
+    """The period between two scrapes of the same etcd process."""
+
+    before: Scrape
+    after: Scrape
+
+    @property
+    def seconds(self) -> float:
+        return self.after.at - self.before.at
+
+    def increase(self, family: str, *labels: str) -> float:
+        """Return a counter's increase. If labels are given, only the matching series are included."""
+        return math.fsum(
+            value - self._old(family, key)
+            for key, value in self.after.families.get(family, {}).items()
+            if key[0] in ("", "_total") and key[1 : 1 + len(labels)] == labels
+        )
+
+    def rate(self, family: str) -> float | None:
+        """Return a counter's increase per second, or None if the member does not publish it."""
+        return self.increase(family) / self.seconds if family in self.after.families else None
+
+    def _old(self, family: str, key: tuple[str, ...]) -> float:
+        return self.before.families.get(family, {}).get(key, 0.0)
+
+    def buckets(self, family: str) -> Sequence[tuple[float, float]]:
+        """Return a histogram's ascending upper bounds, each with its cumulative count for the period."""
+        counts = [
+            (_bound(key[-1]), value - self._old(family, key))
+            for key, value in self.after.families.get(family, {}).items()
+            if key[0] == "_bucket"
+        ]
+        return sorted(counts)
+
+    def quantile(self, share: float, family: str) -> float | None:
+        """Return the upper bound of the bucket that contains a quantile, or None without observations.
+
+        For the +Inf bucket, return the highest finite bound.
+        """
+        buckets = self.buckets(family)
+        if not buckets or buckets[-1][1] <= 0:
+            return None
+        wanted = share * buckets[-1][1]
+        bounds = [bound for bound, count in buckets if count >= wanted]
+        finite = [bound for bound, _ in buckets if math.isfinite(bound)]
+        return bounds[0] if math.isfinite(bounds[0]) else max(finite, default=None)
+
+    def slower(self, family: str, bound: float) -> tuple[int, int]:
+        """Return the number of observations above a bound, and the total number."""
+        buckets = self.buckets(family)
+        if not buckets:
+            return 0, 0
+        total = buckets[-1][1]
+        within = max((count for upper, count in buckets if upper <= bound), default=0.0)
+        return round(total - within), round(total)
+
+    def means(self, family: str) -> Mapping[str, float]:
+        """Return the mean of a histogram for each value of its first label, such as a peer's ID."""
+        out = {}
+        for key, value in self.after.families.get(family, {}).items():
+            count = value - self._old(family, key)
+            if key[0] == "_count" and count > 0:
+                total = ("_sum", *key[1:])
+                spent = self.after.families[family].get(total, 0.0) - self._old(family, total)
+                out[key[1] if len(key) > 1 else ""] = spent / count
+        return out
+
+
+_FAILURES = frozenset(
+    ("Unknown", "FailedPrecondition", "ResourceExhausted", "Internal", "Unavailable", "DataLoss",
+     "DeadlineExceeded")
+)  # fmt: skip
+"""The gRPC codes that etcd's own alerts treat as failures. Other codes are normal responses."""
+
+
+def measure(scrapes: Sequence[Scrape]) -> Measures:
+    """Compute a member's performance figures from its scrapes of the last 15 minutes, oldest first."""
+    last = scrapes[-1]
+    run = [s for s in scrapes if s.value(STARTED) == last.value(STARTED) and _member(s) == _member(last)]
+    minute = Period(_since(run, last.at - RATE_WINDOW), last)
+    quarter = Period(run[0], last)
+    levels = Measures(
+        last.at,
+        member=_member(last),
+        started=last.value(STARTED),
+        size=last.value("etcd_mvcc_db_total_size_in_bytes"),
+        in_use=last.value("etcd_mvcc_db_total_size_in_use_in_bytes"),
+        quota=last.value("etcd_server_quota_backend_bytes"),
+        memory=last.value("process_resident_memory_bytes"),
+        own_memory=_own_memory(last),
+        active_peers=_active_peers(last),
+        files=last.value("process_open_fds"),
+        max_files=last.value("process_max_fds"),
+        keys=last.value("etcd_debugging_mvcc_keys_total"),
+        compact_revision=last.value("etcd_debugging_mvcc_compact_revision"),
+        watchers=last.value("etcd_debugging_mvcc_watcher_total"),
+        slow_watchers=last.value("etcd_debugging_mvcc_slow_watcher_total"),
+    )
+    if minute.seconds <= 0:
+        return levels
+    handled = {code: minute.increase(HANDLED, code) for code in _codes(last)}
+    return replace(
+        levels,
+        seconds=minute.seconds,
+        fsync=minute.quantile(0.99, FSYNC),
+        slow_fsyncs=minute.slower(FSYNC, SLOW_FSYNC_THRESHOLD),
+        commit=minute.quantile(0.99, COMMIT),
+        slow_commits=minute.slower(COMMIT, SLOW_COMMIT_THRESHOLD),
+        round_trips=minute.means(ROUND_TRIP),
+        lost_messages={
+            peer: lost / minute.seconds
+            for peer in _peers(last)
+            if (lost := minute.increase(SEND_FAILURES, peer)) > 0
+        },
+        proposals=minute.rate("etcd_server_proposals_committed_total"),
+        calls=sum(handled.values()),
+        failed_calls=sum(count for code, count in handled.items() if code in _FAILURES),
+        leader_changes=quarter.increase(LEADER_CHANGES),
+        growth=_growth(quarter),
+        received=minute.rate("etcd_network_client_grpc_received_bytes_total"),
+    )
+
+
+def keep(scrapes: Sequence[Scrape], new: Scrape) -> tuple[Scrape, ...]:
+    """Return the scrapes to retain for `measure`: all of the last minute, and one per minute before that."""
+    recent = [s for s in scrapes if new.at - s.at <= RATE_WINDOW + 10]
+    old = [s for s in scrapes if RATE_WINDOW + 10 < new.at - s.at <= TREND_WINDOW]
+    thinned: list[Scrape] = []
+    for scrape in old:
+        if not thinned or scrape.at - thinned[-1].at >= RATE_WINDOW - 1:
+            thinned.append(scrape)
+    return (*thinned, *recent, new)
+
+
+def _since(run: Sequence[Scrape], moment: float) -> Scrape:
+    """Return the last scrape at or before `moment`, or the first scrape if there is none."""
+    return next((s for s in reversed(run) if s.at <= moment), run[0])
+
+
+def _growth(period: Period) -> float | None:
+    if period.seconds < TREND_WINDOW / 2:
+        return None
+    before, after = (
+        s.value("etcd_mvcc_db_total_size_in_use_in_bytes") for s in (period.before, period.after)
+    )
+    return None if before is None or after is None else (after - before) / period.seconds
+
+
+def _own_memory(scrape: Scrape) -> float | None:
+    taken = scrape.value("go_memstats_sys_bytes")
+    return None if taken is None else taken - (scrape.value("go_memstats_heap_released_bytes") or 0.0)
+
+
+def _member(scrape: Scrape) -> str:
+    return next((key[-1] for key in scrape.families.get(SERVER_ID, {})), "")
+
+
+def _active_peers(scrape: Scrape) -> frozenset[str] | None:
+    series = scrape.families.get(ACTIVE_PEERS)
+    # The labels are the IDs of the member and of the peer.
+    return None if series is None else frozenset(key[2] for key in series if len(key) > 2)
+
+
+def _codes(scrape: Scrape) -> frozenset[str]:
+    return frozenset(key[1] for key in scrape.families.get(HANDLED, {}) if len(key) > 1)
+
+
+def _peers(scrape: Scrape) -> frozenset[str]:
+    return frozenset(key[1] for key in scrape.families.get(SEND_FAILURES, {}) if len(key) > 1)

@@ -1,0 +1,109 @@
+"""The facts that a diagnosis collects on the nodes. All text is untrusted, and times are Unix seconds."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from etcdtui.model.cluster import Member
+from etcdtui.model.observed.network import Layer
+
+_URL = re.compile(r"(https?)://(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\]):(\d{1,5})/?", re.ASCII)
+
+
+class Address(NamedTuple):
+    scheme: str
+    host: str
+    port: int
+
+    def __str__(self) -> str:
+        return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
+
+    @property
+    def url(self) -> str:
+        return f"{self.scheme}://{self}"
+
+
+def parse_address(url: str) -> Address | None:
+    """Return None unless the URL has only a scheme, a host and a port, which are safe in a command."""
+    match = _URL.fullmatch(url)
+    return match and Address(match[1], match[2] or match[3], int(match[4]))
+
+
+class Probe(NamedTuple):
+    """The result of contacting one URL from a node."""
+
+    passed: Layer | None = None
+    """The last layer that works."""
+    failed: Layer | None = None
+    error: str = ""
+    addresses: tuple[str, ...] = ()
+    """The addresses to which the host name resolves on the node."""
+    cluster_id: str = ""
+    members: tuple[Member, ...] = ()
+
+
+@dataclass(slots=True)
+class Start:
+    """One start of etcd, according to its log."""
+
+    settings: dict[str, str] = field(default_factory=dict)
+    """The logged settings by flag name, including defaults. Untrusted text."""
+    ready_at: float | None = None
+    """None if it never served clients, and 0 if the log has no timestamps."""
+    had_data: bool = True
+    member_id: str = ""
+
+
+class FileStatus(NamedTuple):
+    is_directory: bool
+    size: int
+    mode: int
+    owner: str
+    group: str
+    changed: float
+    """The time of the last change of the content, the owner or the mode."""
+
+
+@dataclass(slots=True)
+class NodeEvidence:
+    """A field that could not be read keeps its default."""
+
+    unchecked: str = ""
+    """The reason why no probe ran on the node."""
+    probes: dict[str, Probe] = field(default_factory=dict)
+    """By URL."""
+    addresses: tuple[str, ...] = ()
+    sockets: tuple[Address, ...] = ()
+    """All listening TCP sockets of the node, without a scheme."""
+    account: str = ""
+    """The account that runs etcd."""
+    binary: str = ""
+    sources: tuple[str, ...] = ()
+    """The unit files, environment files, manifest and configuration file."""
+    files: dict[str, FileStatus | None] = field(default_factory=dict)
+    """By path. None if the file is known not to exist."""
+    limits: dict[str, int] = field(default_factory=dict)
+    """The soft limits of the process, by their names in /proc/PID/limits, such as ``open files``."""
+    open_files: int = 0
+    booted: float = 0.0
+    clock: tuple[float, float] | None = None
+    """The least and the most that the node's clock can be ahead of ours."""
+    starts: Sequence[Start] = ()
+    """Oldest first."""
+    log: Sequence[str] = ()
+    """The last lines of the current or last run, if the member does not serve."""
+    exit_error: str = ""
+    """The error with which the last run failed. Empty after a normal shutdown or a kill."""
+    firewall: Sequence[str] = ()
+    """The rules that drop or reject packets. They are read only if a TCP connection has failed."""
+    http_api: tuple[int, str] | None = None
+    """The status and the body of a read through the HTTP API."""
+    peer_port_answers: bool = False
+    """Whether etcdtui itself got /version from the peer port. It asks only if it has no node to ask from."""
+
+
+Evidence = Mapping[str, NodeEvidence]
+"""By `EndpointRow.name`."""

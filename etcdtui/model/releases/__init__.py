@@ -1,0 +1,1 @@
+"""etcd's versions, their known issues, and the rules for changing them."""

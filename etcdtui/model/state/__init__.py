@@ -1,0 +1,1 @@
+"""Rules about a polled cluster: its rows, quorum, membership, space, clients and events."""

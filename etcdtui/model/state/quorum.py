@@ -1,0 +1,244 @@
+"""Quorum arithmetic: how many voters are healthy, how many more may fail, and the effect of a failure."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
+from functools import lru_cache
+
+from etcdtui.model.cluster import ClusterState, EndpointRow, Route, State
+from etcdtui.model.state.advertised import advertises_loopback
+
+
+def quorum_of(voters: int) -> int:
+    """Return the number of voters that must agree: ``n // 2 + 1``; 0 without voters."""
+    return voters // 2 + 1 if voters > 0 else 0
+
+
+@dataclass(frozen=True, slots=True)
+class QuorumStatus:
+    """The quorum arithmetic of one cluster state."""
+
+    voters: int
+    healthy: int
+    known: bool = True
+    """False when the member list was never read, so that `voters` may be too few."""
+    unknown: int = field(default=0, compare=False)
+    """The number of voters in an unknown state, because of a missing route or permission."""
+    confirmed: bool = False
+    """Whether a linearizable read proves a quorum although too few healthy voters can be reached."""
+    responding: int = field(default=0, compare=False)
+    """Voters that respond, whether or not they have a leader."""
+
+    @property
+    def quorum(self) -> int:
+        """The number of healthy voters that the cluster needs."""
+        return quorum_of(self.voters)
+
+    @property
+    def has_quorum(self) -> bool:
+        return self.confirmed or (self.voters > 0 and self.healthy >= self.quorum)
+
+    @property
+    def is_uncertain(self) -> bool:
+        """Whether there may be a quorum although too few voters are reachable."""
+        return not self.has_quorum and self.unknown > 0 and self.healthy + self.unknown >= self.quorum
+
+    @property
+    def failure_tolerance(self) -> int:
+        """The number of additional voters that can fail without losing quorum; never negative."""
+        return max(0, self.healthy - self.quorum)
+
+    def count_text(self) -> str:
+        """Return the number of healthy voters. Without a leader, return the number that respond."""
+        if self.healthy or not self.responding or self.confirmed:
+            return f"{self.healthy} of {self.voters} voters healthy"
+        return f"{self.responding} of {self.voters} voters responding, no leader"
+
+    def sentence(self) -> str:
+        if self.confirmed:
+            reachable = (
+                f"{self.healthy} of {self.voters} voters reachable" if self.known else "voters unknown"
+            )
+            return f"quorum confirmed by a linearizable read, {reachable}"
+        if self.voters == 0 or not self.known:
+            return "voters unknown"
+        text = f"{self.count_text()}, quorum {self.quorum}"
+        if self.is_uncertain:
+            return f"{text}, status of {self.unknown} unknown"
+        if not self.has_quorum:
+            return f"{text}: quorum lost"
+        return f"{text}, failure tolerance {self.failure_tolerance}"
+
+
+def is_healthy_voter(state: ClusterState, row: EndpointRow) -> bool:
+    """Return whether a row is a responding voter that reports the cluster's current leader and term.
+
+    A partitioned member still responds, but reports no leader or an older term. A response from another
+    member, for example behind a shared URL, is ignored.
+    """
+    status = row.reading.status
+    if not row.is_voter or status is None or not is_responding(row):
+        return False
+    claimed = (status.raft_term, status.leader)
+    return claimed == state.leadership and state.is_ours(status)
+
+
+def is_responding(row: EndpointRow) -> bool:
+    """Return whether the row's own member responded, and not another member behind its URL."""
+    status = row.reading.answer
+    return status is not None and status.member_id == row.member_id
+
+
+def runs(row: EndpointRow) -> bool:
+    """Return whether a row's member responds or its process is running."""
+    return is_responding(row) or (row.node is not None and row.node.run_state.may_serve)
+
+
+def too_few_run(state: ClusterState) -> bool:
+    """Return whether too many nodes are stopped for a quorum. Without a member list, all nodes are voters."""
+    voters = state.voters if state.members_known else [row for row in state.rows if row.node]
+    ended = sum(row.node is not None and row.node.run_state.has_ended for row in voters)
+    return len(voters) - ended < quorum_of(len(voters))
+
+
+def waits_for_peers(state: ClusterState, row: EndpointRow) -> bool:
+    """Return whether a member runs but cannot respond yet: a restarted etcd first needs a leader."""
+    return row.state is State.DOWN and runs(row) and too_few_run(state)
+
+
+def unhealthy_reason(state: ClusterState, row: EndpointRow) -> str:
+    """Return the reason that a voter is unhealthy, such as ``is down``, or "" if it is healthy."""
+    status = row.reading.status
+    if is_healthy_voter(state, row):
+        return ""
+    if not row.reading.answered or status is None:
+        return f"is {row.state}"
+    if not is_responding(row):
+        return f"is not reachable: member {status.member_id:x} responds at its URL"
+    if not state.is_ours(status):
+        return f"answers for cluster {status.cluster_id:x}"
+    if not status.leader:
+        return "knows no leader"
+    return f"follows {status.leader:x} in term {status.raft_term}, unlike the others"
+
+
+def voters_agree(state: ClusterState) -> bool:
+    """Return whether the responding voters agree on a leader, or are too few to elect one."""
+    answering = [row for row in state.voters if is_responding(row)]
+    enough = len(answering) >= quorum_of(len(state.voters))
+    return not enough or all(is_healthy_voter(state, row) for row in answering)
+
+
+def cut_off(state: ClusterState) -> tuple[EndpointRow, ...]:
+    """Return the responding voters that do not follow the quorum's leader."""
+    if not quorum_status(state).has_quorum:
+        return ()
+    return tuple(r for r in state.voters if is_responding(r) and not is_healthy_voter(state, r))
+
+
+def views(state: ClusterState) -> str:
+    """Describe the leader that each voter follows, such as ``n1, n2 follow n1; n3 knows no leader``."""
+    groups: dict[tuple[int, int], list[str]] = {}
+    for row in state.voters:
+        if (status := row.reading.answer) is not None and state.is_ours(status):
+            groups.setdefault((status.leader and status.raft_term, status.leader), []).append(row.name)
+    parts = []
+    for (term, leader), names in sorted(groups.items(), reverse=True):
+        stale = f" of term {term}" if leader and (term, leader) != state.leadership else ""
+        verb, whom = ("follow", f"{state.label(leader)}{stale}") if leader else ("know", "no leader")
+        parts.append(f"{', '.join(names)} {verb}{'s' if len(names) == 1 else ''} {whom}")
+    return "; ".join(parts)
+
+
+TRANSFER_LAG = 1000
+"""Maximum raft entries that a new leader may be behind. With more, the transfer would time out."""
+
+
+def raft_lag(row: EndpointRow, leader: EndpointRow | None) -> int:
+    """Return the number of raft entries that a member is behind the leader; 0 unless both have responded."""
+    own, leading = row.reading.status, leader.reading.status if leader is not None else None
+    return max(0, leading.raft_index - own.raft_index) if own is not None and leading is not None else 0
+
+
+def transferee(state: ClusterState, prefer: Collection[int | None] = ()) -> EndpointRow | None:
+    """Return the best healthy voter to become the next leader, or None if there is none.
+
+    Members that lag too far come last. Otherwise the order is: members in `prefer` (IDs), the smallest raft
+    lag, the name.
+    """
+    leader = state.leader_row
+
+    def rank(row: EndpointRow) -> tuple[bool, bool, int, str, str]:
+        lag = raft_lag(row, leader)
+        return lag > TRANSFER_LAG, row.member_id not in prefer, lag, row.name, row.key
+
+    candidates = (r for r in state.voters if r.member_id != state.leader_id and is_healthy_voter(state, r))
+    return min(candidates, key=rank, default=None)
+
+
+@lru_cache(4)
+def quorum_status(state: ClusterState) -> QuorumStatus:
+    """Return the quorum status of a cluster."""
+    voters = state.voters
+    healthy = sum(1 for row in voters if is_healthy_voter(state, row))
+    unknown = sum(is_unknown(row) for row in voters)
+    known, responding = state.members_known, sum(map(is_responding, voters))
+    return QuorumStatus(len(voters), healthy, known, unknown, state.quorum_confirmed, responding)
+
+
+def is_unknown(row: EndpointRow) -> bool:
+    """Return whether the state of a row's member is unknown: not read yet, or not readable from here."""
+    if row.state is State.UNKNOWN:
+        # A member without an endpoint has never started, unless its URL leads to another member.
+        return bool(row.endpoint) or row.reading.route is Route.HIDDEN or advertises_loopback(row.member)
+    return row.state is State.NOT_PERMITTED
+
+
+def after_losing(state: ClusterState, rows: Iterable[EndpointRow]) -> QuorumStatus:
+    """Return the quorum status if these members stop responding but remain voters."""
+    lost = {row.key for row in rows}
+    voters = state.voters
+    healthy = sum(1 for row in voters if row.key not in lost and is_healthy_voter(state, row))
+    return QuorumStatus(len(voters), healthy, state.members_known)
+
+
+def loss_sentence(state: ClusterState, row: EndpointRow) -> str:
+    """Describe in one sentence the effect of a failure of this row's member."""
+    name, now = row.name, quorum_status(state)
+    if row.member is None and row.reading.status is None:
+        return f"{name} is not a member: quorum does not depend on it"
+    if not row.is_voter:
+        return f"If {name} fails, quorum is not affected: it is a learner"
+    if not now.known:
+        return f"If {name} fails, the effect is unknown: the member list could not be read"
+    if is_unknown(row):
+        return f"Status of {name} unknown"
+    missing = now.quorum - sum(map(runs, state.voters))
+    if is_responding(row) and not is_healthy_voter(state, row):
+        if now.has_quorum:
+            return f"{name} is cut off from its peers: {views(state)}"
+        if missing > 0:
+            return f"{name} is up; start {missing} more to restore quorum"
+        return f"{name} is up and knows no leader: in an election, or cut off from its peers"
+    if not is_healthy_voter(state, row):
+        if now.has_quorum:
+            return f"{name} is down; {now.healthy} of {now.voters} voters maintain quorum"
+        if runs(row):
+            others = f"waits for its peers; start {missing} more to restore quorum"
+            return f"{name} is running and {others if missing > 0 else 'does not respond'}"
+        return (
+            f"{name} is down; start it{f' and {missing - 1} more' if missing > 1 else ''} to restore quorum"
+        )
+    after = after_losing(state, [row])
+    left = f"{after.healthy} of {after.voters} voters healthy"
+    if now.confirmed:
+        return f"If {name} fails, the effect is unknown: the other voters cannot be reached from here"
+    if now.is_uncertain:
+        return f"Quorum unknown: cannot predict the effect if {name} fails"
+    if not now.has_quorum:
+        return f"No quorum; if {name} also fails: {left}"
+    if not after.has_quorum:
+        return f"If {name} fails, the cluster loses quorum: {left}, {after.quorum} required"
+    election = "a new leader is elected and " if row.state is State.LEADER else ""
+    return f"If {name} fails, {election}quorum holds with {after.healthy} of {after.voters} voters"

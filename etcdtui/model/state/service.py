@@ -1,0 +1,46 @@
+"""The service that a cluster gives its clients, as a set of conditions: quorum, writes and each dependent."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note
+from etcdtui.model.state.dependents import Dependent
+
+
+class Subject(NamedTuple):
+    """Quorum, writes, or the name of a dependent with its node."""
+
+    name: str
+    node: str = ""
+
+
+QUORUM, WRITES = Subject("quorum"), Subject("writes")
+
+
+@dataclass(frozen=True, slots=True)
+class Condition:
+    """The result of checking one subject. Its texts are safe to print on a terminal."""
+
+    subject: Subject
+    works: bool | None
+    """None if it could not be checked."""
+    problem: str = ""
+    fix: Note | None = None
+    is_transient: bool = False
+    """Whether the failure is typical of an election."""
+    needs_repair: bool = False
+    """Whether waiting cannot help."""
+    dependent: Dependent | None = None
+    lacks_etcd: bool = False
+    """Whether all members that the dependent connects to are stopped or removed."""
+
+
+def etcd_nodes(dependent: Dependent, state: ClusterState) -> set[str]:
+    """Return the nodes whose members a dependent connects to. An unknown URL counts as its own node."""
+    nodes = {
+        url: row.node.name for row in state.rows if row.node and row.member for url in row.member.client_urls
+    }
+    return {nodes.get(url, dependent.node) for url in dependent.endpoints} or {dependent.node}

@@ -1,0 +1,321 @@
+"""Creates users and roles; enables and disables authentication."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable
+from dataclasses import replace
+
+from etcdtui.errors import (
+    DeadlineExceeded,
+    EtcdtuiError,
+    NotOffered,
+    NotPermitted,
+    OutcomeUnknown,
+    Refused,
+    Unreachable,
+    UsageError,
+)
+from etcdtui.etcd.access import Credentials
+from etcdtui.etcd.errors import is_transient
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import StepResult
+from etcdtui.model.state.client_access import ROOT as ROOT
+from etcdtui.model.state.client_access import can_log_in
+from etcdtui.model.state.quorum import quorum_status
+from etcdtui.model.text import sanitize
+from etcdtui.ops.access import lockout
+from etcdtui.ops.arguments.access import CanChangeUsers, CreateRoot, CreateUser, DisableAuth, EnableAuth
+from etcdtui.ops.arguments.cluster import ClusterHealthy
+from etcdtui.ops.engine import executors
+from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Check, Plan, Step, checks
+from etcdtui.ops.maintenance.executors import voter
+from etcdtui.providers.base import Authenticated, Provider
+from etcdtui.suggestions import Command
+
+ACCESS = ("readwrite", "read", "write")
+SETTLE_TIMEOUT = 60.0
+
+
+def root_step(secret_id: str) -> Step:
+    """Return the step that creates the root user with the root role, given the ID of its password."""
+    return Step.of(
+        CreateRoot(secret_id),
+        "create the user root",
+        "Auth.UserAdd(root, password: not shown), Auth.RoleAdd(root), Auth.UserGrantRole(root, root); "
+        "an existing root gets this password",
+        guards=(CanChangeUsers(),),
+    )
+
+
+def user_step(name: str, secret_id: str, access: str, prefix: str) -> Step:
+    keys = f"keys with prefix {sanitize(prefix)!r}" if prefix else "all keys"
+    return Step.of(
+        CreateUser(name, secret_id, access, prefix),
+        f"create the user {sanitize(name)}",
+        f"Auth.UserAdd({sanitize(name)}, password: not shown), Auth.RoleAdd, Auth.UserGrantRole, "
+        f"Auth.RoleGrantPermission({access}, {keys}); an existing user gets this password",
+        guards=(CanChangeUsers(),),
+    )
+
+
+def enable_step(secret_id: str) -> Step:
+    """Return the step that enables authentication and logs in as root."""
+    args, call = EnableAuth(secret_id, own=False), "Auth.AuthEnable(); then this console logs in as root"
+    return _switch_step(Step.of(args, "enable authentication", call), undo=_DISABLE)
+
+
+def disable_step(secret_id: str) -> Step:
+    """Return the step that disables authentication. Its undo needs the ID of root's password."""
+    enable = Step.of(EnableAuth(secret_id), "enable authentication", "Auth.AuthEnable()")
+    return _switch_step(_DISABLE, undo=enable)
+
+
+_DISABLE = Step.of(DisableAuth(own=False), "disable authentication", "Auth.AuthDisable()")
+
+
+def _switch_step(step: Step, undo: Step | None = None) -> Step:
+    guards, healthy = checks(CanChangeUsers()), Check.of(ClusterHealthy())
+    return replace(step, guards=guards, verify=healthy, verify_timeout=SETTLE_TIMEOUT, undo=undo, again=True)
+
+
+@guard(CanChangeUsers)
+def _voters_decide(_args: CanChangeUsers, state: ClusterState) -> Answer:
+    """Check that the cluster has a quorum. User changes go through Raft like any other write."""
+    status = quorum_status(state)
+    if status.has_quorum:
+        return Answer(True, status.sentence())
+    return Answer(False, f"users cannot be changed without a quorum: {status.sentence()}")
+
+
+def authenticated(context: Context) -> Authenticated:
+    """Return the provider as `Authenticated`. Raises NotOffered if it lacks that capability."""
+    if not isinstance(context.provider, Authenticated):
+        raise NotOffered(f"{context.provider.name}: a {context.provider.kind} provider has no users")
+    return context.provider
+
+
+@executor(CreateRoot)
+def _root(args: CreateRoot, context: Context) -> str:
+    api, root = voter(context), Credentials(ROOT, executors.get_secret(args.kept))
+    if api.auth_is_on(CALL_TIMEOUT):
+        # etcd requires root when auth is enabled
+        if ROOT not in api.user_names(CALL_TIMEOUT):  # pragma: no cover
+            raise Refused("authentication is already enabled, and there is no user root")
+        return "authentication is already enabled: root is not changed"
+    result = "created root"
+    if ROOT in api.user_names(CALL_TIMEOUT):
+        api.user_password(root, CALL_TIMEOUT)
+        result = "root existed and now has the given password"
+    else:
+        api.user_add(root, CALL_TIMEOUT)
+    if ROOT not in api.role_names(CALL_TIMEOUT):
+        api.role_add(ROOT, CALL_TIMEOUT)
+    if ROOT not in api.user_roles(ROOT, CALL_TIMEOUT):
+        api.user_grant(ROOT, ROOT, CALL_TIMEOUT)
+    return f"{result}, with the role root"
+
+
+@executor(CreateUser)
+def _user(args: CreateUser, context: Context) -> str:
+    api, name = voter(context), args.user
+    user = Credentials(name, executors.get_secret(args.kept))
+    exists = name in api.user_names(CALL_TIMEOUT)
+    roles = api.user_roles(name, CALL_TIMEOUT) if exists else ()
+    # While authentication is disabled, an existing user with no role or only its own role is assumed to be
+    # left over from an interrupted plan, and is reused.
+    if exists and (api.auth_is_on(CALL_TIMEOUT) or set(roles) - {name}):
+        raise Refused(f"a user {sanitize(name)} already exists", "choose another name")
+    if name not in api.role_names(CALL_TIMEOUT):
+        api.role_add(name, CALL_TIMEOUT)
+    api.role_allow(name, args.access, args.prefix.encode(), CALL_TIMEOUT)
+    if exists:
+        api.user_password(user, CALL_TIMEOUT)
+    else:
+        api.user_add(user, CALL_TIMEOUT)
+    if name not in roles:
+        api.user_grant(name, name, CALL_TIMEOUT)
+    result = "existed and now has the given password" if exists else "was created"
+    return f"{sanitize(name)} {result}, with a role of the same name"
+
+
+@executor(EnableAuth)
+def _enable(args: EnableAuth, context: Context) -> StepResult | str:
+    """Enable authentication and verify it by logging in as root."""
+    api, provider = voter(context), authenticated(context)
+    before, root = provider.etcd_user(), Credentials(ROOT, executors.get_secret(args.kept))
+    was_on = api.auth_is_on(CALL_TIMEOUT)
+    if not was_on:
+        _switch(context, api.auth_enable, on=True)
+    provider.log_in(root)
+    try:
+        api.user_names(CALL_TIMEOUT)
+    except NotPermitted as error:
+        if was_on:
+            # Authentication was enabled earlier with a different root password. Restore the previous login.
+            provider.log_in(before)
+        raise Refused(f"root cannot log in: {error.message}") from None
+    result = "logged in as root"
+    return (
+        f"authentication was already enabled; {result}" if was_on else StepResult(result).with_args(own=True)
+    )
+
+
+def _switch(context: Context, call: Callable[[float], None], *, on: bool) -> None:
+    """Send one enable or disable request. If the response is lost, check whether it took effect.
+
+    Raises OutcomeUnknown if the response was lost (e.g. during an election) and the change is not visible
+    yet.
+    """
+    try:
+        call(CALL_TIMEOUT)
+    except (Refused, DeadlineExceeded, Unreachable) as error:
+        if isinstance(error, Refused) and not is_transient(error):
+            raise
+        context.fresh()
+        if voter(context).auth_is_on(CALL_TIMEOUT) is not on:
+            raise OutcomeUnknown(error.message, error.hint) from error
+
+
+@executor(DisableAuth)
+def _disable_now(_args: DisableAuth, context: Context) -> StepResult | str:
+    api = voter(context)
+    if not api.auth_is_on(CALL_TIMEOUT):
+        return "authentication was already disabled"
+    _switch(context, api.auth_disable, on=False)
+    return StepResult("authentication disabled; users are kept").with_args(own=True)
+
+
+def has_users(provider: Provider) -> bool:
+    """Return whether a provider authenticates to etcd."""
+    return isinstance(provider, Authenticated)
+
+
+def plan_auth_enable(request: Request) -> Plan:
+    """Plan to create the root user and an optional additional user, then enable authentication."""
+    options = request.options
+    password = str(options["password"])
+    if password != str(options.get("again", "")):
+        raise UsageError("Passwords do not match", "type the same password twice")
+    secret_id = executors.put_secret(password)
+    steps: list[Step] = [root_step(secret_id)]
+    if name := str(options.get("new_user") or ""):
+        steps.append(_first_user(request, name))
+    steps.append(enable_step(secret_id))
+    plain = any(row.endpoint.startswith("http://") for row in request.state.rows)
+    consequences = (
+        "clients without credentials will be rejected",
+        *(["without TLS, passwords cross the network as plain text"] if plain else []),
+        "this console logs in as root; set the user in the profile for the next launch",
+    )
+    what = f"authentication on {sanitize(request.state.name)}"
+    title, closing = f"enable {what}", f"Enabled {what}"
+    plan = make_plan(request, AUTH_ENABLE.id, title, tuple(steps), consequences, (), closing=closing)
+    return _guarded(request, plan, name)
+
+
+def _guarded(request: Request, plan: Plan, new_user: str) -> Plan:
+    """Raise GuardRefused unless Kubernetes keeps its access."""
+    clients, api = lockout.kubernetes_clients(request), lockout.leader_reader(request)
+    if not clients or api is None:
+        return plan
+    # With authentication enabled, the plan changes nothing for the clients, and only root could list users.
+    if api.auth_is_on(CALL_TIMEOUT):
+        return plan
+    users = {**({new_user: (new_user,)} if new_user else {}), **lockout.read_users(api), ROOT: (ROOT,)}
+    if not clients[0].node:
+        # The new user has a password, so it is meant for another client.
+        users.pop(new_user, None)
+    create = f"{lockout.user_commands()}, with that common name"
+    hint = f"first run {Command('allow-api-servers') if clients[0].node else create}"
+    settings = lockout.settings_for(request.provider, request.state, clients[0])
+    hint = hint if can_log_in(clients[0], settings) else "leave authentication disabled"
+    return lockout.guarded(plan, lockout.auth_lockouts(request, clients, users), hint)
+
+
+def _first_user(request: Request, name: str) -> Step:
+    options = request.options
+    if name == ROOT:
+        raise UsageError("Additional user: root is created anyway", "choose another name, or none")
+    if not options.get("new_password"):
+        raise UsageError(f"Password of {sanitize(name)} required")
+    access = str(options.get("access") or ACCESS[0])
+    if access not in ACCESS:
+        raise UsageError(f"Access: expected one of {', '.join(ACCESS)}, got {sanitize(access, 40)!r}")
+    secret_id = executors.put_secret(str(options["new_password"]))
+    return user_step(name, secret_id, access, str(options.get("prefix") or ""))
+
+
+AUTH_ENABLE = Action(
+    id="auth-enable",
+    title="Enable authentication",
+    help="Create the user root and enable authentication",
+    examples=("auth-enable prod --password-file root.pw",),
+    scope=Scope.CLUSTER,
+    offered=has_users,
+    plan=plan_auth_enable,
+    fields=(
+        Field("password", "Root's password", Kind.SECRET, "root has all permissions", required=True),
+        Field("again", "Confirm password", Kind.SECRET, "type the password again", required=True),
+        Field("new_user", "Additional user", Kind.TEXT, "gets a role of the same name; empty: none"),
+        Field("new_password", "Its password", Kind.SECRET, beside="new_user"),
+        Field(
+            "access",
+            "Access",
+            Kind.CHOICE,
+            "applies to the key prefix below",
+            default=ACCESS[0],
+            choices=ACCESS,
+        ),
+        Field("prefix", "Key prefix", Kind.TEXT, "such as /app/; empty for all keys"),
+    ),
+    group="bootstrap",
+    resumable=True,
+)
+
+
+def plan_auth_disable(request: Request) -> Plan:
+    """Plan to disable authentication. Undo enables it again using the root password."""
+    user = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
+    is_root = user is not None and user.user == ROOT
+    if not is_root and not _has_root_role(request):
+        who = f"is logged in as {sanitize(user.user)}" if user else "is not logged in"
+        text = f"only root can disable authentication, and this console {who}"
+        raise UsageError(text, "set the user root in the profile, or use --user root")
+    what = f"authentication on {sanitize(request.state.name)}"
+    title, closing = f"disable {what}", f"Disabled {what}"
+    consequences = (
+        "every client that can reach etcd will have full access",
+        "users, roles and passwords are kept",
+    )
+    # Enabling it again needs root's password.
+    steps = (
+        disable_step(executors.put_secret(user.password)) if user and is_root else _switch_step(_DISABLE),
+    )
+    return make_plan(
+        request, AUTH_DISABLE.id, title, steps, consequences, (), dangerous=True, closing=closing
+    )
+
+
+def _has_root_role(request: Request) -> bool:
+    """Return whether authentication is enabled, and admits this console as another user with that role."""
+    if (leader := request.state.leader_row) is None:
+        return False
+    with contextlib.suppress(EtcdtuiError), contextlib.closing(request.provider.dial(leader.endpoint)) as api:
+        return api.auth_is_on(CALL_TIMEOUT) and ROOT in api.user_names(CALL_TIMEOUT)
+    return False
+
+
+AUTH_DISABLE = Action(
+    id="auth-disable",
+    title="Disable authentication",
+    help="Disable authentication; users and roles are kept",
+    examples=("auth-disable prod",),
+    scope=Scope.CLUSTER,
+    offered=has_users,
+    plan=plan_auth_disable,
+    group="bootstrap",
+)

@@ -1,0 +1,129 @@
+"""Refuses changes that would lock Kubernetes' API servers or Patroni out of etcd."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import replace
+
+from etcdtui.errors import EtcdError, EtcdtuiError, GuardRefused
+from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.kubernetes import holds_kubernetes
+from etcdtui.etcd.patroni import find_clusters
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import warning
+from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.settings.setting import Changes
+from etcdtui.model.settings.values import with_changes
+from etcdtui.model.state import client_access
+from etcdtui.model.state.client_access import ApiClient, Obstacle
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.access import ClientsKeepAccess
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.executors import CALL_TIMEOUT
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Plan, with_guard
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import HasApiClients
+from etcdtui.providers.settings.node_config import HasNodeConfig
+from etcdtui.suggestions import Command
+
+Users = Mapping[str, Collection[str]]
+"""The roles of each user."""
+Lockout = tuple[ApiClient, Obstacle]
+
+
+def api_clients(provider: Provider, state: ClusterState) -> list[ApiClient]:
+    """Return the API servers on the reachable nodes. Raises ProviderError."""
+    if not isinstance(provider, HasApiClients):
+        return []
+    return [own for node in state.nodes if not node.unreachable and (own := provider.api_client(node.name))]
+
+
+def leader_reader(request: Request) -> EtcdReader | None:
+    """Return a client for a responding member, preferably the leader; None if the planner has none."""
+    rows = sorted(request.state.answering, key=lambda answer: not answer[1].is_leader)
+    return request.reader(rows[0][0].endpoint) if request.reader and rows else None
+
+
+def kubernetes_clients(request: Request) -> list[ApiClient]:
+    """Return a cluster's API servers, or one placeholder if only its keys show Kubernetes."""
+    if clients := api_clients(request.provider, request.state):
+        return clients
+    with contextlib.suppress(EtcdtuiError):
+        if (api := leader_reader(request)) and holds_kubernetes(api, CALL_TIMEOUT):
+            return [ApiClient(endpoints=tuple(row.endpoint for row, _ in request.state.answering))]
+    return []
+
+
+def settings_for(provider: Provider, state: ClusterState, client: ApiClient) -> MemberSettings | None:
+    """Return the settings of the member on a client's node, or else of the leader. None if unreadable."""
+    leader = state.leader_row
+    node = client.node or (leader.node.name if leader and leader.node else "")
+    with contextlib.suppress(EtcdtuiError):
+        return provider.node_config(node).settings if node and isinstance(provider, HasNodeConfig) else None
+    return None
+
+
+def read_users(api: EtcdReader) -> dict[str, tuple[str, ...]]:
+    """Return the roles of each user. Raises EtcdError."""
+    return {name: api.user_roles(name, CALL_TIMEOUT) for name in api.user_names(CALL_TIMEOUT)}
+
+
+def user_commands() -> str:
+    """Return the commands that create the user for a client certificate, for a hint."""
+    return f"{Command('user add', ('CN', '--no-password'))} and {Command('user grant-role', ('CN', 'root'))}"
+
+
+def auth_lockouts(request: Request, clients: Iterable[ApiClient], users: Users) -> list[Lockout]:
+    """Return the clients that authentication with these users rejects."""
+    provider, state = request.provider, request.state
+    return [
+        (client, obstacle)
+        for client in clients
+        if (obstacle := client_access.auth_obstacle(client, settings_for(provider, state, client), users))
+    ]
+
+
+def settings_lockouts(
+    request: Request, current: Mapping[str, MemberSettings], changes: Changes
+) -> list[Lockout]:
+    """Return the API servers that new settings would cut off, given each node's current settings."""
+    lockouts: list[Lockout] = []
+    for client in kubernetes_clients(request) if changes.keys() & client_access.SETTINGS else ():
+        before = current.get(client.node) or next(iter(current.values()))
+        known = list(client_access.obstacles(client, before))
+        after = client_access.obstacles(client, with_changes(before, changes))
+        new = (*client_access.limit_obstacles(changes), *(own for own in after if own not in known))
+        lockouts += ((client, obstacle) for obstacle in new)
+    return lockouts
+
+
+def require_gateway(request: Request, changes: Changes) -> None:
+    """Raise GuardRefused if the changes turn off the HTTP API while Patroni uses it."""
+    if changes.get("enable-grpc-gateway") != "false" or (api := leader_reader(request)) is None:
+        return
+    with contextlib.suppress(EtcdError):
+        for cluster in find_clusters(api, CALL_TIMEOUT, with_v2=False):
+            text = f"this would lock out Patroni ({sanitize(cluster.scope, 80)}), which uses etcd's HTTP API"
+            raise GuardRefused(text, "leave enable-grpc-gateway on")
+
+
+def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
+    """Raise GuardRefused for a certain lockout. For a possible one, return a plan that needs an override."""
+    for client, obstacle in lockouts:
+        if obstacle.is_certain:
+            raise GuardRefused(f"this would lock out {client.label}: {obstacle.reason}", hint)
+    if not lockouts or not plan.steps:
+        return plan
+    client, obstacle = lockouts[0]
+    reason = f"this may lock out {client.label}: {obstacle.reason}"
+    steps = with_guard(plan.steps, ClientsKeepAccess(reason))
+    # The override may have been typed for another guard, so the warning is shown with --yes too.
+    return replace(plan, steps=steps, notes=(warning(reason), *plan.notes))
+
+
+@guard(ClientsKeepAccess)
+def _clients_keep_access(args: ClientsKeepAccess, _state: ClusterState) -> Answer:
+    """Refuse unless the operator knows better."""
+    return Answer(False, sanitize(args.reason), overridable=True)

@@ -1,0 +1,1 @@
+"""Adds steps and warnings for etcd's known clients to any plan."""

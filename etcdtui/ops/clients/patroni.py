@@ -1,0 +1,108 @@
+"""Warns that Patroni demotes PostgreSQL while etcd has no quorum."""
+
+from __future__ import annotations
+
+import contextlib
+import shlex
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.patroni import PatroniCluster, find_clusters
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note, NoteKind, Topic, effect, task, warning
+from etcdtui.model.releases.versions import may_have_v2_api
+from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.maintenance import Defragment
+from etcdtui.ops.arguments.members import AddMember, PromoteMember, RemoveMember
+from etcdtui.ops.arguments.nodes import StartNode, StopAll
+from etcdtui.ops.engine.plan import Plan, Step
+
+SEARCH_TIMEOUT = 3.0
+MAX_NAMES = 10
+
+
+def with_patroni(plan: Plan, state: ClusterState, reader: Callable[[str], EtcdReader]) -> Plan:
+    """Return the plan with review lines for Patroni, if it interrupts quorum and a member has such keys."""
+    answers = [(status, row.endpoint) for row in state.voters or state.rows if (status := row.reading.answer)]
+    if not answers or not interrupts_quorum(plan.steps, state):
+        return plan
+    status, url = max(answers, key=lambda answer: answer[0].raft_index)
+    clusters = []
+    with contextlib.suppress(EtcdtuiError):
+        timeout = state.scaled(SEARCH_TIMEOUT)
+        clusters = find_clusters(reader(url), timeout, with_v2=may_have_v2_api(status.version))
+    if not clusters:
+        return plan
+    alike: dict[PatroniCluster, list[PatroniCluster]] = {}
+    for cluster in clusters:
+        alike.setdefault(cluster._replace(scope="", group=""), []).append(cluster)
+    has_quorum = quorum_status(state).has_quorum
+    own = (note for same in alike.values() for note in _notes(same, plan, has_quorum=has_quorum))
+    notes = [replace(note, topic=Topic.PATRONI) for note in own]
+    warnings = [note for note in notes if note.kind is NoteKind.WARNING]
+    kept = [note for note in plan.notes if note.topic is not Topic.PATRONI]
+    return replace(plan, notes=(*warnings, *kept, *(note for note in notes if note not in warnings)))
+
+
+def interrupts_quorum(steps: Sequence[Step], state: ClusterState) -> bool:
+    """Return whether a step takes a voter down, or adds one, and leaves too few healthy voters."""
+    voters = {row.member_id: is_healthy_voter(state, row) for row in state.voters}
+    members = {row.node.name: row.member_id for row in state.voters if row.node}
+    for index, step in enumerate(steps):
+        member, add = members.get(step.node, step.member), step.args_of(AddMember)
+        if step.is_a(StopAll) or step.has(Trait.REPLACES_DATA):
+            return True
+        if step.is_a(RemoveMember):
+            was_healthy = voters.pop(member, False)
+        elif step.is_a(PromoteMember) or (add is not None and not add.learner):
+            # A new voter counts for the quorum before it has started. Its ID is not known yet.
+            member = -1 - index
+            was_healthy, voters[member] = True, add is None
+        elif member in voters and (
+            step.has(Trait.STOPS | Trait.RESTARTS) or step.is_a(Defragment, StartNode)
+        ):
+            was_healthy, voters[member] = voters[member], step.is_a(StartNode)
+        else:
+            continue
+        if was_healthy and sum(voters.values()) < quorum_of(len(voters)):
+            return True
+        if member in voters:
+            voters[member] = not step.has(Trait.STOPS)
+    return False
+
+
+def _notes(clusters: Sequence[PatroniCluster], plan: Plan, *, has_quorum: bool) -> Iterator[Note]:
+    """Yield the notes for clusters that have the same configuration."""
+    first = clusters[0]
+    names = [shlex.quote(sanitize(c.scope, 80)) + (c.group and f" --group {c.group[:9]}") for c in clusters]
+    more = f" and {len(names) - MAX_NAMES} more" if len(names) > MAX_NAMES else ""
+    subject = f"Patroni ({', '.join(names[:MAX_NAMES])}{more})"
+    others = ", and the same for each other scope" if names[1:] else ""
+    pause, resume = (f"`patronictl {verb} --wait {names[0]}`" for verb in ("pause", "resume"))
+    unless = ", unless the primary reaches every replica (failsafe_mode)" if first.has_failsafe else ""
+    if first.is_paused:
+        yield effect(f"{subject} is paused, so the outage does not demote PostgreSQL")
+    elif has_quorum:
+        yield warning(
+            f"{subject}: PostgreSQL will be demoted to read-only if etcd is unavailable for about "
+            f"{first.retry_timeout} s{unless}; run {pause} first{others}"
+        )
+    else:
+        yield warning(
+            f"{subject}: PostgreSQL is demoted to read-only until etcd has quorum again{unless}; "
+            f"{pause} cannot work without quorum"
+        )
+    if plan.action == "restore" and not plan.undoes and not first.is_v2:
+        yield warning(
+            f"{subject} gets the pause setting and the leader of the snapshot. If the primary has "
+            "changed since, it can be demoted despite a pause: pause and stop Patroni on all nodes, and "
+            "start it on the primary first"
+        )
+    if first.is_paused or has_quorum:
+        yield task(f"if {subject} is paused, run {resume} once etcd is healthy{others}")
+    else:
+        yield task(f"check with `patronictl list {names[0]}` that {subject} has a leader again")

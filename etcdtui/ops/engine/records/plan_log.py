@@ -1,0 +1,131 @@
+"""Records a running plan in the audit log and the plan store."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from dataclasses import replace
+
+from etcdtui.errors import AuditError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note
+from etcdtui.ops.engine.executors import Context
+from etcdtui.ops.engine.plan import Outcome, Plan, Result
+from etcdtui.ops.engine.records.audit import Phase, Record, members_of, who
+from etcdtui.ops.engine.records.store import PlanFile, PlanStore, StepStatus
+from etcdtui.ops.engine.resume import done_before
+
+
+class PlanLog:
+    """Records a running plan.
+
+    Args:
+        store: stores the plan from its first step until it finishes; None to store nothing.
+    """
+
+    def __init__(self, plan: Plan, context: Context, store: PlanStore | None = None) -> None:
+        self._store = store
+        self._file: PlanFile | None = None
+        self._plan = plan
+        self._context = context
+        self._who = who()
+        self._began = 0.0
+        self._has_failed = False
+        """Whether the status of a step could not be stored."""
+
+    def write(
+        self,
+        phase: Phase,
+        index: int | None = None,
+        *,
+        outcome: Outcome | None = None,
+        result: str = "",
+        before: ClusterState | None = None,
+        after: ClusterState | None = None,
+        commands: Sequence[str] = (),
+        notes: Sequence[Note] = (),
+    ) -> None:
+        """Write a line to the audit log and fsync it. Raises AuditError.
+
+        Args:
+            index: the zero-based index of the step; None for the plan as a whole.
+            commands: see `Record.commands`.
+            notes: see `StepState.notes`.
+        """
+        if index is not None:
+            self._has_failed = True
+            self._store_status(phase, index, outcome, result, notes)
+            self._has_failed = False
+        now = time.monotonic()
+        if phase is Phase.BEGIN:
+            self._began = now
+        plan = self._plan
+        seen = after or before
+        self._context.audit.write(
+            Record(
+                phase=phase,
+                profile=self._context.profile,
+                provider=self._context.provider.kind,
+                cluster=plan.cluster_name,
+                cluster_id=plan.cluster_id
+                if plan.cluster_id is not None or seen is None
+                else seen.cluster_id,
+                plan=plan.id,
+                origin=plan.origin,
+                action=plan.action,
+                total=len(plan.steps),
+                step=0 if index is None else index + 1,
+                call=plan.title if index is None else plan.steps[index].call,
+                commands=tuple(commands),
+                outcome=outcome,
+                result=result,
+                duration=now - self._began if phase is Phase.END else None,
+                members_before=members_of(before),
+                members_after=members_of(after),
+                who=self._who,
+            )
+        )
+
+    def update(self, plan: Plan) -> None:
+        """Store the plan again after its steps gained details, such as a member ID. Raises StoreError."""
+        self._plan = plan
+        if self._file is not None:
+            self._file.update(plan)
+
+    def end(self, result: Result) -> Result:
+        """Store the plan's outcome and return the result. If storing fails, the error is appended to it."""
+        store, plan = self._store, self._plan
+        try:
+            if self._file is not None:
+                self._file.end(result.outcome, result.message, final=result.final)
+            elif store is not None and plan.origin and result.outcome is Outcome.DONE:
+                store.retire(plan.origin)
+        except AuditError as error:
+            # The same problem has probably stopped the plan already.
+            return (
+                result if self._has_failed else replace(result, aftermath=(*result.aftermath, f"and {error}"))
+            )
+        return result
+
+    def _store_status(
+        self, phase: Phase, index: int, outcome: Outcome | None, result: str, notes: Sequence[Note]
+    ) -> None:
+        """Store the status of a step, before its line in the audit log is written. Raises StoreError."""
+        if self._store is None:
+            return
+        if phase is Phase.BEGIN:
+            if self._file is None:
+                before = done_before(self._store, self._plan)
+                kind, answers = self._context.provider.kind, self._context.state().answers
+                now = max(((status.raft_term, status.revision) for status in answers), default=None)
+                self._file = self._store.begin(self._plan, self._context.profile, kind, before, now)
+            self._file.mark(index, StepStatus.RUNNING)
+        elif phase is Phase.END and self._file is not None:
+            # A step with an unknown outcome stays running: the next console checks whether it took effect.
+            marks = {
+                Outcome.DONE: StepStatus.DONE,
+                Outcome.UNKNOWN: StepStatus.RUNNING,
+                Outcome.REFUSED: StepStatus.PENDING,
+                Outcome.CANCELLED: StepStatus.PENDING,
+            }
+            self._file.mark(index, marks.get(outcome or Outcome.FAILED, StepStatus.FAILED), result, notes)

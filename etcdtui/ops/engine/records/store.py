@@ -1,0 +1,378 @@
+"""Stores running and interrupted plans on disk, together with the process that owns them.
+
+If a console is killed, its plan file remains, and the next console reads from it which steps were done.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import socket
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, field, replace
+from datetime import UTC, datetime
+from enum import StrEnum
+from pathlib import Path
+from typing import Any
+
+import msgspec
+import psutil
+
+from etcdtui.errors import PlanStale, StoreError
+from etcdtui.model.notes import Note
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.plan import Outcome, Plan, Step, damaged, read_steps
+from etcdtui.ops.engine.records.audit import sync_directory, who, without_secrets
+from etcdtui.ops.engine.records.plan_migration import interrupted_plan
+from etcdtui.paths import read_private, replace_file
+from etcdtui.suggestions import Command
+
+_BOOT = Path("/proc/sys/kernel/random/boot_id")
+
+
+@dataclass(frozen=True, slots=True)
+class Owner:
+    """Identifies a process uniquely across hosts and reboots."""
+
+    host: str
+    place: str
+    """Boot ID and PID namespace, within which a PID is unique. Empty if unknown."""
+    pid: int
+    started: str
+    """Process start time, which distinguishes it from a later process with the same PID."""
+
+    def to_json(self) -> dict[str, Any]:
+        return asdict(self)
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> Owner:
+        """Build an Owner from JSON. Raises KeyError, TypeError or ValueError if the data is invalid."""
+        return cls(str(data["host"]), str(data["place"]), int(data["pid"]), str(data["started"]))
+
+    @property
+    def is_here(self) -> bool:
+        """Whether the process ran in the current boot and PID namespace, so that `alive` is reliable."""
+        return bool(self.place) and self.place == _place() and self.host == socket.gethostname()
+
+    @property
+    def alive(self) -> bool:
+        """Return whether the process is still running. Always False if it is from another machine or boot.
+
+        If this user cannot read its start time, any process with the same PID is assumed to be it.
+        """
+        return self.is_here and _start_time(self.pid) in (self.started, HIDDEN)
+
+
+def current() -> Owner:
+    return Owner(socket.gethostname(), _place(), os.getpid(), _start_time(os.getpid()) or "")
+
+
+def _place() -> str:
+    try:
+        return f"{_BOOT.read_text().strip()} {Path('/proc/self/ns/pid').readlink()}"
+    except OSError:
+        # Not Linux, so use the boot time as the boot ID.
+        return f"{psutil.boot_time():.0f}"
+
+
+def _exists(pid: int) -> bool:
+    try:
+        os.kill(pid, 0)
+    except PermissionError:
+        return True
+    except (ProcessLookupError, OverflowError):
+        return False
+    # kill(2) treats zero and negative PIDs as process groups.
+    return pid > 0
+
+
+HIDDEN = "hidden"
+"""Placeholder for the start time of a process that this user is not allowed to inspect."""
+
+
+def _start_time(pid: int) -> str | None:
+    """Return a process's start time, or None if it does not exist or is a zombie.
+
+    On Linux this is field 22 of ``/proc/PID/stat``, which is unaffected by clock changes (proc_pid_stat(5)).
+    With the hidepid mount option (proc(5)), the result for other users' processes is `HIDDEN`.
+    """
+    try:
+        fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+        return None if fields[0] in ("Z", "X") else fields[19]
+    except (FileNotFoundError, ProcessLookupError, PermissionError):
+        if Path("/proc/self/stat").exists():
+            return HIDDEN if _exists(pid) else None
+    try:
+        process = psutil.Process(pid)
+        return None if process.status() == psutil.STATUS_ZOMBIE else f"{process.create_time():.0f}"
+    except psutil.Error:
+        return None
+
+
+FORMAT = 3
+"""Plan file format. Increment it when fields change, so that older versions report "newer", not "damaged"."""
+MAX_FINISHED = 50
+"""Maximum number of plans kept in the ``finished`` directory."""
+_NAME = re.compile(r"[A-Za-z0-9][\w-]{0,80}")
+
+
+class StepStatus(StrEnum):
+    PENDING = "pending"
+    RUNNING = "begun"
+    """The step was about to run. Only the cluster's state can show whether it took effect."""
+    DONE = "done"
+    FAILED = "failed"
+
+
+@dataclass(frozen=True, slots=True)
+class StepState:
+    mark: StepStatus = StepStatus.PENDING
+    result: str = ""
+    time: str = ""
+    """Time of the last status change, in RFC 3339 UTC."""
+    notes: tuple[Note, ...] = ()
+    """The tasks that the step has left, and its archive. A resumed plan reports them."""
+
+
+@dataclass(frozen=True, slots=True)
+class StoredPlan:
+    plan: Plan
+    states: tuple[StepState, ...]
+    profile: str
+    provider: str
+    owner: Owner
+    who: Mapping[str, str | None]
+    saved: str
+    """Start time of the plan, in RFC 3339 UTC."""
+    before: tuple[Step, ...] = ()
+    """Completed steps of the plans that this plan resumes, oldest first. An undo also reverts them."""
+    outcome: Outcome | None = None
+    """The plan's outcome. None while it is running, or if its console was killed."""
+    message: str = ""
+    began_at: tuple[int, int] | None = None
+    """The cluster's raft term and revision when the plan started. None if no member responded."""
+    final: bool = False
+    """See `Result.final`."""
+
+    @property
+    def id(self) -> str:
+        return self.plan.id
+
+    @property
+    def running(self) -> bool:
+        """Whether the owning console is still running the plan."""
+        return self.outcome is None and self.owner.alive
+
+    def to_json(self) -> dict[str, Any]:
+        return {
+            "format": FORMAT,
+            "plan": self.plan.to_json(),
+            "states": [asdict(state) for state in self.states],
+            "profile": self.profile,
+            "site": self.provider,
+            "cluster_id": None if self.plan.cluster_id is None else f"{self.plan.cluster_id:x}",
+            "owner": self.owner.to_json(),
+            "who": dict(self.who),
+            "saved": self.saved,
+            "before": [asdict(step) for step in self.before],
+            "outcome": None if self.outcome is None else str(self.outcome),
+            "message": self.message,
+            "began_at": self.began_at,
+            "final": self.final,
+        }
+
+
+def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
+    """Build a stored plan from untrusted JSON. Raises KeyError, TypeError or ValueError."""
+    plan = replace(Plan.from_json(data["plan"]), steps=read_steps(data["plan"]["steps"]))
+    states = msgspec.convert(data["states"], tuple[StepState, ...])
+    if len(states) != len(plan.steps):
+        raise ValueError(f"{len(states)} states for {len(plan.steps)} steps")
+    return StoredPlan(
+        plan=plan,
+        states=states,
+        profile=str(data["profile"]),
+        provider=str(data["site"]),
+        owner=Owner.from_json(data["owner"]),
+        who={str(k): None if v is None else str(v) for k, v in data["who"].items()},
+        saved=str(data["saved"]),
+        before=read_steps(data["before"]),
+        outcome=None if data["outcome"] is None else Outcome(data["outcome"]),
+        message=str(data["message"]),
+        began_at=msgspec.convert(data.get("began_at"), tuple[int, int] | None),
+        final=bool(data["final"]),
+    )
+
+
+def _now() -> str:
+    return datetime.fromtimestamp(time.time(), UTC).isoformat(timespec="milliseconds")
+
+
+@dataclass(slots=True)
+class PlanFile:
+    """The file of a running plan. Every method syncs its change to disk or raises StoreError."""
+
+    store: PlanStore
+    entry: StoredPlan
+
+    def mark(self, index: int, mark: StepStatus, result: str = "", notes: Sequence[Note] = ()) -> None:
+        states = list(self.entry.states)
+        public = tuple(replace(note, text=without_secrets(note.text)) for note in notes)
+        states[index] = StepState(mark, without_secrets(sanitize(result)), _now(), public)
+        self._write(replace(self.entry, states=tuple(states)))
+
+    def update(self, plan: Plan) -> None:
+        """Replace the plan with a version that has more details, such as member IDs, or more steps."""
+        added = (StepState(),) * (len(plan.steps) - len(self.entry.states))
+        self._write(replace(self.entry, plan=plan, states=(*self.entry.states, *added)))
+
+    def end(self, outcome: Outcome, message: str, *, final: bool = False) -> None:
+        """Record the outcome. The plan stays resumable unless it completed or no step was started."""
+        self._write(
+            replace(self.entry, outcome=outcome, message=without_secrets(sanitize(message)), final=final)
+        )
+        if outcome is Outcome.DONE or all(s.mark is StepStatus.PENDING for s in self.entry.states):
+            self.store.retire(self.entry.id)
+
+    def _write(self, entry: StoredPlan) -> None:
+        self.store.write(entry)
+        self.entry = entry
+
+
+@dataclass(frozen=True, slots=True)
+class PlanStore:
+    """A directory (mode 0700) with one file (mode 0600) per plan. Completed plans move to ``finished``."""
+
+    directory: Path
+    problems: list[str] = field(default_factory=list, compare=False)
+    """Error messages for the files that the last `entries` call could not read."""
+
+    def begin(
+        self,
+        plan: Plan,
+        profile: str,
+        provider: str,
+        before: tuple[Step, ...] = (),
+        began_at: tuple[int, int] | None = None,
+    ) -> PlanFile:
+        """Store a plan that is about to run. It replaces the plan that it resumes or undoes, if any.
+
+        Args:
+            before: see `StoredPlan.before`.
+            began_at: see `StoredPlan.began_at`. If None, the resumed plan's value is kept.
+
+        Raises:
+            StoreError: the plan cannot be stored, so it must not run.
+            PlanStale: another console has already resumed, undone or dismissed the old plan.
+        """
+        states = (StepState(),) * len(plan.steps)
+        old = self.get(plan.origin) if plan.origin and not plan.undoes else None
+        began_at = began_at or (old.began_at if old is not None else None)
+        entry = StoredPlan(
+            plan, states, profile, provider, current(), who(), _now(), before, began_at=began_at
+        )
+        self.write(entry)
+        # The rename is atomic, so only one of two competing consoles succeeds.
+        if plan.origin and not self.retire(plan.origin):
+            self._path(plan.id).unlink(missing_ok=True)
+            text = f"{sanitize(plan.title, 80)}: another console has already resumed, undone or dismissed it"
+            raise PlanStale(text, "list the plans", command=Command("plans"))
+        return PlanFile(self, entry)
+
+    def entries(self) -> tuple[StoredPlan, ...]:
+        """Return running and interrupted plans, oldest first. Unreadable files are listed in `problems`."""
+        plans: list[StoredPlan] = []
+        problems: list[str] = []
+        try:
+            paths = self._files()
+        except StoreError as error:
+            paths, problems = [], [str(error)]
+        for path in paths:
+            try:
+                plans.append(self._read(path))
+            except StoreError as error:
+                if not os.path.lexists(path):
+                    # The plan has just finished, or was replaced by a plan that the listing does not have.
+                    return self.entries()
+                problems.append(str(error))
+        # Replace the list in one operation, because a session's threads share it.
+        self.problems[:] = problems
+        return tuple(sorted(plans, key=lambda entry: entry.saved))
+
+    def finished(self) -> tuple[StoredPlan, ...]:
+        """Return the readable plans in ``finished``, oldest first."""
+        return PlanStore(self.directory / "finished").entries()
+
+    def _files(self) -> list[Path]:
+        try:
+            return sorted(path for path in self.directory.iterdir() if path.suffix == ".json")
+        except FileNotFoundError:
+            return []
+        except OSError as error:
+            # This happens, for example, if a console run with sudo created the directory.
+            text = f"the stored plans in {self.directory} cannot be read: {error.strerror}"
+            raise StoreError(text) from error
+
+    def get(self, plan_id: str) -> StoredPlan | None:
+        """Return the running or interrupted plan with this ID, or None. Raises StoreError."""
+        path = self._path(plan_id)
+        return self._read(path) if path.exists() else None
+
+    def retire(self, plan_id: str) -> bool:
+        """Move a plan's file to ``finished``, and return whether it existed. Raises StoreError."""
+        path, finished = self._path(plan_id), self.directory / "finished"
+        existed = False
+        try:
+            finished.mkdir(mode=0o700, parents=True, exist_ok=True)
+            with contextlib.suppress(FileNotFoundError):
+                path.replace(finished / path.name)
+                existed = True
+            sync_directory(self.directory)
+            # Sort this plan last so that it is not pruned, even if the clock has gone backwards.
+            files = sorted(finished.glob("*.json"), key=lambda file: (file.name == path.name, _mtime(file)))
+            for old in files[:-MAX_FINISHED]:
+                old.unlink(missing_ok=True)
+        except OSError as error:
+            raise _error(path, "cannot be moved", error) from error
+        return existed
+
+    def write(self, entry: StoredPlan) -> None:
+        """Replace a plan's file atomically and sync it to disk. Raises StoreError."""
+        path = self._path(entry.id)
+        try:
+            self.directory.mkdir(mode=0o700, parents=True, exist_ok=True)
+            replace_file(path, json.dumps(entry.to_json()))
+            sync_directory(self.directory)
+        except OSError as error:
+            raise _error(path, "cannot be written", error) from error
+
+    def _path(self, plan_id: str) -> Path:
+        if not _NAME.fullmatch(plan_id):
+            raise StoreError(f"{sanitize(plan_id, 40)!r} is not a plan ID")
+        return self.directory / f"{plan_id}.json"
+
+    def _read(self, path: Path) -> StoredPlan:
+        try:
+            data = json.loads(read_private(path))
+            if isinstance(data, dict) and isinstance(data.get("format"), int) and data["format"] > FORMAT:
+                raise StoreError(f"{path}: written by a newer etcdtui (format {data['format']})")
+            return _stored_plan(interrupted_plan(data))
+        except OSError as error:
+            raise _error(path, "cannot be read", error) from error
+        except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
+            raise StoreError(f"{path}: {damaged(error)}", "rename the file") from None
+
+
+def _mtime(path: Path) -> float:
+    """Return a file's modification time, or 0 if another console has just deleted it."""
+    try:
+        return path.stat().st_mtime
+    except FileNotFoundError:
+        return 0.0
+
+
+def _error(path: Path, what: str, error: OSError) -> StoreError:
+    return StoreError(f"the stored plan {path} {what}: {error.strerror or error}")

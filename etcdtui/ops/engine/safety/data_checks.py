@@ -1,0 +1,343 @@
+"""Checks a stopped node's data before it starts. A voter that has lost its data must not vote again.
+
+Such a voter would vote for any candidate, even one that lacks writes the voter had acknowledged.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, replace
+
+from msgspec import UNSET, UnsetType
+
+from etcdtui.errors import GuardRefused, NotOffered, OutcomeUnknown, ProviderError
+from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Node, RunState
+from etcdtui.model.observed.mounts import refuse_missing
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
+from etcdtui.model.settings.effective import is_enabled
+from etcdtui.model.state.quorum import TRANSFER_LAG, is_responding, quorum_of
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, DataProblem
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Check, Plan, Step, checks
+from etcdtui.ops.engine.safety.last_seen import LastSeen, last_seen
+from etcdtui.providers.base import Provider, RestartsInPlace
+from etcdtui.providers.capabilities import DataInspectable, HasHosts, has_hosts, managed
+from etcdtui.providers.inspection import HasMounts
+from etcdtui.providers.offline.data_dir import StoredData, find_gap, newest, stored_cluster_id
+from etcdtui.providers.settings.node_config import HasNodeConfig
+
+REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies all data"
+UNDO = "if a restore or recovery was interrupted, resume or undo it on the machine that started it"
+START_OTHERS = "start the others first; if they cannot form a quorum, recover the quorum from one of them"
+
+
+def stored_data(provider: Provider, node: str) -> StoredData | None:
+    """Inspect a stopped node's data. Returns None if it cannot be read."""
+    try:
+        return provider.inspect_data(node) if isinstance(provider, DataInspectable) else None
+    except (ProviderError, OutcomeUnknown):
+        return None
+
+
+def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData]:
+    """Inspect the data of several nodes in parallel, omitting the nodes that cannot be read."""
+    with ThreadPoolExecutor() as pool:
+        results = pool.map(lambda name: (name, stored_data(provider, name)), names)
+        return {name: data for name, data in results if data is not None}
+
+
+def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefused]:
+    """Return a refusal for each node whose data disk is not mounted. Unreadable nodes are omitted."""
+
+    def refusal(name: str) -> GuardRefused | None:
+        with contextlib.suppress(ProviderError, OutcomeUnknown):
+            if isinstance(provider, HasMounts) and (mounts := provider.node_storage(name).missing()):
+                return GuardRefused(*refuse_missing(name, mounts))
+        return None
+
+    with ThreadPoolExecutor() as pool:
+        return {name: own for name, own in zip(names, pool.map(refusal, names), strict=True) if own}
+
+
+def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState) -> str:
+    """Return the reason why a step must not touch its node's data, or an empty string if it may.
+
+    While a cluster is down, only the data can reveal that the node now belongs to another cluster or member.
+    """
+    member = step.member if step.has(Trait.NEEDS_MEMBER_DATA) and not state.answers else None
+    clusters = plan.clusters if step.has(Trait.NEEDS_CLUSTER_DATA) else ()
+    if not isinstance(provider, DataInspectable) or (member is None and not clusters):
+        return ""
+    name = step.node
+    try:
+        # The cluster is down now, and a full inspection of a host takes a dozen round trips.
+        if (
+            clusters
+            and has_hosts(provider)
+            and stored_cluster_id(managed(provider).data_files(name)) in clusters
+        ):
+            return ""
+        data = provider.inspect_data(name)
+    except ProviderError:
+        # Do not block the step: damaged data is a reason to restore, and unreadable data proves nothing.
+        return ""
+    if data.empty:
+        return ""
+    if member is not None and data.member_id != member:
+        return f"{sanitize(name)} now holds the data of member {data.member_id:x}, not of {member:x}"
+    if clusters and data.cluster_id not in (*clusters, plan.founds):
+        text = f"{sanitize(name)} now holds the data of another cluster ({data.cluster_id:x})"
+        return f"{text}: {data.sentence()}"
+    return ""
+
+
+@dataclass(frozen=True, slots=True)
+class StartCheck:
+    """The data of a stopped node, and whether the node may start with it."""
+
+    node: str
+    held: StoredData | None = None
+    """The node's data, or None if it was not inspected."""
+    problem: str = ""
+    """The reason why the node should not start, or an empty string if it may."""
+    hint: str = REPLACE
+    """The recommended alternative."""
+    overridable: bool = False
+    loses_data: bool = False
+    """Whether overriding the problem can lose writes that no running member has."""
+    awaits_others: bool = False
+    """Whether the problem may disappear once the other nodes have a quorum."""
+
+    def sentence(self) -> str:
+        """Describe the node's data, or return an empty string if it is unknown."""
+        return f"{sanitize(self.node)}: {self.held.sentence()}" if self.held is not None else ""
+
+    def guards(self) -> tuple[Check, ...]:
+        """Return a guard that blocks the start unless the operator overrides it, if there is a problem.
+
+        Raises GuardRefused if the problem cannot be overridden.
+        """
+        if self.problem and not self.overridable:
+            raise GuardRefused(self.problem, self.hint)
+        reason = f"{self.problem}; {self.hint}"
+        return checks(DataIsOlder(self.node, reason, self.loses_data)) if self.problem else ()
+
+    def accepted(self) -> int | UnsetType:
+        """Return the `StartNode.raft_index` that records the operator's acceptance of this data."""
+        return self.held.raft_index if self.held is not None and self.problem else UNSET
+
+
+@guard(DataIsOlder)
+def _data_is_older(args: DataIsOlder, _state: ClusterState) -> Answer:
+    """Always refuse."""
+    return _refusal(args)
+
+
+def _refusal(args: DataProblem) -> Answer:
+    return Answer(False, args.reason, not args.loses_data, args.loses_data)
+
+
+@guard(DataIsNewer)
+def _data_is_newer(args: DataIsNewer, state: ClusterState) -> Answer:
+    """Check that the leader has caught up with a member."""
+    status = _leader_status(state)
+    if status is not None and status.raft_index >= args.raft_index:
+        return Answer(True, f"the leader has all the data that {sanitize(args.node)} had")
+    return _refusal(args)
+
+
+def _leader_status(state: ClusterState) -> EndpointStatus | None:
+    row = state.leader_row
+    return row.reading.status if row is not None and row.reading.answered else None
+
+
+def check_removal(state: ClusterState, row: EndpointRow) -> tuple[Check, ...]:
+    """Return a guard against removing a member that was last seen with newer data than the leader has.
+
+    That member may hold the only remaining copy, if the others lost their data and elected a new leader.
+    """
+    now = _leader_status(state)
+    if now is None or state.cluster_id is None or row.member_id is None:
+        return ()
+    last = last_seen(state.cluster_id, state).get(row.member_id)
+    # A responding member gets some tolerance, because its index and the leader's are not read simultaneously.
+    if last is None or last.raft_index <= now.raft_index + (TRANSFER_LAG if row.reading.answered else 0):
+        return ()
+    name = sanitize(row.name)
+    text = f"at {last.when} {name} was at revision {last.revision}, and the cluster is at {now.revision} now"
+    reason = f"{text}: if the others have lost their data, stop all nodes and recover the quorum from {name}"
+    # A revision above the raft index means that the cluster was restored on purpose.
+    is_lost = now.revision < min(last.revision, now.raft_index) and not row.reading.answered
+    return checks(DataIsNewer(row.name, reason, is_lost, raft_index=last.raft_index))
+
+
+def awaits_kubelet(provider: Provider, node: Node) -> bool:
+    """Return whether a static pod has its manifest but no process. A start ends the kubelet's back-off."""
+    if node.run_state is not RunState.STARTING or node.pid is not None or not has_hosts(provider):
+        return False
+    return isinstance(provider, RestartsInPlace) and provider.plan_restart(node.name) is not None
+
+
+def check_start(provider: Provider, state: ClusterState, name: str) -> StartCheck:
+    """Check whether a node can safely start as its previous member. Raises ProviderError.
+
+    The check is skipped for a running node and for providers that cannot inspect data.
+    """
+    check = _check_data(provider, state, name)
+    is_suspect = check.held is not None and (check.held.empty or check.problem)
+    if is_suspect and (refusal := unmounted(provider, [name]).get(name)):
+        return StartCheck(name, check.held, refusal.message, refusal.hint)
+    return check
+
+
+def _check_data(provider: Provider, state: ClusterState, name: str) -> StartCheck:
+    node = state.node(name)
+    if not isinstance(provider, DataInspectable) or node is None:
+        return StartCheck(name)
+    unknown = node.run_state is RunState.UNKNOWN
+    if not (unknown or node.run_state.has_ended or awaits_kubelet(provider, node)):
+        return StartCheck(name)
+    try:
+        held = provider.inspect_data(name)
+    except (ProviderError, OutcomeUnknown) as error:
+        # A node in an unknown state may be running and modifying its files, or its host may hang.
+        if unknown or isinstance(error, NotOffered):
+            return StartCheck(name)
+        raise
+    if held.empty:
+        check = _check_empty(provider, state, node, held)
+        return (
+            replace(check, hint=f"{UNDO}; else {check.hint}", awaits_others=False) if held.archived else check
+        )
+    if held.members != 1 and (where := _force_new_source(provider, name)):
+        text = f"{sanitize(name)} has {FORCE_NEW_CLUSTER} set, which would split it from the cluster"
+        return StartCheck(name, held, text, f"remove the setting from {sanitize(where, 200)}")
+    last = last_seen(held.cluster_id, state).get(held.member_id)
+    if last is None or held.raft_index >= last.raft_index or _is_outdated(state, last):
+        return StartCheck(name, held)
+    text = f"{sanitize(name)} holds older data than before: {held.sentence()}"
+    was = f"at {last.when} it was at revision {last.revision}, raft index {last.raft_index}"
+    return StartCheck(name, held, f"{text}; {was}", overridable=True)
+
+
+def _force_new_source(provider: Provider, node: str) -> str:
+    """Return the file in which force-new-cluster is enabled; empty if it is not, or if that is unknown."""
+    if isinstance(provider, HasHosts) and isinstance(provider, HasNodeConfig):
+        with contextlib.suppress(ProviderError, OutcomeUnknown):
+            if is_enabled(settings := provider.node_config(node).settings, FORCE_NEW_CLUSTER):
+                return settings.values[FORCE_NEW_CLUSTER].where
+    return ""
+
+
+def check_votes(provider: Provider, state: ClusterState, check: StartCheck) -> StartCheck:
+    """Add a problem to the check if this start lets nodes with missing writes elect a leader.
+
+    That happens if the disks of a majority were rolled back. The check is skipped while there is a leader.
+    """
+    is_final = check.problem and (check.loses_data or not check.overridable)
+    if is_final or check.held is None or state.leader_id is not None:
+        return check
+    quorum = quorum_to_elect(state)
+    running = {check.node, *(node.name for node in state.nodes if not node.run_state.has_ended)}
+    if len(running) < quorum:
+        return check
+    gap = find_gap(data_without_leader(provider, state, {check.node: check.held}), quorum)
+    if gap is None or len(running & gap.lacks.keys()) < quorum:
+        return check
+    recover = f"recover the quorum from {sanitize(gap.keeper)}"
+    hint = f"start {sanitize(gap.keeper)} first, or {recover}" if gap.can_lead else recover
+    text = f"{sanitize(check.node)} could elect a leader that lacks acknowledged writes: {gap.sentence()}"
+    return replace(check, problem=text, hint=hint, overridable=True, loses_data=True, awaits_others=False)
+
+
+def quorum_to_elect(state: ClusterState) -> int:
+    """Return the number of votes needed to elect a leader. Without a member list, all nodes are counted."""
+    return quorum_of(len(state.voters if state.members_known else state.nodes))
+
+
+def data_without_leader(
+    provider: Provider, state: ClusterState, known: Mapping[str, StoredData]
+) -> dict[str, StoredData]:
+    """Return the data of every voter's node, taken from `known`, else its disk, else its etcd status."""
+    rows = [row for row in state.rows if row.node and (row.is_voter or not state.members_known)]
+    reported = {
+        row.node.name: StoredData(
+            "", status.cluster_id, status.member_id, status.raft_term, status.raft_index,
+            committed=status.raft_index,
+        )
+        for row in rows
+        if row.node and row.reading.answered and (status := row.reading.status)
+    }  # fmt: skip
+    names = [row.node.name for row in rows if row.node]
+    held = {**reported, **read_data(provider, [name for name in names if name not in known]), **known}
+    return {name: held[name] for name in names if name in held}
+
+
+def _is_outdated(state: ClusterState, last: LastSeen) -> bool:
+    """Return whether `last` comes from a previous cluster with the same IDs, e.g. before a recreation.
+
+    This is detectable because the leader's raft index never decreases within one cluster.
+    """
+    status = _leader_status(state)
+    return status is not None and status.raft_index < last.raft_index
+
+
+def _check_empty(provider: DataInspectable, state: ClusterState, node: Node, held: StoredData) -> StartCheck:
+    """Check whether a node without data may start. It may only if it has certainly never run."""
+    name = sanitize(node.name)
+    row = state.row_of_node(node.name)
+    member = row.member if row is not None else None
+    if member is not None and member.client_urls:
+        text = f"{name} has lost its data: {held.sentence()}, and member {member.hex_id} has run before"
+        return StartCheck(node.name, held, text)
+    # A member list that does not come from a quorum may predate this member's first start, so it is not
+    # trusted. There are two exceptions. With two voters, each has all committed writes and an empty one
+    # cannot outvote the other. In a new cluster that is started node by node, no key has been written yet.
+    if state.members_known and state.answers:
+        count = len(state.voters)
+        enough = count == 2 or sum(map(is_responding, state.voters)) >= quorum_of(count)
+        safe = enough or all(status.revision <= 1 for status in state.answers)
+        text = f"{name} holds no data, and too few members are running to check whether it lost any"
+        if enough or not safe:
+            return StartCheck(node.name, held, "" if safe else text, START_OTHERS, awaits_others=True)
+    # A cluster also looks new if the running members have lost their data, so read the other disks.
+    others, unread = _data_of_others(provider, state, node)
+    best = newest(data for data in others.values() if data.has_writes)
+    if best is not None and best.members != 2:
+        holder = next(sanitize(other) for other, data in others.items() if data is best)
+        text = f"{name} holds no data, and {holder} has some: {best.sentence()}"
+        return StartCheck(node.name, held, text, START_OTHERS, awaits_others=True)
+    text = f"{name} holds no data, and the data on {', '.join(map(sanitize, unread))} is unknown"
+    return StartCheck(
+        node.name,
+        held,
+        text if unread else "",
+        START_OTHERS,
+        overridable=True,
+        loses_data=bool(unread),
+        awaits_others=True,
+    )
+
+
+def _data_of_others(
+    provider: DataInspectable, state: ClusterState, node: Node
+) -> tuple[dict[str, StoredData], list[str]]:
+    """Return the data of the other nodes by name, and the names of the nodes whose data is unknown."""
+    data: dict[str, StoredData] = {}
+    unread: list[str] = []
+    for other in state.nodes:
+        if other.name == node.name:
+            continue
+        try:
+            if other.run_state is RunState.UNKNOWN:
+                unread.append(other.name)
+            else:
+                data[other.name] = provider.inspect_data(other.name)
+        except ProviderError:
+            # Ignore errors from a running node, because its files can change while they are read.
+            unread += [other.name] if other.run_state.has_ended else []
+    return data, unread

@@ -1,0 +1,121 @@
+"""Stores each member's highest observed revision and raft position, for use by later sessions.
+
+A member that comes back with less data has lost writes that it acknowledged. Statuses are ordered by raft
+term and index, never by time, because clocks differ and can be changed.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import time
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict, dataclass, replace
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from etcdtui import paths
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.untrusted import read_json
+
+if TYPE_CHECKING:
+    from etcdtui.providers.offline.data_dir import StoredData
+
+
+@dataclass(frozen=True, slots=True)
+class LastSeen:
+    """The latest status of a member that any console of this user has seen."""
+
+    name: str
+    revision: int
+    raft_index: int
+    raft_term: int
+    when: str
+    """The local clock's time in UTC, for display only."""
+    accepted: float = 0.0
+    """The monotonic time at which older data was last accepted; 0 if never."""
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> LastSeen:
+        """Parse a stored status. Raises KeyError, TypeError or ValueError if it is invalid."""
+        return cls(
+            name=str(data["name"]),
+            revision=int(data["revision"]),
+            raft_index=int(data["raft_index"]),
+            raft_term=int(data["raft_term"]),
+            when=str(data["when"]),
+            accepted=float(data.get("accepted", 0)),
+        )
+
+    @property
+    def _progress(self) -> tuple[int, int]:
+        return self.raft_term, self.raft_index
+
+    def or_later(self, seen: LastSeen, read_at: float) -> LastSeen:
+        """Return `seen` if it is later than this status, otherwise this status.
+
+        Args:
+            read_at: the monotonic time at which `seen` was polled.
+        """
+        # Ignore a status polled before older data was accepted. After a reboot the monotonic clock restarts,
+        # so an `accepted` in the future is disregarded.
+        given_up = read_at <= self.accepted <= time.monotonic()
+        if given_up or seen._progress < self._progress:
+            return self
+        return replace(seen, accepted=self.accepted)
+
+
+def last_seen(cluster_id: int, state: ClusterState | None = None) -> dict[int, LastSeen]:
+    """Return the latest known status of each member of a cluster, by ID.
+
+    Args:
+        state: its statuses override earlier ones from disk.
+    """
+    statuses: dict[int, LastSeen] = {}
+    with contextlib.suppress(OSError, ValueError, KeyError, TypeError, AttributeError):
+        raw = read_json(_file(cluster_id).read_bytes())
+        statuses = {int(key, 16): LastSeen.from_json(value) for key, value in raw.items()}
+    for member, seen, read_at in _seen(state, cluster_id) if state is not None else ():
+        statuses[member] = statuses[member].or_later(seen, read_at) if member in statuses else seen
+    return statuses
+
+
+def remember(state: ClusterState) -> None:
+    """Store the latest known status of all members. Disk errors are ignored."""
+    if state.cluster_id is None:
+        return
+    statuses = last_seen(state.cluster_id, state)
+    if statuses != last_seen(state.cluster_id):
+        _write(state.cluster_id, statuses)
+
+
+def _write(cluster_id: int, known: Mapping[int, LastSeen]) -> None:
+    text = json.dumps({f"{key:x}": asdict(value) for key, value in known.items()}, indent=1)
+    paths.save_record(_file(cluster_id), text)
+
+
+def accept(name: str, held: StoredData) -> None:
+    """Record a stopped member's data as its latest status, after older data was restored on purpose."""
+    figures = held.revision, held.raft_index, held.raft_term
+    seen = LastSeen(name, *figures, _utc(time.time()), time.monotonic())
+    _write(held.cluster_id, {**last_seen(held.cluster_id), held.member_id: seen})
+
+
+def _file(cluster_id: int) -> Path:
+    return paths.state_dir() / "members" / f"{cluster_id:x}.json"
+
+
+def _seen(state: ClusterState, cluster_id: int) -> Iterator[tuple[int, LastSeen, float]]:
+    """Yield each member's ID and status, and the monotonic time at which it was polled."""
+    for row in state.rows:
+        status = row.reading.status
+        if status is not None and status.cluster_id == cluster_id:
+            read_at = row.reading.answered_at or state.taken_at
+            figures = status.revision, status.raft_index, status.raft_term
+            when = _utc(state.wall_time - state.taken_at + read_at)
+            yield status.member_id, LastSeen(row.name, *figures, when), read_at
+
+
+def _utc(when: float) -> str:
+    return f"{datetime.fromtimestamp(when, UTC).isoformat(' ', 'milliseconds').removesuffix('+00:00')} UTC"

@@ -1,0 +1,138 @@
+"""Checks the service that a cluster gives its clients: quorum, writes, and each dependent."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
+from etcdtui.etcd.errors import blocking_alarm
+from etcdtui.model.cluster import ClusterState, Node
+from etcdtui.model.findings.api_servers import fix_of
+from etcdtui.model.notes import Note, task
+from etcdtui.model.state.dependents import Dependent, Readiness
+from etcdtui.model.state.quorum import is_unknown, quorum_status, too_few_run
+from etcdtui.model.state.service import QUORUM, WRITES, Condition, Subject, etcd_nodes
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.executors import Context
+from etcdtui.ops.engine.lock import candidates
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import HasDependents
+from etcdtui.suggestions import Command, is_plain_word
+
+PROBE = "/etcdtui/probe"
+"""The key of test writes."""
+_NO_SUCH_REVISION = (1 << 63) - 1
+DIAGNOSE = task("find the cause", Command("diagnose"))
+_ALARM_FIXES = {
+    "NOSPACE": task(
+        "if the keys fill the quota, raise quota-backend-bytes; else free space", Command("free-space")
+    ),
+    "CORRUPT": task("find the member whose data differs", Command("diagnose")),
+}
+
+
+def read_dependents(provider: Provider, nodes: Iterable[str]) -> tuple[Dependent, ...]:
+    """Check the dependents of several nodes in parallel, omitting the nodes that cannot be reached."""
+    if not isinstance(provider, HasDependents):
+        return ()
+
+    def read(node: str) -> tuple[Dependent, ...]:
+        try:
+            return provider.dependents(node)
+        except ProviderError:
+            return ()
+
+    with ThreadPoolExecutor() as pool:
+        return tuple(dependent for of_node in pool.map(read, nodes) for dependent in of_node)
+
+
+def check_service(
+    context: Context, state: ClusterState, timeout: float, *, with_dependents: bool = True
+) -> dict[Subject, Condition]:
+    """Check everything once. Without a quorum, nothing else can work, so nothing else is checked.
+
+    Args:
+        timeout: seconds for the test write.
+    """
+    quorum = _quorum(state)
+    if quorum.works is False:
+        return {QUORUM: quorum}
+    writes = _writes(context, state, timeout)
+    conditions = [Condition(QUORUM, works=True) if writes.works else quorum, writes]
+    if with_dependents:
+        conditions += _dependents(context.provider, state)
+    return {condition.subject: condition for condition in conditions}
+
+
+def subject_of(name: str, node: str, state: ClusterState) -> Subject:
+    """Identify a dependent by its host, because a node may be renamed after its member while a plan runs."""
+    known = state.node(node)
+    return Subject(name, known.host if known else node)
+
+
+def _quorum(state: ClusterState) -> Condition:
+    status = quorum_status(state)
+    if status.has_quorum:
+        return Condition(QUORUM, works=True)
+    if status.is_uncertain or (not status.known and (state.answers or any(map(is_unknown, state.rows)))):
+        return Condition(QUORUM, None, f"the quorum could not be checked: {status.sentence()}", DIAGNOSE)
+    fix = task("start the stopped nodes", Command("start-all")) if too_few_run(state) else DIAGNOSE
+    figures = status.count_text() if status.voters else "no member responds"
+    return Condition(QUORUM, False, f"the cluster has no quorum: {figures}", fix if state.nodes else DIAGNOSE)
+
+
+def _writes(context: Context, state: ClusterState, timeout: float) -> Condition:
+    """Send a put whose condition is false. etcd checks and commits it like any write, but no key changes."""
+    if (member := next(candidates(state), None)) is None:
+        return Condition(WRITES, None, "writes could not be checked: no voter responds", DIAGNOSE)
+    try:
+        context.writer(member).put_if(PROBE.encode(), b"probe", _NO_SUCH_REVISION, timeout)
+    except NotPermitted:
+        # The user may not write this key, so judge by what makes etcd reject the writes of everyone.
+        if alarm := next((alarm.kind for alarm in state.alarms or () if alarm.kind in _ALARM_FIXES), ""):
+            return _rejected(alarm)
+        return Condition(WRITES, _quorum(state).works, "writes could not be checked", DIAGNOSE)
+    except EtcdtuiError as error:
+        if isinstance(error, EtcdError) and (alarm := blocking_alarm(error)):
+            return _rejected(alarm)
+        text = f"a test write failed: {sanitize(error.message, 240)}"
+        return Condition(WRITES, False, text, DIAGNOSE, is_transient=True)
+    return Condition(WRITES, works=True)
+
+
+def _rejected(alarm: str) -> Condition:
+    text = f"the cluster rejects writes: the alarm {alarm} is active"
+    return Condition(WRITES, False, text, _ALARM_FIXES[alarm], needs_repair=True)
+
+
+def _dependents(provider: Provider, state: ClusterState) -> Iterator[Condition]:
+    for dependent in read_dependents(provider, [node.name for node in state.nodes if not node.unreachable]):
+        nodes = [node for name in etcd_nodes(dependent, state) if (node := state.node(name))]
+        lacks_etcd = all(node.run_state.has_ended or not _has_member(node, state) for node in nodes)
+        if dependent.is_pod or dependent.readiness is Readiness.UNKNOWN:
+            fix = DIAGNOSE
+        elif lacks_etcd and nodes:
+            fix = _start_fix(nodes[0], state)
+        else:
+            fix = fix_of(dependent)
+        yield Condition(
+            subject_of(dependent.name, dependent.node, state),
+            None if dependent.readiness is Readiness.UNKNOWN else dependent.is_ready,
+            dependent.sentence(),
+            fix,
+            needs_repair=dependent.needs_repair,
+            dependent=dependent,
+            lacks_etcd=lacks_etcd,
+        )
+
+
+def _has_member(node: Node, state: ClusterState) -> bool:
+    row = state.row_of_node(node.name)
+    return not state.members_known or (row is not None and row.member is not None)
+
+
+def _start_fix(node: Node, state: ClusterState) -> Note:
+    if _has_member(node, state) and is_plain_word(node.name):
+        return task("start its etcd", Command("start", (node.name,)))
+    return DIAGNOSE

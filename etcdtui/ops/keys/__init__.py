@@ -1,0 +1,1 @@
+"""Writes and deletes single keys, and saves deleted keys for `undelete`."""

@@ -1,0 +1,1 @@
+"""Starts, stops, restarts and kills nodes."""

@@ -1,0 +1,500 @@
+"""Actions that start, stop, restart or kill a node, and that stop all nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import TypeGuard
+
+from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.notes import Note, Notes, Topic, effect, suggestion, warning
+from etcdtui.model.state.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import ClusterHealthy
+from etcdtui.ops.arguments.nodes import (
+    KeepsData,
+    KillNode,
+    MemberDown,
+    MemberHealthy,
+    NodeRunning,
+    NodeRunState,
+    NodesDown,
+    NodeStopped,
+    QuorumAfterLoss,
+    RestartNode,
+    StartAll,
+    StartNode,
+    StopAll,
+    StopNode,
+)
+from etcdtui.ops.arguments.recovery import ArchiveData, NodesStopped, StageRestore, UnarchiveData
+from etcdtui.ops.arguments.rolling import Restarted
+from etcdtui.ops.engine.action import Action, Request, Scope, make_plan, target
+from etcdtui.ops.engine.cancelling import stopped_nodes
+from etcdtui.ops.engine.executors import killable, startable
+from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
+from etcdtui.ops.engine.plan import AnyCheck, Check, Plan, Step, checks
+from etcdtui.ops.engine.safety.data_checks import StartCheck, awaits_kubelet, check_start, check_votes
+from etcdtui.ops.nodes.restart_check import check_restart
+from etcdtui.ops.statefulset import nodes as pods
+from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, RestartsInPlace, StartStop
+from etcdtui.providers.offline.data_dir import largest
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.traits import traits
+from etcdtui.suggestions import Command, is_plain_word
+
+DOWN_TIMEOUT = 15.0
+"""Timeout in seconds for a stopped node to be reported as down."""
+STOP_ALL_TIMEOUT = 240.0
+"""Timeout in seconds for all nodes to be down after a single stop-all call.
+
+A busy service manager may report the stop more than a minute after the grace period, and another minute later
+if it missed an event.
+"""
+RENEW_TIMEOUT = 180.0
+"""Timeout in seconds for an orchestrated node to become healthy. A pod may have to be rescheduled first."""
+START_TIMEOUT = 60.0
+"""Timeout in seconds for a started member to become healthy. It may have to catch up first."""
+
+
+def can_start(provider: Provider) -> bool:
+    return isinstance(provider, StartStop) and isinstance(provider, HasNodes)
+
+
+def can_kill(provider: Provider) -> bool:
+    return isinstance(provider, Killable) and isinstance(provider, HasNodes)
+
+
+def member_of(row: EndpointRow | None) -> int | None:
+    return row.member_id if row is not None else None
+
+
+def loss(rows: Sequence[tuple[EndpointRow | None, Node]], doing: str) -> Check:
+    """Return the quorum guard for nodes and members that go down together."""
+    members = tuple(member for row, _ in rows if (member := member_of(row)) is not None)
+    return Check.of(QuorumAfterLoss(members, tuple(node.name for _, node in rows), doing))
+
+
+def kept_data(provider: object, row: EndpointRow | None, node: Node, way: str = "") -> tuple[Check, ...]:
+    """Return a guard against stopping a node that may lose its data, or no guard if the data persists.
+
+    Args:
+        way: the recommended alternative.
+    """
+    if not (why := pods.loss_reason(provider, node.name)):
+        return ()
+    members = () if (member := member_of(row)) is None else (member,)
+    reason = "; ".join(filter(None, (f"{sanitize(node.name)}: {why}", way)))
+    return checks(KeepsData(members, (node.name,), reason=reason))
+
+
+REPLACE = "replace the member instead"
+
+
+def require_kept_data(provider: object, node: Node) -> None:
+    """Raise GuardRefused if a restart may lose the node's data."""
+    if why := pods.loss_reason(provider, node.name):
+        raise GuardRefused(f"{sanitize(node.name)}: {why}; {REPLACE}")
+
+
+@guard(KeepsData)
+def _keeps_data(args: KeepsData, state: ClusterState) -> Answer:
+    """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum."""
+    after = after_losing(state, lost_rows(args, state))
+    if state.members_known and after.has_quorum:
+        return Answer(False, args.reason, True)
+    text = f"{args.reason}; {after.healthy} of {after.voters} voters would keep their data"
+    return Answer(False, f"{text}, quorum is {after.quorum}")
+
+
+def start_step(
+    provider: Provider, row: EndpointRow | None, node: Node, *, wait: bool = True, guard: bool = True
+) -> Step:
+    """Return the step that starts a node.
+
+    Args:
+        wait: wait until the member is healthy, not just until its process is running.
+        guard: refuse if the node is already running.
+    """
+    healthy = MemberHealthy(node.name, member_of(row))
+    running = NodeRunState(node.name, member_of(row), states=(RunState.RUNNING,))
+    timeout = RENEW_TIMEOUT if traits(provider).restarts_nodes else START_TIMEOUT
+    call = startable(provider).plan_start(node.name)
+    start = bare_start(node.name, call, healthy if wait else running, timeout)
+    return replace(start, guards=checks(NodeStopped(node.name))) if guard else start
+
+
+def bare_start(node: str, call: Operation | str, verify: AnyCheck, timeout: float) -> Step:
+    """Return the step that starts a node, without guards and undo."""
+    return Step.of(StartNode(node), f"start {sanitize(node)}", call, verify=verify, verify_timeout=timeout)
+
+
+def with_data(start: Step, check: StartCheck) -> Step:
+    """Add an overridable guard to a start step if the node's data is older than last seen.
+
+    Raises GuardRefused if the node has lost its data.
+    """
+    accepting = start.with_args(StartNode(start.node, raft_index=check.accepted()))
+    return replace(accepting, guards=(*start.guards, *check.guards()))
+
+
+def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: Iterable[AnyCheck]) -> Step:
+    """Return the step that stops a node gracefully; undoing it starts the node."""
+    stop = bare_stop(row, node, startable(provider).plan_stop(node.name))
+    verify = Check.of(MemberDown(node.name, member_of(row), node.pid))
+    return replace(stop, guards=checks(*guards), verify=verify, undo=start_step(provider, row, node))
+
+
+def bare_stop(row: EndpointRow | None, node: Node, call: Operation | str = "") -> Step:
+    """Return the step that stops a node regardless of its current pid, without guards or undo."""
+    return Step.of(
+        StopNode(node.name, STOP_TIMEOUT),
+        f"stop {sanitize(node.name)}",
+        call or f"stop etcd on {sanitize(node.name)}",
+        verify=MemberDown(node.name, member_of(row)),
+        verify_timeout=DOWN_TIMEOUT,
+    )
+
+
+def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
+    """Prepend stop steps to a resumed plan or an undo for running nodes whose data the plan moves."""
+    stops: list[Step] = []
+    known: set[str] = set()
+    for step in plan.steps:
+        if step.is_a(StopAll):
+            break
+        moves_data = step.node not in known and step.is_a(ArchiveData, UnarchiveData)
+        if moves_data and (node := state.node(step.node)) is not None and node.run_state.has_process:
+            if traits(provider).starts_in_order:
+                return replace(plan, steps=(stop_all_step(provider, NodesStopped(), None), *plan.steps))
+            call = startable(provider).plan_stop(step.node)
+            stops.append(bare_stop(state.row_of_node(step.node), node, call))
+        if not step.is_a(StageRestore):
+            known.add(step.node)
+    return replace(plan, steps=(*stops, *plan.steps)) if stops else plan
+
+
+def restarts_in_place(provider: object, node: Node) -> TypeGuard[RestartsInPlace]:
+    """Return whether a single step restarts the node, as for pods and static pods."""
+    if traits(provider).restarts_nodes:
+        return True
+    return isinstance(provider, RestartsInPlace) and provider.plan_restart(node.name) is not None
+
+
+def restart_step(
+    provider: RestartsInPlace,
+    row: EndpointRow | None,
+    node: Node,
+    guards: Iterable[AnyCheck],
+    verify: AnyCheck | None = None,
+) -> Step:
+    """Return the step that restarts a node and waits until its member is healthy.
+
+    Args:
+        verify: a different verification, used by plans that also restart other nodes.
+
+    Raises GuardRefused if `verify` is given and a restart loses the node's data, because such a plan would
+    wipe one member after another.
+    """
+    if verify is not None:
+        require_kept_data(provider, node)
+    return Step.of(
+        RestartNode(node.name, node.run),
+        f"restart {sanitize(node.name)}",
+        provider.plan_restart(node.name) or "",
+        guards=(*guards, *kept_data(provider, row, node, REPLACE)),
+        verify=verify or Restarted(node.name, member_of(row), node.run),
+        verify_timeout=RENEW_TIMEOUT,
+    )
+
+
+def start_all_step(provider: Provider) -> Step:
+    """Return the step that starts all nodes with a single provider call."""
+    call = orchestrated(provider).plan_start_all()
+    return Step.of(StartAll(), "start all nodes", call, verify=ClusterHealthy(), verify_timeout=RENEW_TIMEOUT)
+
+
+def stop_all_step(provider: Provider, verify: NodesDown | NodesStopped, undo: Step | None) -> Step:
+    """Return the step that stops all nodes with a single provider call."""
+    call = orchestrated(provider).plan_stop_all()
+    return Step.of(
+        StopAll(), "stop all nodes", call, verify=verify, verify_timeout=STOP_ALL_TIMEOUT, undo=undo
+    )
+
+
+def leadership_sentence(row: EndpointRow) -> str:
+    """Describe the effect on leadership of stopping this member gracefully."""
+    name = sanitize(row.name)
+    if row.state is State.LEADER:
+        return f"{name} is the leader: on SIGTERM it transfers leadership before it exits"
+    if row.state is State.LEARNER:
+        return f"{name} is a learner: quorum and leader do not change"
+    return f"{name} is not the leader: the leader does not change"
+
+
+def budget_note(state: ClusterState, row: EndpointRow, then: str = "then") -> Note:
+    """Describe the effect on the quorum of losing this member."""
+    if not state.members_known:
+        return effect("the member list is unknown, so the effect on quorum is unknown")
+    if not row.is_voter:
+        return effect(f"quorum does not change: {quorum_status(state).sentence()}")
+    after = after_losing(state, [row])
+    if is_down(state, row):
+        return effect(f"{sanitize(row.name)} is already down: {quorum_status(state).sentence()}")
+    text = f"{then} {after.healthy} of {after.voters} voters are healthy"
+    if not after.has_quorum:
+        return warning(f"{text}, quorum is {after.quorum}: the cluster rejects writes")
+    return effect(f"{text}, failure tolerance {after.failure_tolerance}")
+
+
+def _start_again(state: ClusterState, stopping: Iterable[Node]) -> Note:
+    """Suggest the command that starts these nodes and those that are stopped already."""
+    names = {*(node.name for node in stopping), *stopped_nodes(state)}
+    is_one = len(names) == 1 and is_plain_word(min(names))
+    command = Command("start", tuple(names)) if is_one else Command("start-all")
+    return suggestion("to start again", command, topic=Topic.START_AGAIN)
+
+
+def start_sentence(state: ClusterState, starting: list[Node]) -> str:
+    """Describe the effect on the quorum of starting these nodes."""
+    if not state.members_known:
+        return "the member list is unknown until enough members run for a quorum"
+    names = {node.name for node in starting}
+    voters = state.voters
+    running = sum(
+        is_healthy_voter(state, row)
+        or row.reading.answered
+        or (row.node is not None and (row.node.name in names or row.node.run_state is RunState.RUNNING))
+        for row in voters
+    )
+    quorum = quorum_of(len(voters))
+    text = f"then {running} of {len(voters)} voters run, quorum is {quorum}"
+    return text if running >= quorum else f"{text}: they wait for the others"
+
+
+def plan_start_node(request: Request) -> Plan:
+    row, node = target(request, "start")
+    is_waiting = awaits_kubelet(request.provider, node)
+    if node.run_state.has_process and not is_waiting:
+        raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
+    if traits(request.provider).restarts_nodes and node.run_state is RunState.FAILED:
+        text = f"{sanitize(node.name)} fails whenever Kubernetes starts it{node_detail(node)}"
+        raise NodeError(text, "fix the cause and restart it, or replace the member")
+    check = check_start(request.provider, request.state, node.name)
+    check = check_votes(request.provider, request.state, check)
+    steps = (with_data(start_step(request.provider, row, node, guard=not is_waiting), check),)
+    consequences = (start_sentence(request.state, [node]), *filter(None, (check.sentence(),)))
+    name, size = sanitize(node.name), largest([check.held])
+    return make_plan(
+        request,
+        START_NODE.id,
+        f"start {name}",
+        steps,
+        consequences,
+        (row,),
+        size=size,
+        closing=f"Started {name}",
+    )
+
+
+START_NODE = Action(
+    id="start-node",
+    title="Start",
+    key="s",
+    help="Start etcd on a node and wait until its member is healthy",
+    examples=("start n2 prod",),
+    scope=Scope.NODE,
+    offered=can_start,
+    plan=plan_start_node,
+)
+
+
+def plan_stop_node(request: Request) -> Plan:
+    """Plan to stop a node, unless that would break the quorum."""
+    row, node = target(request, "stop")
+    if node.run_state.has_ended:
+        raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
+    pods.require_stoppable(request.provider, node.name)
+    guards = checks(
+        NodeRunning(node.name),
+        loss([(row, node)], "stopping"),
+        *kept_data(request.provider, row, node, REPLACE),
+    )
+    consequences: Notes = (
+        budget_note(request.state, row),
+        leadership_sentence(row),
+        f"{sanitize(node.name)} stays stopped until it is started",
+        *pods.owner_remarks(request.provider),
+        _start_again(request.state, [node]),
+    )
+    steps = (stop_step(request.provider, row, node, guards),)
+    name = sanitize(node.name)
+    return make_plan(
+        request, STOP_NODE.id, f"stop {name}", steps, consequences, (row,), closing=f"Stopped {name}"
+    )
+
+
+STOP_NODE = Action(
+    id="stop-node",
+    title="Stop",
+    key="x",
+    help="Stop etcd on a node gracefully (SIGTERM)",
+    examples=("stop n2 prod --dry-run", "stop n2 prod"),
+    scope=Scope.NODE,
+    offered=can_start,
+    plan=plan_stop_node,
+)
+
+
+def plan_restart_node(request: Request) -> Plan:
+    """Plan a restart: one step if the provider can restart nodes itself, otherwise a stop and a start."""
+    row, node = target(request, "restart")
+    provider, name = request.provider, sanitize(node.name)
+    # Allow a failed orchestrated node, because the orchestrator keeps restarting it anyway.
+    returns = traits(provider).restarts_nodes and node.run_state is RunState.FAILED
+    if node.run_state.has_ended and not returns:
+        raise UsageError(f"{name} is not running{node_detail(node)}", "start it")
+    pods.require_restartable(provider, node.name)
+    quorum = loss([(row, node)], "restarting")
+    consequences: list[Note | str] = [budget_note(request.state, row, "in between"), leadership_sentence(row)]
+    consequences += check_restart(provider, request.state, [node.name])
+    if restarts_in_place(provider, node):
+        steps = [restart_step(provider, row, node, (quorum,))]
+    else:
+        guards = (NodeRunning(node.name), quorum)
+        steps = [stop_step(provider, row, node, guards), start_step(provider, row, node, guard=False)]
+        consequences.append(f"if the start fails, {name} stays stopped")
+    return make_plan(
+        request,
+        RESTART_NODE.id,
+        f"restart {name}",
+        tuple(steps),
+        consequences,
+        (row,),
+        closing=f"Restarted {name}",
+    )
+
+
+RESTART_NODE = Action(
+    id="restart-node",
+    title="Restart",
+    key="r",
+    help="Stop etcd on a node gracefully, then start it and wait until its member is healthy",
+    examples=("restart n2 prod --yes",),
+    scope=Scope.NODE,
+    offered=can_start,
+    plan=plan_restart_node,
+)
+
+
+def _election_sentence(row: EndpointRow) -> str:
+    if row.state is State.LEADER:
+        return (
+            f"{sanitize(row.name)} is the leader: writes stop for about a second until a new one is elected"
+        )
+    return f"{sanitize(row.name)} is not the leader: no election is needed"
+
+
+def plan_kill_node(request: Request) -> Plan:
+    """Plan to kill a node, unless that would break the quorum."""
+    row, node = target(request, "kill")
+    provider = request.provider
+    if node.run_state.has_ended:
+        raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
+    pods.require_restartable(provider, node.name)
+    step = Step.of(
+        KillNode(node.name),
+        f"kill -9 {sanitize(node.name)}",
+        killable(provider).plan_kill(node.name),
+        guards=(
+            NodeRunning(node.name),
+            loss([(row, node)], "killing"),
+            *kept_data(provider, row, node, REPLACE),
+        ),
+        verify=MemberDown(node.name, member_of(row), node.pid, node.run),
+        # A busy kubelet may take more than a minute to report the kill.
+        verify_timeout=STOP_TIMEOUT if traits(provider).restarts_nodes else DOWN_TIMEOUT,
+        undo=start_step(provider, row, node) if can_start(provider) else None,
+    )
+    consequences = (
+        budget_note(request.state, row),
+        _election_sentence(row),
+        "the process cannot shut down cleanly; it replays its write-ahead log at the next start",
+        _start_again(request.state, [node]),
+    )
+    closing = f"Killed {sanitize(node.name)}"
+    return make_plan(
+        request, KILL_NODE.id, step.title, (step,), consequences, (row,), dangerous=True, closing=closing
+    )
+
+
+KILL_NODE = Action(
+    id="kill-node",
+    title="Kill -9",
+    key="K",
+    help="Kill etcd on a node (SIGKILL)",
+    examples=("kill n2 prod",),
+    scope=Scope.NODE,
+    offered=can_kill,
+    plan=plan_kill_node,
+)
+
+
+def _stop_order(pair: tuple[EndpointRow | None, Node]) -> int:
+    """Sort non-voters first and the leader last, so that leadership never has to move."""
+    row = pair[0]
+    if row is not None and row.state is State.LEADER:
+        return 2
+    return 1 if row is not None and row.is_voter else 0
+
+
+def plan_stop_all(request: Request) -> Plan:
+    """Plan to stop all nodes. The first step carries the quorum guard for all of them."""
+    state = request.state
+    if not state.nodes:
+        raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
+    pairs = [(state.row_of_node(n.name), n) for n in state.nodes if not n.run_state.has_ended]
+    if not pairs:
+        raise AlreadyDone(f"{sanitize(state.name)}: no node runs")
+    pairs.sort(key=_stop_order)
+    provider = request.provider
+    if traits(provider).starts_in_order:
+        steps = [stop_all_step(provider, NodesDown(), start_all_step(provider))]
+        order = "all nodes are stopped together"
+    else:
+        steps = [stop_step(provider, row, node, ()) for row, node in pairs]
+        order = "the leader is stopped last, so that leadership does not move"
+    steps[0] = replace(steps[0], guards=(loss(pairs, "stopping"),))
+    consequences: Notes = (
+        f"{sanitize(state.name)} rejects reads and writes until a quorum runs again",
+        order,
+        "data directories are not changed",
+        *pods.owner_remarks(provider),
+        _start_again(state, state.nodes),
+    )
+    names = ", ".join(sanitize(node.name) for _, node in pairs)
+    known = tuple(row for row, _ in pairs if row is not None)
+    return make_plan(
+        request,
+        STOP_ALL.id,
+        f"stop {names}",
+        tuple(steps),
+        consequences,
+        known,
+        dangerous=True,
+        closing=f"Stopped {names}",
+    )
+
+
+STOP_ALL = Action(
+    id="stop-all",
+    title="Stop all",
+    key="X",
+    help="Stop all nodes gracefully, the leader last; requires the cluster name",
+    examples=("stop-all prod --override prod",),
+    scope=Scope.CLUSTER,
+    offered=can_start,
+    plan=plan_stop_all,
+)

@@ -1,0 +1,154 @@
+"""Checks before a restart that the nodes' files and settings let them start and rejoin."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import ContextVar
+from dataclasses import replace
+
+from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.observed.facts import CertificateFact, Role, Unchecked, shared_problems
+from etcdtui.model.settings.setting import Changes
+from etcdtui.model.settings.versions import is_version_specific
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.nodes import RestartNode, StopNode
+from etcdtui.ops.arguments.rolling import RestartWithVersion
+from etcdtui.ops.engine.plan import Plan
+from etcdtui.providers.base import Provider
+from etcdtui.providers.settings.facts import read_facts
+from etcdtui.providers.settings.node_config import HasNodeConfig
+from etcdtui.providers.settings.trial_start import CanTrySettings
+
+READ_TIMEOUT = 20.0
+MAX_REASONS = 3
+_RESTARTING_ACTIONS = ("restart-node", "rolling-restart", "upgrade", "downgrade")
+_UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
+_may_try = ContextVar("may_try", default=True)
+
+
+@contextlib.contextmanager
+def without_trials() -> Iterator[None]:
+    """Skip trial starts in this thread. A diagnosis plans its remedies, but must start nothing on a node."""
+    token = _may_try.set(False)
+    try:
+        yield
+    finally:
+        _may_try.reset(token)
+
+
+def check_restart(
+    provider: Provider,
+    state: ClusterState,
+    nodes: Iterable[str],
+    *,
+    changes_version: bool = False,
+    changed: Changes | None = None,
+) -> tuple[Note, ...]:
+    """Return the notes for the review: what passed, and what could not be checked.
+
+    Raises GuardRefused if a node would not start, or would be cut off from its peers or clients. Open
+    connections outlive an invalid certificate, so the cluster can look healthy until the restart.
+
+    Args:
+        changed: settings that get new values before the restart, so that their problems do not count.
+    """
+    rows = [row for row in map(state.row_of_node, nodes) if row is not None]
+    if not rows or not isinstance(provider, HasNodeConfig):
+        return ()
+    names = {row.name for row in rows}
+    facts = read_facts(provider, state, state.scaled(READ_TIMEOUT))
+    # A member that is down has no connections to lose, and restarting it may be the first step of a repair.
+    has_connections = any(row.reading.answered for row in rows)
+    peers = {row.name for row in state.rows if row.reading.answered} if has_connections else set()
+    needed = [fact for fact in facts.certificates if _is_needed(fact, names, peers, len(state.members))]
+    reasons = [
+        *(problem.message for problem in shared_problems(needed, state.wall_time) if problem.is_fatal),
+        *(
+            problem
+            for problem in _setting_problems(
+                {name: own.problems for name, own in facts.settings.items() if name in names}, changes_version
+            )
+            if not any(re.search(rf"[ -]{re.escape(name)}(?![\w-])", problem) for name in changed or ())
+        ),
+    ]
+    if not reasons and _may_try.get() and isinstance(provider, CanTrySettings):
+        rejections, untried = _ask_etcd(
+            provider, [row for row in rows if row.name in facts.settings], changed or {}
+        )
+        reasons = _setting_problems(rejections, changes_version)
+        facts = replace(facts, unchecked=(*facts.unchecked, *untried))
+        if reasons and changed:
+            raise UsageError("; ".join(reasons[:MAX_REASONS]), "nothing was changed")
+    if reasons:
+        more = f" (and {len(reasons) - MAX_REASONS} more)" if len(reasons) > MAX_REASONS else ""
+        raise GuardRefused(
+            f"{sanitize(', '.join(sorted(names)), 200)} would not rejoin after a restart: "
+            f"{'; '.join(reasons[:MAX_REASONS])}{more}",
+            "fix that first; nothing was restarted",
+        )
+    lines = facts.unchecked_lines(names | peers)
+    checked = "settings and certificates" if facts.certificate_count else "settings"
+    warnings = [warning(f"not checked: {check} of {text}") for check, text in lines]
+    clients = (fact for fact in facts.certificates if fact.role is Role.API_CLIENT and fact.member in names)
+    warnings += (
+        warning(f"the API server cannot reconnect after the restart: {problem.message}")
+        for problem in shared_problems(clients, state.wall_time)
+        if problem.is_fatal
+    )
+    return tuple(warnings) or (effect(f"the {checked} allow a restart"),)
+
+
+def _ask_etcd(
+    provider: CanTrySettings, rows: Sequence[EndpointRow], changes: Changes
+) -> tuple[dict[str, list[str]], list[Unchecked]]:
+    """Run the trial starts in parallel. Return etcd's errors by member, and the trials that could not run."""
+    with ThreadPoolExecutor(thread_name_prefix="etcdtui-trial") as pool:
+        trials = {
+            row.name: pool.submit(provider.try_settings, row.node.name, changes) for row in rows if row.node
+        }
+    rejections, untried = {}, []
+    for name, trial in trials.items():
+        try:
+            if reason := trial.result():
+                rejections[name] = [f"etcd rejects the settings: {sanitize(reason, 400)}"]
+        except EtcdtuiError as error:
+            untried.append(Unchecked("trial start", name, sanitize(error.message, 200)))
+    return rejections, untried
+
+
+def check_resumed(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
+    """Repeat `check_restart` for the rest of an interrupted plan: the files may have changed since."""
+    if plan.undoes or plan.action not in _RESTARTING_ACTIONS:
+        return plan
+    nodes = {step.node for step in plan.steps if step.is_a(StopNode, RestartNode, RestartWithVersion)}
+    changes_version = plan.action in ("upgrade", "downgrade")
+    notes = check_restart(provider, state, nodes, changes_version=changes_version)
+    return replace(plan, notes=(*plan.notes, *notes))
+
+
+def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:
+    """Return whether the restarted members depend on a certificate."""
+    if fact.role.is_kubernetes:
+        return False
+    if fact.role.is_peer and members == 1:
+        # Without peers, etcd only has to be able to load the files.
+        return fact.certificate is None or any(problem.is_about_key for problem in fact.problems)
+    if fact.role in (Role.CLIENT, Role.CLIENT_CA):
+        return bool(peers)
+    return fact.member in restarted or (fact.role.is_peer and fact.member in peers)
+
+
+def _setting_problems(problems: Mapping[str, Sequence[str]], changes_version: bool) -> list[str]:
+    members_by_problem: dict[str, list[str]] = {}
+    for name, own in problems.items():
+        for problem in own:
+            # The flags were parsed by the current binary, but the next one may know more.
+            flag = _UNKNOWN_FLAG.search(problem)  # text of etcd
+            if not (changes_version and flag and is_version_specific(flag[1])):
+                members_by_problem.setdefault(problem, []).append(sanitize(name, 60))
+    return [f"{', '.join(members)}: {problem}" for problem, members in members_by_problem.items()]

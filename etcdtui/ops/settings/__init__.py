@@ -1,0 +1,1 @@
+"""Changes the settings, files and addresses of members."""

@@ -1,0 +1,1 @@
+"""The data on the volumes of pods."""

@@ -1,0 +1,393 @@
+"""Archives, restores and reads the data directories of stopped pods."""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import shlex
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cached_property, partial
+from pathlib import Path
+from typing import Any
+
+from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.etcd.salvage.scratch import ScratchEtcd
+from etcdtui.model.cluster import RunState
+from etcdtui.model.findings.environment import restorable
+from etcdtui.model.health import Finding
+from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
+from etcdtui.model.notes import StepResult
+from etcdtui.model.settings.temporary import Place
+from etcdtui.model.state.membership import member_id
+from etcdtui.model.text import si_bytes
+from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.connection.websocket import execute
+from etcdtui.providers.kube.statefulset.bitnami.scripts import MEMBER_ID, REMOVAL_LOG
+from etcdtui.providers.kube.statefulset.data.helper_pod import (
+    HELPER_COMMAND_TIMEOUT,
+    HELPER_DATABASE_TIMEOUT,
+    PRIVATE_URLS,
+    SCRATCH,
+    Helper,
+    HelperPods,
+    name_of,
+)
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state, run_of
+from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
+from etcdtui.providers.kube.statefulset.pods.scaling import Scaling, changed_file
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.offline.archive import SYNCED, NodeData, Output, Restore, RestoreTool
+from etcdtui.providers.offline.data_dir import Disk, ShellFiles, StoredData, download, inspect, measure
+from etcdtui.providers.offline.sole_member import COMMIT, commit_arguments
+from etcdtui.providers.operation import Operation
+
+_STATE = "initial-cluster-state"
+# Keeps an empty node from bootstrapping a new cluster: etcd does not start if `member` is a file.
+_FENCE = 'mkdir -p -- "$data" && chmod 700 -- "$data" && [ -d "$data/member" ] || : >"$data/member"'
+# Bitnami's scripts keep facts about the member in these files, so the files move with its data.
+_SCRIPT_FILES = f"""
+move_file() {{ [ ! -f "$1/$3" ] || mv -f -- "$1/$3" "$2/$3"; }}
+move_files() {{
+    move_file "$1" "$2" {MEMBER_ID}; move_file "$1" "$2" new_member_envs; move_file "$3" "$4" {REMOVAL_LOG}
+    synced -f -- "$other"
+}}
+"""
+FILE = f"{SCRATCH}/snapshot.db"
+APPLIED = f"{SCRATCH}/applied"
+"""Scratch copy of a member's data directory, in which the WAL is replayed."""
+_COPY = 'set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/member"'
+TOKEN = "etcdtui-token"  # noqa: S105  # a file name, not a secret
+"""Marker file that holds the cluster token and proves that the restore of a data directory finished."""
+_COMPLETE_RESTORED = f"""\
+printf %s "$3" >"$other/member/{TOKEN}"
+mkdir -p -m 700 -- "$data"; chown "$(stat -c %u:%g "$other")" "$data" 2>/dev/null || :
+{{}}synced -f -- "$other\""""
+_REQUIRED_COMMANDS = (
+    "cat", "chmod", "chown", "cp", "dd", "head", "mkdir", "mv", "rm", "rmdir", "sha256sum", "stat", "sync",
+    "wc",
+)  # fmt: skip
+_CHECK_COMMANDS = (
+    'for each in "$@"; do command -v "$each" >/dev/null || { echo "there is no $each" >&2; exit 1; }; done'
+)
+_REPLACE = f"""
+set -e{SYNCED}cp -p -- "$2" "$2.part"; cat -- "$1" >"$2.part"; synced -f -- "$2.part"
+mv -- "$2.part" "$2"; synced -f -- "$2"
+"""
+
+
+class PodData(NodeData):
+    """The data of a stopped pod, reached through its helper pod.
+
+    The note in an archive is a copy of the pod's configuration file. It is empty if the pod has none.
+    """
+
+    note_name = "as-it-started"
+    knows_tool = False
+    after_unarchive = _SCRIPT_FILES + 'move_files "$other" "$data" "$other" "$data/.."'
+
+    def __init__(
+        self, client: KubeProviderBase, pods: HelperPods, scaling: Scaling, node: str, peer_urls: str = ""
+    ) -> None:
+        self._client, self._pods, self._scaling, self._peer_urls = client, pods, scaling, peer_urls
+        self.node = self.member_name = node
+        place = pods.place(node)
+        self.data_dir, self.is_mount = place.data_dir, place.data_dir == place.mount
+        self.prefix = f"in {pods.describe(node)}: "
+        fence = "" if client.state().etcd.own_file else _FENCE
+        self.after_archive = f'{fence}{_SCRIPT_FILES}move_files "$data" "$other" "$data/.." "$other"'
+
+    @cached_property
+    def _helper(self) -> Helper:
+        """The helper pod. It can only be created for a stopped node."""
+        return self._pods.create(self.node, self._peer_urls)
+
+    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"", *, etcd: bool = False) -> Output:
+        timeout, blocks = max(timeout, HELPER_DATABASE_TIMEOUT), [stdin] if stdin else []
+        result = self._pods.run(
+            self._helper, argv, etcd=etcd, timeout=timeout, stdin=blocks, allow=range(256)
+        )
+        return Output(result.code, result.out, result.err)
+
+    def call_tool(self, argv: Sequence[str], timeout: float) -> Output:
+        return self.call(argv, timeout, etcd=True)
+
+    def line(self, argv: Sequence[str]) -> str:
+        return f"exec in pod {name_of(self.node)}: {shlex.join(argv)}"
+
+    @contextlib.contextmanager
+    def stopped(self, what: str) -> Iterator[None]:
+        del what
+        helper = self._helper
+        yield
+        # A restore is the last use of the helper pod.
+        if self._peer_urls:
+            self._client.delete_helpers(helper.pod, wait=False)
+
+    def find_tool(self) -> RestoreTool:
+        return self._pods.find_tool(self._helper)
+
+    def snapshot_path(self, snapshot: str) -> str:
+        del snapshot
+        return FILE
+
+    def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
+        self._pods.upload(self._helper, Path(snapshot), FILE)
+        restore()
+
+    def before_move_in(self, restore: Restore) -> str:
+        member = member_id(restore.members[self.node].split(","), restore.token)
+        is_needed = self._client.state().etcd.joins_itself
+        return _COMPLETE_RESTORED.format(f'echo {member:x} >"$data/{MEMBER_ID}"; ' if is_needed else "")
+
+    def stored_token(self) -> str:
+        return self.run(self.script(f'cat -- "$data/member/{TOKEN}" 2>/dev/null || :', self.part)).out.strip()
+
+    # -- the pod's configuration file ---------------------------------------------------
+
+    def make_note(self) -> bytes:
+        return (self._read_file() or "").encode()
+
+    def parse_note(self, note: str, path: str) -> Mapping[str, Any]:
+        del path
+        return {"file": note} if note.strip() else {}
+
+    def block_bootstrap(self) -> None:
+        self._change({_STATE: "existing"})
+
+    def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
+        if text := settings.get("file"):
+            self._client.refresh_all()
+            # A node that had no data to archive must still be prevented from bootstrapping a new cluster.
+            self._write_file(text if has_data else changed_file(self.node, text, {_STATE: "existing"}))
+
+    def configure_restored(self, initial_cluster: str, token: str) -> None:
+        cluster = {"initial-cluster": initial_cluster, "initial-cluster-token": token, _STATE: "existing"}
+        self._change({"name": self.node, **cluster})
+
+    def _read_file(self) -> str | None:
+        """Return the pod's file from the ConfigMap; None if pods have no such files. Raises ProviderError."""
+        state = self._client.refresh_all()
+        etcd = state.etcd
+        if not etcd.own_file:
+            return None
+        text = state.config.get(etcd.config_file.format(pod=self.node))
+        if text is None:
+            raise NodeError(f"{self.node}: ConfigMap {etcd.config_map} has no file for it, or cannot be read")
+        return text
+
+    def _change(self, changes: dict[str, str]) -> None:
+        if (text := self._read_file()) is not None:
+            self._write_file(changed_file(self.node, text, changes))
+
+    def _write_file(self, text: str) -> None:
+        state = self._client.state()
+        key = state.etcd.config_file.format(pod=self.node)
+        if state.config.get(key) != text:
+            self._scaling.write_file(key, text)
+
+
+class DataDir:
+    """Archives, restores and reads the data directories of stopped pods through a helper pod."""
+
+    def __init__(self, client: KubeProviderBase, lifecycle: Lifecycle, scaling: Scaling) -> None:
+        self._client = client
+        self._lifecycle = lifecycle
+        self._scaling = scaling
+        self._pods = HelperPods(client)
+        self._crashed: dict[str, StoredData] = {}
+        """The data of crashed pods, by `run_of`."""
+
+    def _data(self, node: str, peer_urls: str = "") -> PodData:
+        return PodData(self._client, self._pods, self._scaling, node, peer_urls)
+
+    def plan_archive(self, node: str, archive_id: str) -> Operation:
+        return self._data(node).plan_archive(archive_id)
+
+    def plan_unarchive(self, node: str, archive_id: str) -> Operation:
+        return self._data(node).plan_unarchive(archive_id)
+
+    def plan_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0,
+        staged: bool = False,
+    ) -> Operation:  # fmt: skip
+        restore = Restore(snapshot, initial_cluster, token, bump)
+        return self._data(node, initial_cluster[node]).plan_restore(restore, staged=staged)
+
+    # -- dry run ------------------------------------------------------------------------
+
+    def _require_restorable(self) -> None:
+        """Raise ProviderError if a restore is known to be impossible."""
+        etcd = self._client.state().etcd
+        if etcd.scripted and etcd.initial_size is None:
+            raise NotOffered(
+                f"{etcd.name}: cannot determine how the pod scripts handle existing data",
+                "restore manually, following the image's documentation",
+            )
+        self._scaling.require_changeable()
+        self._lifecycle.plan_stop_all().check()
+        self._pods.place(etcd.pod(etcd.start))
+        if not self._pods.has_shell():
+            raise self._pods.no_shell_error()
+
+    def restore_findings(self) -> tuple[Finding, ...]:
+        """Return a finding on whether snapshots can be restored. Does not start a helper pod."""
+        try:
+            self._require_restorable()
+        except ProviderError as error:
+            return (restorable(str(error)),)
+        return (restorable(),)
+
+    def plan_dry_run(self) -> Operation:
+        """Start a helper pod without a PVC, check that it has the required commands, and delete it."""
+
+        def perform() -> str:
+            helper = self._pods.create_trial()
+            try:
+                self._pods.script(helper, _CHECK_COMMANDS, *_REQUIRED_COMMANDS)
+                tool = self._pods.find_tool(helper)
+            finally:
+                self._client.delete_helpers(helper.pod, wait=False)
+            return f"a helper pod starts, with {tool.label}"
+
+        summary = (
+            f"start a helper pod without volumes ({self._pods.images()}), look for its tools, and delete it"
+        )
+        return Operation(summary, perform, check=self._require_restorable)
+
+    def restore_disks(self, node: str) -> tuple[Disk, ...]:
+        """Return the free space on a running pod's volume; see `ManagesNodes`.
+
+        Queries the kubelet first, then a shell in the pod. Returns no disks if neither is available.
+        """
+        data, pod = self._pods.place(node).data_dir, self._client.state().pods.get(node)
+        if pod is None:
+            return ()
+        if (free := self._free_by_kubelet(node, str(pod["spec"].get("nodeName")))) is not None:
+            return (Disk(node, data, free),)
+
+        def run(argv: Sequence[str]) -> bytes:
+            return execute(self._client.container(node), argv, HELPER_COMMAND_TIMEOUT).out.encode()
+
+        try:
+            return measure(node, run, data)
+        except ProviderError:
+            return ()
+
+    def _free_by_kubelet(self, node: str, machine: str) -> int | None:
+        """Return the free bytes of a pod's PVC; None if they are unknown."""
+        reader, pvcs = self._client.reader(), self._client.state().etcd.pvc_names(node)
+        try:
+            pods = reader.api.get(f"/api/v1/nodes/{machine}/proxy/stats/summary").get("pods") or ()
+        except ApiError:
+            return None
+        volumes = (volume for pod in pods for volume in pod.get("volume") or ())
+        pvc_refs = {(reader.namespace, pvc) for pvc in pvcs}
+        free = [
+            volume["availableBytes"]
+            for volume in volumes
+            if ((ref := volume.get("pvcRef") or {}).get("namespace"), ref.get("name")) in pvc_refs
+            and "availableBytes" in volume
+        ]
+        return min(free, default=None)
+
+    # -- data of a stopped node ---------------------------------------------------------
+
+    def inspect_data(self, node: str) -> StoredData:
+        """Inspect the data on a pod's volume, through a helper pod unless it runs; see `DataInspectable`."""
+        place = self._pods.place(node)
+        pvcs = self._client.state().etcd.pvc_names(node)
+        if not set(pvcs) <= self._client.pvc_uids().keys():
+            return StoredData(place.data_dir)
+        if not self._pods.has_shell():
+            raise self._pods.no_shell_error()
+        state = self._client.refresh()
+        # The scripts of such a pod can delete its data, so it must be known before the pod restarts.
+        if state.etcd.joins_itself and node in state.etcd.wanted and node in state.pods:
+            return self._inspect_in_use(node, state)
+        return self._inspect(self._pods.create(node))
+
+    def _inspect_in_use(self, node: str, state: StatefulSetState) -> StoredData:
+        pod, container = state.pods[node], state.etcd.container
+        status, run = pod_state(pod, container), run_of(pod, container)
+        if status.run_state is RunState.RUNNING:
+            return self._inspect(Helper(node, node, self._pods.place(node), container))
+        if status.run_state is not RunState.FAILED or status.waiting_reason in IMAGE_PULL_ERRORS:
+            raise NodeError(f"{node}: its data cannot be read before its pod has started")
+        if run not in self._crashed:
+            helper = self._pods.create_reader(node, status.machine)
+            try:
+                self._crashed[run] = self._inspect(helper)
+            finally:
+                self._client.delete_helpers(helper.pod, wait=False)
+        return self._crashed[run]
+
+    def data_files(self, node: str) -> ShellFiles:
+        """Return the database and WAL files on a stopped pod's volume; see `ManagesNodes`."""
+        return self._files(self._pods.create(node))
+
+    def write_data_file(self, node: str, name: str, content: bytes) -> None:
+        helper, upload = self._pods.create(node), f"{SCRATCH}/upload"
+        self._pods.put(helper, [content], len(content), upload)
+        self._pods.script(helper, _REPLACE, upload, f"{helper.place.data_dir}/member/{name}")
+        self._client.delete_helpers(helper.pod, wait=False)
+
+    def scratch_etcd(self, node: str) -> ScratchEtcd:
+        helper = self._pods.create(node)
+        run = partial(self._run_scratch, helper)
+        return ScratchEtcd(self._pods.etcd_version(helper), run, Place(APPLIED, *PRIVATE_URLS))
+
+    def _run_scratch(self, helper: Helper, directory: Path, flags: Sequence[str]) -> str:
+        self._pods.script(helper, 'rm -rf -- "$1"; mkdir -p -- "$1/member/snap" "$1/member/wal"', APPLIED)
+        for path in directory.glob("member/*/*"):
+            self._pods.upload(helper, path, f"{APPLIED}/{path.relative_to(directory)}")
+        # The two containers can have different users. Only this pod sees the directory.
+        self._pods.script(helper, 'chmod -R a+rwX -- "$1"', APPLIED)
+        argv = ["etcd", *flags]
+        result = self._pods.run(helper, argv, etcd=True, timeout=HELPER_DATABASE_TIMEOUT, allow=range(256))
+        download(self._files(helper, APPLIED), directory / "member", "snap/*")
+        self._pods.script(helper, 'rm -rf -- "$1"', APPLIED)
+        return result.err
+
+    def _files(self, helper: Helper, data_dir: str = "") -> ShellFiles:
+        return ShellFiles(
+            data_dir or helper.place.data_dir, lambda argv: b"".join(self._pods.stream(helper, argv))
+        )
+
+    def _inspect(self, helper: Helper) -> StoredData:
+        return inspect(helper.node, self._files(helper))
+
+    def plan_read_database(
+        self, node: str, save: Callable[[int, Iterator[bytes]], StepResult | str]
+    ) -> Operation:
+        """Pass the size and the contents of a stopped node's database to `save`."""
+        data = self._pods.place(node).data_dir
+        summary = (
+            f"in {self._pods.describe(node)}: replay the WAL in a copy of {data}, and download the database"
+        )
+        return Operation(summary, lambda: save(*self._read_database(node)))
+
+    def _read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
+        helper = self._pods.create(node)
+        path = f"{helper.place.data_dir}/member/snap/db"
+        if (data := self._inspect(helper)).replayed:
+            # After a SIGKILL, the WAL can contain acknowledged writes that are not in the database yet.
+            self._pods.script(helper, _COPY, helper.place.data_dir, APPLIED)
+            self._pods.script(helper, COMMIT, APPLIED, *commit_arguments(data.commit))
+            self._pods.apply_log(helper, APPLIED)
+            path = f"{APPLIED}/member/snap/db"
+        size = self._pods.script(helper, '[ ! -e "$1" ] || wc -c <"$1"', path).out.strip()
+        if not size.isdecimal():
+            raise NodeError(f"{node}: no database at {path}", "name another node")
+        return int(size), self._read(helper, path, int(size))
+
+    def _read(self, helper: Helper, path: str, size: int) -> Iterator[bytes]:
+        digest, received = hashlib.sha256(), 0
+        for piece in self._pods.stream(helper, ["cat", path]):
+            digest.update(piece)
+            received += len(piece)
+            yield piece
+        if received != size or digest.hexdigest() != self._pods.digest(helper, path):
+            raise NodeError(
+                f"{helper.node}: {path} was corrupted in transfer ({si_bytes(received)} received)",
+                "try again",
+            )

@@ -1,0 +1,504 @@
+"""Helper pods: temporary pods that mount the volumes of stopped etcd pods to work on their data."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import time
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path, PurePosixPath
+from typing import Any
+from urllib.parse import urlsplit
+
+from etcdtui.errors import NodeError, NotOffered, ProviderError, os_errors
+from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.etcdctl import EtcdctlResult
+from etcdtui.model.cluster import RunState
+from etcdtui.model.settings.temporary import Place, temporary_flags
+from etcdtui.model.state.events import Severity
+from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.connection.websocket import (
+    STATUS,
+    STDOUT,
+    CommandNotFound,
+    chunks,
+    execute,
+    exit_code,
+    run_until,
+)
+from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_dir
+from etcdtui.providers.kube.statefulset.observe.resources import HELPER_POD_LABEL, command_of, container_of
+from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
+from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace, place_of
+from etcdtui.providers.kube.statefulset.provider_base import (
+    OBJECT_POLL_INTERVAL,
+    POD_TERMINATION_GRACE,
+    KubeProviderBase,
+)
+from etcdtui.providers.kube.statefulset.settings.node_config import read_config
+from etcdtui.providers.offline.archive import RestoreTool
+from etcdtui.providers.offline.sole_member import READY
+from etcdtui.providers.settings.node_config import settings_or_unknown
+
+Json = dict[str, Any]
+JsonView = Mapping[str, Any]
+
+NODE_LABEL = "etcdtui/node"
+"""Label that holds the node name, set together with `HELPER_POD_LABEL`.
+
+No selector of the etcd objects matches these labels.
+"""
+SPEC_HASH_ANNOTATION = "etcdtui/made-for"
+"""Annotation that holds a hash of the pod spec. An existing helper pod is reused only if the hash matches."""
+ETCD, TOOLS = "etcd", "tools"
+"""Container names. The tools container exists only if `helper_image` is set."""
+SCRATCH = "/etcdtui"
+"""Scratch directory (emptyDir) that is deleted with the pod."""
+PRIVATE_URLS = "http://127.0.0.1:12381", "http://127.0.0.1:12382"
+"""The client and peer URL of an etcd that replays a WAL in a helper pod."""
+HELPER_POD_TTL = 7200
+"""activeDeadlineSeconds of a helper pod, so that Kubernetes terminates it even if etcdtui has exited."""
+IDLE_COMMAND = ("sh", "-c", f"trap 'exit 0' TERM; sleep {HELPER_POD_TTL} & wait")
+"""Command that keeps a container running so that we can exec into it."""
+_COPIED_FIELDS = (
+    "serviceAccountName", "imagePullSecrets", "securityContext", "nodeSelector", "tolerations",
+    "priorityClassName", "schedulerName", "runtimeClassName",
+)  # fmt: skip
+"""Pod spec fields that are copied from the StatefulSet's template."""
+TOOLS_REQUESTS = {"cpu": "10m", "memory": "32Mi"}
+TOOLS_LIMITS = {"cpu": "1", "memory": "256Mi"}
+
+
+def name_of(node: str) -> str:
+    """Return the name of a node's helper pod. It cannot collide with the name of a StatefulSet pod."""
+    return f"{node}-etcdtui"
+
+
+def helper_pod(
+    data: Mapping[str, Any],
+    node: str,
+    place: DataPlace,
+    image: str,
+    hosts: Iterable[str] = (),
+    *,
+    trial: bool = False,
+) -> Json:
+    """Return the manifest of a node's helper pod.
+
+    Args:
+        data: the StatefulSet's JSON.
+        image: an image with a shell. Empty if the etcd image has a shell.
+        hosts: hostnames to resolve to the helper pod itself. etcd restores a member only if the host of its
+            peer URL resolves, and Kubernetes has no DNS record for a stopped pod.
+        trial: mount an emptyDir instead of each PVC.
+    """
+    meta, template = data["metadata"], data["spec"]["template"]["spec"]
+    spec: Json = {key: template[key] for key in _COPIED_FIELDS if template.get(key)}
+    affinity, names = (template.get("affinity") or {}).get("nodeAffinity"), sorted(set(hosts))
+    spec |= {
+        "restartPolicy": "Never",
+        "activeDeadlineSeconds": HELPER_POD_TTL,
+        "terminationGracePeriodSeconds": 2,
+        "automountServiceAccountToken": False,
+        "enableServiceLinks": False,
+        **({"affinity": {"nodeAffinity": affinity}} if affinity else {}),
+        **({"hostAliases": [{"ip": "127.0.0.1", "hostnames": names}]} if names else {}),
+        "containers": _containers(container_of(data), place, image),
+        "volumes": [
+            *(_volume(name, node, trial) for name in sorted({m["name"] for m in place.mounts})),
+            {"name": "etcdtui", "emptyDir": {}},
+        ],
+    }
+    digest = hashlib.sha256(json.dumps(spec, sort_keys=True).encode()).hexdigest()[:16]
+    owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": meta["name"], "uid": meta["uid"]}
+    return {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "metadata": {
+            "name": name_of(node),
+            "namespace": meta["namespace"],
+            "labels": {HELPER_POD_LABEL: meta["name"], NODE_LABEL: node},
+            "annotations": {SPEC_HASH_ANNOTATION: digest},
+            # Kubernetes deletes the helper with the StatefulSet, but does not count it as a replica.
+            "ownerReferences": [owner],
+        },
+        "spec": spec,
+    }
+
+
+def _volume(name: str, node: str, trial: bool) -> Json:
+    if trial:
+        return {"name": name, "emptyDir": {}}
+    return {"name": name, "persistentVolumeClaim": {"claimName": f"{name}-{node}"}}
+
+
+def _containers(etcd: Mapping[str, Any], place: DataPlace, image: str) -> list[Json]:
+    common = {
+        "env": [{"name": "ETCDCTL_API", "value": "3"}],
+        "volumeMounts": [*place.mounts, {"name": "etcdtui", "mountPath": SCRATCH}],
+        **{key: etcd[key] for key in ("imagePullPolicy", "securityContext") if etcd.get(key)},
+    }
+    own = {"name": ETCD, "image": etcd["image"], "resources": etcd.get("resources") or {}, **common}
+    if not image:
+        return [{**own, "command": list(IDLE_COMMAND)}]
+    small: Json = {
+        "requests": TOOLS_REQUESTS,
+        **({"limits": TOOLS_LIMITS} if own["resources"].get("limits") else {}),
+    }
+    tools = {**common, "name": TOOLS, "image": image, "resources": small, "command": list(IDLE_COMMAND)}
+    return [{**own, "command": _idle_etcd(etcd)}, tools]
+
+
+def _idle_etcd(container: Mapping[str, Any]) -> list[str]:
+    """Return a command that runs an empty, unused etcd.
+
+    It keeps the container alive in images without a shell.
+    """
+    command = command_of(container)
+    binary = command[0] if command and PurePosixPath(command[0]).name == "etcd" else "etcd"
+    place = Place(f"{SCRATCH}/idle", "http://127.0.0.1:12379", "http://127.0.0.1:12380")
+    return [binary, *temporary_flags("idle", place)]
+
+
+def pvc_of(data: Mapping[str, Any], name: str, node: str) -> Json:
+    """Return the PVC that the StatefulSet would create for a pod from the named volumeClaimTemplate."""
+    template = next(c for c in data["spec"]["volumeClaimTemplates"] if c["metadata"]["name"] == name)
+    labels = {
+        **((template["metadata"].get("labels")) or {}),
+        **((data["spec"].get("selector") or {}).get("matchLabels") or {}),
+    }
+    meta = {"name": f"{name}-{node}", "namespace": data["metadata"]["namespace"], "labels": labels}
+    if template["metadata"].get("annotations"):
+        meta["annotations"] = template["metadata"]["annotations"]
+    return {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": meta, "spec": template["spec"]}
+
+
+# -- pod status ----------------------------------------------------------------------------
+
+
+def is_running(pod: Mapping[str, Any]) -> bool:
+    """Return whether all containers of a pod are running."""
+    statuses = (pod.get("status") or {}).get("containerStatuses") or ()
+    expected = len(pod["spec"]["containers"])
+    return sum("running" in (s.get("state") or {}) for s in statuses) == expected
+
+
+def failure_reason(pod: Mapping[str, Any]) -> str:
+    """Return the reason why a pod can never start, or an empty string if it still might."""
+    status = pod.get("status") or {}
+    for container in status.get("containerStatuses") or ():
+        state = container.get("state") or {}
+        if terminated := state.get("terminated"):
+            return (
+                f"{container['name']}: {terminated.get('reason', '')}: {terminated.get('message', '')}"
+            ).rstrip(": ")
+        waiting = state.get("waiting") or {}
+        if waiting.get("reason") not in (None, "", "ContainerCreating", "PodInitializing", "ErrImagePull"):
+            return f"{container['name']}: {waiting['reason']}: {waiting.get('message', '')}".rstrip(": ")
+    if status.get("phase") in ("Failed", "Succeeded"):
+        return " ".join(str(status[key]) for key in ("phase", "reason", "message") if status.get(key))
+    return ""
+
+
+def pending_reason(pod: Mapping[str, Any]) -> str:
+    """Return the reason that Kubernetes reports for a pending pod."""
+    for condition in (pod.get("status") or {}).get("conditions") or ():
+        if condition.get("status") == "False" and condition.get("message"):
+            return str(condition["message"])
+    return "it has not started"
+
+
+START_TIMEOUT = 180.0
+"""Timeout in seconds for a helper pod to start. Allows for an image pull and a volume attachment."""
+HELPER_COMMAND_TIMEOUT = 60.0
+"""Timeout in seconds for a quick command."""
+HELPER_DATABASE_TIMEOUT = 3600.0
+"""Timeout in seconds for copying, hashing or restoring a database."""
+_BLOCK_SIZE = 1 << 16
+SHELL_CODE = 42
+"""Exit code of the test command that detects a shell."""
+
+
+@dataclass(frozen=True, slots=True)
+class Helper:
+    node: str
+    pod: str
+    place: DataPlace
+    shell: str
+    """Name of the container with a shell."""
+
+
+class HelperPods:
+    """Creates helper pods and runs commands in them."""
+
+    def __init__(self, client: KubeProviderBase) -> None:
+        self._client = client
+        self._shells: dict[str, bool] = {}
+
+    # -- descriptions for the review ---------------------------------------------------------
+
+    def describe(self, node: str) -> str:
+        pvcs = ", ".join(self._client.state().etcd.pvc_names(node))
+        return f"helper pod {name_of(node)} (PVC {pvcs}; {self.images()})"
+
+    def images(self) -> str:
+        images = self._client.state().etcd.image, self._client.profile.helper_image
+        return f"image {', '.join(filter(None, images))}"
+
+    def place(self, node: str, data: JsonView | None = None) -> DataPlace:
+        """Return the location of a node's data. Raises ProviderError."""
+        state = with_data_dir(self._client)
+        stateful_set = (
+            data if data is not None else self._client.reader().api.get(self._client.reader().set_path)
+        )
+        return place_of(stateful_set, state.etcd, state.config, node)
+
+    def has_shell(self) -> bool:
+        """Return whether helper pods have a shell, either from `helper_image` or from the etcd image.
+
+        The etcd image is tested in a running pod. If no pod is running, a shell is assumed. Raises
+        ProviderError.
+        """
+        state = self._client.state()
+        image = state.etcd.image
+        if self._client.profile.helper_image:
+            return True
+        running = [n.name for n in state.nodes(tls=False) if n.run_state is RunState.RUNNING]
+        if image not in self._shells and running:
+            try:
+                # Container runtimes report a missing binary in different ways.
+                result = execute(
+                    self._client.container(running[0]),
+                    ["sh", "-c", f"exit {SHELL_CODE}"],
+                    HELPER_COMMAND_TIMEOUT,
+                )
+                self._shells[image] = result.code == SHELL_CODE
+            except CommandNotFound:
+                self._shells[image] = False
+            except ProviderError:
+                pass  # This proves nothing: the container may just have exited, for example in a crash loop.
+        return self._shells.get(image, True)
+
+    def no_shell_error(self) -> NotOffered:
+        return NotOffered(
+            f"image {sanitize(self._client.state().etcd.image, 120)} has no shell for helper pods",
+            "set helper_image in the profile, or --helper-image, to an image with a shell (busybox)",
+        )
+
+    # -- pod creation ----------------------------------------------------------------------
+
+    def create(self, node: str, peer_urls: str = "") -> Helper:
+        """Return the helper pod of a stopped node, creating it if it is not running yet.
+
+        Args:
+            peer_urls: comma-separated peer URLs of the future member, if they may differ from the node's
+                settings.
+
+        Raises:
+            NodeError: the node is not stopped, its pod still exists, or the helper pod does not start.
+            ProviderError: the API server rejects a request.
+        """
+        reader = self._client.reader()
+        data = reader.api.get(reader.set_path)
+        etcd = read_set(data)
+        self._client.ordinal_of(node)
+        if node in etcd.wanted:
+            raise NodeError(f"{node}: its data is in use by the StatefulSet", "stop it first")
+        self._client.wait_until_gone(node, etcd.grace + POD_TERMINATION_GRACE)
+        place = self.place(node, data)
+        self._create_pvcs(data, etcd, node)
+        configured = next((n.peer_urls for n in self._client.state().nodes(tls=False) if n.name == node), ())
+        hosts = {urlsplit(url).hostname or "" for url in (*configured, *peer_urls.split(","))}
+        manifest = helper_pod(
+            data, node, place, self._client.profile.helper_image, filter(_is_hostname, hosts)
+        )
+        return self._start(manifest, node, place)
+
+    def create_trial(self) -> Helper:
+        """Start a helper pod without PVCs to check that helper pods can run. Raises ProviderError."""
+        reader = self._client.reader()
+        data = reader.api.get(reader.set_path)
+        etcd = read_set(data)
+        node = etcd.pod(etcd.start)
+        place = self.place(node, data)
+        manifest = helper_pod(data, node, place, self._client.profile.helper_image, trial=True)
+        manifest["metadata"]["name"] = f"{manifest['metadata']['name']}-trial"
+        return self._start(manifest, node, place)
+
+    def create_reader(self, node: str, machine: str) -> Helper:
+        """Start a helper pod that mounts the PVCs of an existing pod, read-only. Raises ProviderError."""
+        reader = self._client.reader()
+        data = reader.api.get(reader.set_path)
+        place = self.place(node, data)
+        manifest = helper_pod(data, node, place, self._client.profile.helper_image)
+        manifest["metadata"]["name"] += "-reader"
+        # Pods can share a ReadWriteOnce volume only on one machine.
+        manifest["spec"]["nodeName"] = machine
+        for container in manifest["spec"]["containers"]:
+            mounts = container["volumeMounts"]
+            container["volumeMounts"] = [{**mount, "readOnly": mount in place.mounts} for mount in mounts]
+        return self._start(manifest, node, place)
+
+    def _start(self, manifest: JsonView, node: str, place: DataPlace) -> Helper:
+        name, path = manifest["metadata"]["name"], f"{self._client.reader().core}/pods"
+        existing = self._client.helpers().get(name)
+        if existing is not None and not _is_reusable(existing, manifest):
+            self._client.delete_helpers(name)
+            existing = None
+        if existing is None:
+            try:
+                self._client.reader().api.post(path, dict(manifest))
+            except ApiError as error:
+                if error.status != 409 or name not in self._client.helpers():
+                    raise error.about(f"{node}: helper pod {name}") from None
+        self._await_running(name, node)
+        shell = TOOLS if self._client.profile.helper_image else ETCD
+        return Helper(node, name, place, shell)
+
+    def _await_running(self, name: str, node: str) -> None:
+        deadline = time.monotonic() + START_TIMEOUT
+        while True:
+            pod = self._client.helpers().get(name)
+            if pod is not None and is_running(pod):
+                return
+            why = failure_reason(pod) if pod is not None else ""
+            if "executable file not found" in why or "no such file or directory" in why:  # text of runc
+                self._client.delete_helpers(name)
+                if self._client.profile.helper_image:
+                    raise NodeError(f"{node}: {sanitize(why)}")
+                self._shells[self._client.state().etcd.image] = False
+                raise self.no_shell_error()
+            if why or time.monotonic() > deadline:
+                reason = why or (pending_reason(pod) if pod is not None else "it does not exist")
+                self._client.delete_helpers(name)
+                raise NodeError(f"{node}: its helper pod does not start: {sanitize(reason, 200)}")
+            time.sleep(OBJECT_POLL_INTERVAL)
+
+    def _create_pvcs(self, data: JsonView, etcd: EtcdSet, node: str) -> None:
+        """Create the missing PVCs as the StatefulSet would."""
+        path = f"{self._client.reader().core}/persistentvolumeclaims"
+        existing = self._client.pvc_uids()
+        for template, name in zip(etcd.pvcs, etcd.pvc_names(node), strict=True):
+            if name not in existing:
+                try:
+                    self._client.reader().api.post(path, pvc_of(data, template, node))
+                except ApiError as error:
+                    if error.status != 409:
+                        raise error.about(f"{node}: PVC {name}") from None
+
+    # -- commands --------------------------------------------------------------------------
+
+    def run(
+        self,
+        helper: Helper,
+        argv: Sequence[str],
+        *,
+        etcd: bool = False,
+        timeout: float = HELPER_COMMAND_TIMEOUT,
+        stdin: Iterable[bytes] = (),
+        allow: Sequence[int] = (),
+    ) -> EtcdctlResult:
+        """Run a command in a helper pod, by default in the container that has a shell.
+
+        Args:
+            etcd: run the command in the container with the etcd binaries.
+            allow: nonzero exit codes that are not errors.
+
+        Raises:
+            NodeError: the command exited with another code. The message contains its last line of output.
+            ProviderError: see `execute`.
+        """
+        container = self._client.container(helper.pod, ETCD if etcd else helper.shell)
+        result = execute(container, argv, timeout, stdin)
+        if result.code not in (0, *allow):
+            lines = (result.err or result.out).strip().splitlines()
+            why = sanitize(lines[-1] if lines else f"exit code {result.code}", 200)
+            raise NodeError(f"{helper.node}: {argv[0]}: {why}")
+        return result
+
+    def etcd_version(self, helper: Helper) -> str:
+        """Return the version of the etcd in a helper pod. Raises the same errors as `run`."""
+        return self.run(helper, ["etcd", "--version"], etcd=True).out.partition("\n")[0].rpartition(" ")[2]
+
+    def apply_log(self, helper: Helper, data_dir: str) -> None:
+        """Run etcd to replay a member's WAL into its database.
+
+        Raises NodeError if etcd exits before it finishes.
+        """
+        settings = settings_or_unknown(lambda: read_config(self._client, helper.node))
+        place, version = Place(data_dir, *PRIVATE_URLS), self.etcd_version(helper)
+        argv = ["etcd", *temporary_flags(helper.node, place, settings, version), "--force-new-cluster"]
+        applied, output = run_until(
+            self._client.container(helper.pod, ETCD), argv, READY, HELPER_DATABASE_TIMEOUT
+        )
+        if not applied:
+            reason = sanitize(exit_reason(output.splitlines()) or "etcd exited", 200)
+            raise NodeError(f"{helper.node}: cannot replay the WAL into the database: {reason}")
+
+    def script(self, helper: Helper, text: str, *args: str) -> EtcdctlResult:
+        """Run a shell script with positional parameters. Raises the same errors as `run`."""
+        return self.run(helper, ["sh", "-c", text, "sh", *args], timeout=HELPER_DATABASE_TIMEOUT)
+
+    def put(self, helper: Helper, content: Iterable[bytes], size: int, path: str) -> None:
+        """Write a file of `size` bytes. Raises the same errors as `run`."""
+        text = 'umask 022; head -c "$1" >"$2.part" && [ "$(wc -c <"$2.part")" -eq "$1" ] && mv "$2.part" "$2"'
+        argv = ["sh", "-c", text, "sh", str(size), path]
+        self.run(helper, argv, timeout=HELPER_DATABASE_TIMEOUT, stdin=content)
+
+    def upload(self, helper: Helper, path: Path, target: str) -> None:
+        """Upload a file unless the pod has a copy with the same SHA-256. Raises ProviderError."""
+        with os_errors(ProviderError, path), path.open("rb") as file:
+            size, expected = path.stat().st_size, hashlib.file_digest(file, "sha256").hexdigest()
+            if self.digest(helper, target) != expected:
+                self._client.events.report(
+                    Severity.OK, f"{helper.node}: copying {path.name}, {si_bytes(size)}"
+                )
+                file.seek(0)
+                self.put(helper, iter(lambda: file.read(_BLOCK_SIZE), b""), size, target)
+        if self.digest(helper, target) != expected:
+            raise NodeError(f"{helper.node}: {path.name} was corrupted during the upload", "try again")
+
+    def digest(self, helper: Helper, path: str) -> str:
+        """Return the SHA-256 of a file in the pod, in hex; empty if it does not exist."""
+        text = '[ ! -e "$1" ] || sha256sum -- "$1"'
+        return self.script(helper, text, path).out.partition(" ")[0].lstrip("\\")
+
+    def find_tool(self, helper: Helper) -> RestoreTool:
+        """Return ``etcdutl``, else ``etcdctl``. Raises ProviderError."""
+        for tool in ("etcdutl", "etcdctl"):
+            try:
+                output = self.run(helper, [tool, "version"], etcd=True).out
+            except NodeError:
+                continue
+            version = output.partition("\n")[0].rpartition(" ")[2]
+            return RestoreTool(tool, f"{tool} {sanitize(version, 40)}")
+        image = sanitize(self._client.state().etcd.image, 120)
+        raise NodeError(f"{helper.node}: neither etcdutl nor etcdctl in {image}")
+
+    def stream(self, helper: Helper, argv: Sequence[str]) -> Iterator[bytes]:
+        """Yield the output of a command as it arrives. Raises the same errors as `run`."""
+        status = b""
+        for channel, data in chunks(
+            self._client.container(helper.pod, helper.shell), argv, HELPER_DATABASE_TIMEOUT
+        ):
+            if channel == STDOUT:
+                yield data
+            elif channel == STATUS:
+                status += data
+        if code := exit_code(status, f"{helper.pod}: {argv[0]}"):
+            raise NodeError(f"{helper.node}: {argv[0]} exited with code {code}")
+
+
+def _is_hostname(host: str) -> bool:
+    return bool(host) and ":" not in host and not host.replace(".", "").isdigit()
+
+
+def _is_reusable(existing: JsonView, manifest: JsonView) -> bool:
+    """Return whether an existing helper pod has the desired spec and has not failed."""
+    meta = existing["metadata"]
+    same = (meta.get("annotations") or {}).get(SPEC_HASH_ANNOTATION) == manifest["metadata"]["annotations"][
+        SPEC_HASH_ANNOTATION
+    ]
+    return same and not meta.get("deletionTimestamp") and not failure_reason(existing)

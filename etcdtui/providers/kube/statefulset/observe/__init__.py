@@ -1,0 +1,1 @@
+"""Reads and interprets a StatefulSet, its pods and their events."""

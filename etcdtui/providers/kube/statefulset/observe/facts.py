@@ -1,0 +1,82 @@
+"""Reduces the Kubernetes objects of a cluster to the facts that the drift check judges."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from etcdtui.model.cluster import ClusterState, Member
+from etcdtui.model.kubernetes.statefulset import Budget, Claim, StatefulSet
+from etcdtui.providers.kube.statefulset.observe.resources import Json
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state, timestamp_of
+from etcdtui.providers.kube.statefulset.pods.budgets import count_other_pods, is_ours, min_pods_kept_by
+
+
+def collect_facts(
+    workloads: Sequence[StatefulSetState], state: ClusterState, failures: Mapping[str, str]
+) -> Iterator[StatefulSet]:
+    """Yield the facts of each StatefulSet of one cluster."""
+    for workload in workloads:
+        etcd, scaler = workload.etcd, workload.autoscaler
+        first = etcd.initial_size if etcd.scripted else None
+        joining = [pod for pod in workload.pods if first is not None and (etcd.ordinal(pod) or 0) >= first]
+        claims = () if workload.pvcs is None else tuple(_claims(workload, workload.pvcs))
+        yield StatefulSet(
+            name=etcd.name,
+            namespace=etcd.namespace,
+            wanted=etcd.wanted,
+            stopped=etcd.stopped,
+            pods={name: pod_state(pod, etcd.container) for name, pod in workload.pods.items()},
+            member_pods={member.id: _pod_of(workload, member, state) for member in state.members},
+            failures=failures,
+            self_joining=joining,
+            retrying=list(filter(workload.is_retrying, workload.pods)),
+            foreign_claims=[claim.name for claim in claims if claim.name in workload.foreign_pvcs(claim.pod)],
+            outdated=workload.outdated,
+            partition=etcd.partition,
+            claims=claims,
+            budgets=None if workload.budgets is None else tuple(_budgets(workload, workloads)),
+            autoscaler=(scaler.sentence(), scaler.way) if scaler else None,
+            ephemeral_reason=workload.loss_with_pod(etcd.wanted[0]) if etcd.wanted else "",
+            deletion_reason=workload.ending,
+        )
+
+
+def _claims(workload: StatefulSetState, pvcs: Mapping[str, Json]) -> Iterator[Claim]:
+    etcd = workload.etcd
+    named = (name.removeprefix(f"{template}-") for template in etcd.pvcs for name in pvcs)
+    for pod in dict.fromkeys((*workload.pods, *(pod for pod in named if etcd.ordinal(pod) is not None))):
+        for name in etcd.pvc_names(pod):
+            if name in pvcs:
+                meta, status = pvcs[name].get("metadata", {}), pvcs[name].get("status") or {}
+                phase = "Terminating" if meta.get("deletionTimestamp") else status.get("phase", "")
+                yield Claim(name, pod, phase, timestamp_of(meta.get("creationTimestamp")))
+            elif pod in workload.pods:
+                yield Claim(name, pod, "Missing", None)
+
+
+def _budgets(workload: StatefulSetState, workloads: Sequence[StatefulSetState]) -> Iterator[Budget]:
+    for budget in workload.budgets or ():
+        name = budget["metadata"]["name"]
+        covered = [other.etcd for other in workloads if other.owns("PodDisruptionBudget", name)]
+        size, replicas = sum(etcd.size for etcd in covered), sum(etcd.replicas for etcd in covered)
+        kept = min_pods_kept_by(budget, size, replicas)
+        yield Budget(name, kept, bool(count_other_pods(budget, replicas)), is_ours(budget))
+
+
+def _pod_of(workload: StatefulSetState, member: Member, state: ClusterState) -> str:
+    """Return a member's pod, matched by URL, responding endpoint or name; empty if none matches."""
+    hosts = [
+        url.partition("://")[2].rpartition(":")[0].strip("[]")
+        for url in (*member.peer_urls, *member.client_urls)
+    ]
+    if pod_name := next(filter(None, map(workload.etcd.pod_at, hosts)), ""):
+        return pod_name
+    addresses = {(pod.get("status") or {}).get("podIP"): name for name, pod in workload.pods.items()}
+    if pod_name := next((addresses[host] for host in hosts if host in addresses), ""):
+        return pod_name
+    for row in state.rows:
+        if row.member is not None and row.member.id == member.id and row.node is not None:
+            return row.node.name if workload.etcd.ordinal(row.node.name) is not None else ""
+    # A pod of another StatefulSet or namespace may have the same name.
+    elsewhere = any("svc" in host.split(".") for host in hosts)
+    return member.name if not elsewhere and workload.etcd.ordinal(member.name) is not None else ""

@@ -1,0 +1,1 @@
+"""Helm and the other tools that own a StatefulSet."""

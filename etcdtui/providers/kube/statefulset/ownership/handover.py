@@ -1,0 +1,126 @@
+"""Returns a StatefulSet to its owner after a plan: restores the update strategy and gives up our fields."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+
+from etcdtui.errors import ProviderError
+from etcdtui.model.notes import Note, task
+from etcdtui.polling import attempts
+from etcdtui.providers.kube.connection import permissions
+from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
+from etcdtui.providers.kube.statefulset.observe.resources import Json, referenced_objects
+from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
+from etcdtui.providers.kube.statefulset.ownership.field_owners import is_bootstrapped, release_patch
+from etcdtui.providers.kube.statefulset.pods.update_strategy import (
+    SAVED_STRATEGY,
+    suspended_strategy,
+    without_join_settings,
+)
+from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
+from etcdtui.suggestions import Command
+
+REVISION_LABEL = "controller-revision-hash"
+CONTROLLER_TIMEOUT = 30.0
+"""Seconds for the StatefulSet controller to observe the template and the pods' labels."""
+_FORGET_STRATEGY = {"metadata": {"annotations": {SAVED_STRATEGY: None}}}
+
+
+def hand_over(client: KubeProviderBase) -> tuple[Note, ...]:
+    """Return the StatefulSet to its owner, and return the operator's tasks. Raises ProviderError."""
+    reader, tasks = client.reader(), []
+    data = reader.api.find(reader.set_path)
+    if data is None or is_bootstrapped(data):
+        return ()
+    if strategy := suspended_strategy(data):
+        try:
+            _restore_strategy(client, strategy)
+        except ProviderError as error:
+            # Earlier versions left no annotation, only the managed field that is about to be released.
+            reader.api.patch(
+                reader.set_path, {"metadata": {"annotations": {SAVED_STRATEGY: json.dumps(strategy)}}}
+            )
+            text = (
+                f"StatefulSet {reader.name} keeps updateStrategy OnDelete: {error.message}. To restore it, "
+                "resume or undo an unfinished plan, or restart the pods"
+            )
+            tasks.append(task(text, Command("rolling-restart")))
+    elif SAVED_STRATEGY in (data["metadata"].get("annotations") or {}):
+        reader.api.patch(reader.set_path, _FORGET_STRATEGY)
+    client.update_object(reader.set_path, release_patch)
+    secret = client.profile.tls_secret
+    names = (*referenced_objects(data), *([f"secrets/{secret}"] if secret else ()))
+    for name in names:
+        try:
+            client.update_object(f"{reader.core}/{name}", release_patch)
+        except ApiError as error:
+            # This account cannot have changed an object that it may not read or patch.
+            if error.status not in (403, 404):
+                raise
+    _release_budgets(client)
+    return tuple(tasks)
+
+
+def _release_budgets(client: KubeProviderBase) -> None:
+    """Give up our fields of PodDisruptionBudgets. The documented Role may list them, but not get them."""
+    reader = client.reader()
+    for budget in client.refresh_all().budgets or ():
+        if patch := release_patch(budget):
+            with contextlib.suppress(ApiForbidden):
+                reader.api.patch(f"{reader.budgets_path}/{budget['metadata']['name']}", patch)
+
+
+def _restore_strategy(client: KubeProviderBase, strategy: Json) -> None:
+    """Restore the update strategy. Raises ProviderError if Kubernetes might then replace a pod."""
+    reader = client.reader()
+    for _ in attempts(CONTROLLER_TIMEOUT, OBJECT_POLL_INTERVAL):
+        data = reader.api.get(reader.set_path)
+        etcd = read_set(data)
+        if suspended_strategy(data) != strategy:
+            return
+        if not etcd.revision:
+            continue
+        listed = reader.api.get(f"{reader.core}/pods", {"labelSelector": etcd.selector})["items"]
+        pods = [
+            pod["metadata"] for pod in listed if etcd.owns(pod) and "deletionTimestamp" not in pod["metadata"]
+        ]
+        if outdated := [pod for pod in pods if pod["labels"].get(REVISION_LABEL) != etcd.revision]:
+            _relabel(client, etcd, outdated)
+        # The controller acts on its cache, and only its status shows that the cache has the new labels.
+        elif etcd.updated == len(pods):
+            if (strategy.get("rollingUpdate") or {}).get("partition") and etcd.ready < etcd.size:
+                raise ProviderError(
+                    "until all pods are ready, its partition would bring back the old template"
+                )
+            meta = {**_FORGET_STRATEGY["metadata"], "resourceVersion": etcd.version}
+            try:
+                reader.api.patch(reader.set_path, {"metadata": meta, "spec": {"updateStrategy": strategy}})
+                return
+            except ApiError as error:
+                if error.status != 409:
+                    raise
+    raise ProviderError(f"its controller has not observed the change after {CONTROLLER_TIMEOUT:g} s")
+
+
+def _relabel(client: KubeProviderBase, etcd: EtcdSet, pods: list[Json]) -> None:
+    """Mark pods as up to date, given their metadata. Raises ProviderError if any needs a restart for that."""
+    api = client.reader().api
+    client.require_permissions(*permissions.RELABELING)
+
+    def template_of(revision: str) -> Json | None:
+        stored = api.find(f"/apis/apps/v1/namespaces/{etcd.namespace}/controllerrevisions/{revision}") or {}
+        return without_join_settings(stored["data"]["spec"]["template"]) if "data" in stored else None
+
+    wanted = template_of(etcd.revision)
+    if names := [
+        pod["name"]
+        for pod in pods
+        if not wanted or template_of(pod["labels"].get(REVISION_LABEL, "-")) != wanted
+    ]:
+        raise ProviderError(f"Kubernetes would restart {', '.join(names)} to apply the new pod template")
+    for pod in pods:
+        api.patch(
+            client.pod_path(pod["name"]),
+            {"metadata": {"uid": pod["uid"], "labels": {REVISION_LABEL: etcd.revision}}},
+        )

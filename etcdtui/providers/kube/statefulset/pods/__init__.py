@@ -1,0 +1,1 @@
+"""Starts, stops, adds and removes pods."""

@@ -1,0 +1,132 @@
+"""Evaluates the PodDisruptionBudgets that cover the etcd pods, and updates the one etcdtui manages."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from etcdtui.errors import ProviderError
+from etcdtui.model.notes import Note, effect
+from etcdtui.model.state.quorum import quorum_of
+from etcdtui.model.text import plural, sanitize
+from etcdtui.providers.kube.connection import permissions
+from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
+from etcdtui.providers.kube.statefulset.observe.resources import MANAGED_BY, MANAGER, Json
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.operation import Operation
+
+
+class Budgets:
+    """Reads PodDisruptionBudgets and keeps ``minAvailable`` of etcdtui's own budget equal to the quorum."""
+
+    def __init__(self, client: KubeProviderBase) -> None:
+        self._client = client
+
+    def min_available(self) -> int | None:
+        """Return ``minAvailable`` of etcdtui's budget. None if there is none or patching it is forbidden."""
+        self._client.refresh_all()
+        budget = self._own_budget()
+        if budget is None or not self._may_patch_budget():
+            return None
+        return int(budget["spec"]["minAvailable"])
+
+    def plan_min_available(self, nodes: int) -> Operation:
+        """Set ``minAvailable`` of etcdtui's budget, unless it already has that value."""
+        reader, known = self._client.reader(), self._own_budget()
+        name = sanitize(known["metadata"]["name"]) if known is not None else self._client.state().etcd.name
+        request = ApiRequest("PATCH", f"{reader.budgets_path}/{name}", _budget_patch(nodes))
+
+        def perform() -> str:
+            if self._client.refresh_all().budgets is None:
+                raise ProviderError(
+                    "the PodDisruptionBudgets cannot be listed", "request that permission, or try again"
+                )
+            if (budget := self._own_budget()) is None:
+                return "etcdtui's PodDisruptionBudget no longer exists"
+            if (now := budget["spec"]["minAvailable"]) == nodes:
+                return f"PodDisruptionBudget {name} keeps {nodes} already"
+            try:
+                reader.api.patch(request.path, request.body, {"fieldManager": MANAGER})
+            except ApiError as error:
+                raise error.about(f"PodDisruptionBudget {name}") from None
+            reader.invalidate()
+            return f"PodDisruptionBudget {name} keeps {nodes} pods instead of {now}"
+
+        return Operation(
+            f"set minAvailable of PodDisruptionBudget {name} to {nodes}", perform, lines_of(request)
+        )
+
+    def budget_notes(self, nodes: int) -> tuple[Note, ...]:
+        state, quorum, remarks = self._client.state(), quorum_of(nodes), []
+        for budget in state.budgets or ():
+            ours, spec = is_ours(budget), budget.get("spec") or {}
+            if ours and self._may_patch_budget():
+                continue
+            name, kept = (
+                sanitize(budget["metadata"]["name"]),
+                min_pods_kept_by(budget, nodes, state.etcd.replicas),
+            )
+            whose = "you lack permission to change it" if ours else "etcdtui does not manage it"
+            text = f"PodDisruptionBudget {name} would keep {kept} of {plural(nodes, 'pod')}, and {whose}"
+            if kept < quorum:
+                text += f": quorum is {quorum}, and a drain may break it"
+            elif kept > quorum and "maxUnavailable" not in spec:
+                allowed = plural(max(0, nodes - kept), "disruption")
+                text += f": it would allow {allowed} although etcd tolerates {nodes - quorum}"
+            else:
+                continue
+            if count_other_pods(budget, state.etcd.replicas):
+                remarks.append(f"{text}: it covers other pods too, so give etcd a budget of its own")
+                continue
+            patch = json.dumps(_budget_patch(quorum))
+            remarks.append(
+                f"{text}: kubectl -n {state.etcd.namespace} patch pdb {name} --type merge -p '{patch}'"
+            )
+        return tuple(map(effect, remarks))
+
+    def _own_budget(self) -> Json | None:
+        return next((b for b in self._client.state().budgets or () if is_ours(b)), None)
+
+    def _may_patch_budget(self) -> bool:
+        """Return whether the user may patch a budget. Returns True if the permission cannot be checked."""
+        reader = self._client.reader()
+        try:
+            return permissions.is_granted(reader.api, permissions.PATCH_BUDGET, reader.namespace)
+        except ApiError:
+            return True
+
+
+def count_other_pods(budget: Json, replicas: int) -> int:
+    """Return how many pods a disruption budget covers in addition to the StatefulSet's `replicas`."""
+    return max(0, ((budget.get("status") or {}).get("expectedPods") or 0) - replicas)
+
+
+def min_pods_kept_by(budget: Json, size: int, replicas: int) -> int:
+    """Return the minimum number of StatefulSet pods that a disruption budget keeps available.
+
+    Args:
+        size: the StatefulSet size to evaluate. Kubernetes rounds percentages up.
+        replicas: the current StatefulSet size.
+    """
+    spec, others = budget.get("spec") or {}, count_other_pods(budget, replicas)
+    total = size + others
+
+    def number(value: object) -> int:
+        text = str(value).removesuffix("%")
+        figure = int(text) if text.isdecimal() else 0
+        return -(-total * figure // 100) if isinstance(value, str) and value.endswith("%") else figure
+
+    if "maxUnavailable" in spec:
+        return max(0, size - number(spec["maxUnavailable"]))
+    # In the worst case, every evicted pod belongs to the StatefulSet.
+    return max(0, number(spec.get("minAvailable", 1)) - others)
+
+
+def is_ours(budget: Json) -> bool:
+    """Return whether etcdtui manages a budget: it has our label and an integer ``minAvailable``."""
+    labels, spec = budget["metadata"].get("labels") or {}, budget.get("spec") or {}
+    return labels.get(MANAGED_BY) == MANAGER and isinstance(spec.get("minAvailable"), int)
+
+
+def _budget_patch(nodes: int) -> dict[str, Any]:
+    return {"spec": {"minAvailable": nodes}}

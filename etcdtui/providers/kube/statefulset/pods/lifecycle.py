@@ -1,0 +1,471 @@
+"""Starts, stops, restarts and kills pods, and changes the etcd image."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.model.formats import with_format
+from etcdtui.model.notes import Note, StepResult, effect
+from etcdtui.model.releases.versions import version_key
+from etcdtui.model.text import plural, sanitize
+from etcdtui.providers.base import STOP_TIMEOUT
+from etcdtui.providers.capabilities import Release
+from etcdtui.providers.kube.connection import permissions
+from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
+from etcdtui.providers.kube.statefulset.bitnami.disaster_recovery import DisasterRecovery
+from etcdtui.providers.kube.statefulset.bitnami.image_scripts import ImageScripts
+from etcdtui.providers.kube.statefulset.bitnami.pre_stop import PreStop
+from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_dir
+from etcdtui.providers.kube.statefulset.observe.resources import mentions_etcd
+from etcdtui.providers.kube.statefulset.observe.spec import DATA_DIR, STOPPED_FROM, EtcdSet
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
+from etcdtui.providers.kube.statefulset.provider_base import (
+    MAX_PATCH_ATTEMPTS,
+    POD_TERMINATION_GRACE,
+    KubeProviderBase,
+)
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.orchestrated import RECOVER_HINT
+
+_TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
+
+
+def require_creation(state: StatefulSetState) -> None:
+    """Raise ProviderError if Kubernetes no longer creates pods for the StatefulSet."""
+    if state.ending:
+        raise ProviderError(
+            f"{state.ending}: Kubernetes no longer creates pods there", "save a snapshot while etcd runs"
+        )
+
+
+def require_next(etcd: EtcdSet, count: int) -> None:
+    """Raise NodeError if this replica count would start more than one node."""
+    if count > etcd.replicas + 1:
+        node, first = etcd.pod(etcd.start + count - 1), etcd.pod(etcd.end)
+        raise NodeError(f"{node}: a StatefulSet starts its pods in order", f"start {first} first")
+
+
+def _changed_meanwhile(etcd: EtcdSet) -> ProviderError:
+    text = f"StatefulSet {etcd.name} was changed by another client in the meantime"
+    return ProviderError(text, "check the cluster, and retry if the change is still needed")
+
+
+class Lifecycle:
+    """Starts, stops and upgrades the pods of a StatefulSet without changing the cluster membership."""
+
+    def __init__(self, client: KubeProviderBase) -> None:
+        self._client = client
+        self.scripts = ImageScripts(client)
+        self.pre_stop = PreStop(client, self.scripts)
+        self._disaster_recovery = DisasterRecovery(client, self.scripts)
+
+    def resume_scripts(self) -> tuple[Note, ...]:
+        """Let the image's scripts act again after a plan, and return notes for the operator."""
+        if not self._client.state().etcd.joins_itself:
+            return ()
+        self.pre_stop.unblock()
+        return self._disaster_recovery.resume()
+
+    # -- start -----------------------------------------------------------------------------
+
+    def plan_start(self, node: str, version: str = "") -> Operation:
+        """Increase the replicas to include the node. The version is ignored: the template sets the image."""
+        del version
+        state, count = self._client.state(), self._client.count_with(node)
+        request = self.scale_request(count)
+
+        def check() -> None:
+            if node in state.etcd.stopped and (why := state.lost_data(node)):
+                hint = "replace it while the others have a quorum"
+                raise NodeError(f"{node} has lost its data: {why}", hint)
+            self.check_creation(node)
+
+        def perform() -> str:
+            require_creation(self._client.refresh())
+            self._disaster_recovery.suspend(node)
+            etcd = self._client.reader().read_set()
+            if count <= etcd.replicas:
+                return f"{node}: the StatefulSet is already starting it"
+            require_next(etcd, count)
+            self.scale(etcd, request, stopped_from=etcd.size)
+            return f"{node}: replicas raised from {etcd.replicas} to {count}"
+
+        unless = ", unless it starts that pod automatically" if count <= state.etcd.replicas else ""
+        summary = f"{self.scale_summary(count)} to start {node}{unless}{self._disaster_recovery.remark()}"
+        return Operation(summary, perform, lines_of(request), check=check)
+
+    def check_creation(self, node: str) -> None:
+        """Raise ProviderError if the pod cannot be created, regardless of the contents of its volume."""
+        state, count = self._client.state(), self._client.count_with(node)
+        require_creation(state)
+        if count >= state.etcd.replicas:
+            require_next(state.etcd, count)
+            self.check_scale(count)
+
+    # -- stop ------------------------------------------------------------------------------
+
+    def stop_blocked_reason(self, node: str) -> str:
+        try:
+            self._require_stoppable(self._client.state().etcd, node)
+        except NodeError as error:
+            return str(error)
+        return ""
+
+    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
+        """Decrease the replicas by one and wait until the pod is gone. The member stays in the cluster."""
+        count = self._client.count_with(node)
+        request, deletions = self.scale_request(count - 1), self.deletions(node)
+
+        def check() -> None:
+            self.require_kept_pvcs(self._client.state().etcd)
+            self._check_scale_down(count - 1)
+
+        def perform() -> str:
+            etcd = self._client.reader().read_set()
+            if count <= etcd.replicas:
+                self._require_stoppable(etcd, node)
+                self.pre_stop.block(node)
+                self.scale(etcd, request, stopped_from=etcd.size)
+            self.end_pods(deletions)
+            # etcd exits immediately, but the kubelet may take the whole grace period to report it.
+            self._client.wait_until_gone(node, max(timeout, etcd.grace + POD_TERMINATION_GRACE))
+            return f"{node}: stopped, replicas are {count - 1} of {etcd.size}"
+
+        summary = f"{self.scale_summary(count - 1)} to stop {node}{self.pre_stop.remark(node)}"
+        return Operation(summary, perform, lines_of(request, *deletions.values()), check=check)
+
+    def deletions(self, *nodes: str) -> dict[str, ApiRequest]:
+        """Return, by node, the requests that delete scaled-down pods which Kubernetes might otherwise keep.
+
+        With the ``OrderedReady`` policy, Kubernetes deletes no pod while a pod with a lower ordinal is not
+        ready.
+        """
+        in_order = self._client.state().etcd.in_order
+        return {node: self._client.pod_deletion(node) for node in nodes if in_order}
+
+    def end_pods(self, deletions: Mapping[str, ApiRequest]) -> None:
+        """Send the `deletions` of the pods that are not terminating or gone yet."""
+        for node, request in deletions.items():
+            pod = self._client.reader().pods().get(node)
+            if pod is not None and "deletionTimestamp" not in pod["metadata"]:
+                self._client.delete_object(node, request.path, pod["metadata"]["uid"])
+
+    def _check_scale_down(self, replicas: int) -> None:
+        self.check_scale(replicas)
+        if self._client.state().etcd.in_order:
+            self._client.require_permissions(permissions.DELETE_POD)
+
+    def _require_stoppable(self, etcd: EtcdSet, node: str) -> None:
+        if self._client.count_with(node) < etcd.replicas:
+            last = etcd.wanted[-1]
+            raise NodeError(
+                f"{node}: Kubernetes stops the highest ordinal first, and that is {last}",
+                f"stop {last}, or restart {node}",
+            )
+        self.require_kept_pvcs(etcd)
+        self.pre_stop.must_block(node)
+
+    @staticmethod
+    def require_kept_pvcs(etcd: EtcdSet) -> None:
+        """Raise NodeError if stopping a pod would delete its data."""
+        if etcd.deletes_pvcs:
+            raise NodeError(
+                f"{etcd.name}: its persistentVolumeClaimRetentionPolicy deletes the PVCs of pods that are "
+                "stopped, with all data",
+                "set its whenScaled to Retain first",
+            )
+
+    # -- restart and kill ------------------------------------------------------------------
+
+    def plan_restart(self, node: str) -> Operation:
+        """Delete the pod gracefully so that the StatefulSet recreates it."""
+        return self._plan_recreation(node, self._client.pod_deletion(node), "restarting")
+
+    def plan_kill(self, node: str) -> Operation:
+        """Delete the pod with a grace period of one second.
+
+        With a grace period of zero, Kubernetes would remove the pod object immediately and create a new one,
+        although the old pod may still be running on an unreachable machine.
+        """
+        request = self._client.pod_deletion(node, gracePeriodSeconds=1)
+        return self._plan_recreation(node, request, "killing", " with a grace period of 1 s")
+
+    def _plan_recreation(self, node: str, request: ApiRequest, doing: str, how: str = "") -> Operation:
+        def check() -> None:
+            self._disaster_recovery.require_permission()
+            self.pre_stop.must_block(node, doing)
+            require_creation(self._client.state())
+            self._client.require_permissions(permissions.DELETE_POD)
+
+        def perform() -> str:
+            require_creation(self._client.refresh_all())
+            self._disaster_recovery.suspend(node)
+            self.pre_stop.block(node)
+            self._client.delete_pod(node, request)
+            return f"{node}: pod deleted{how}"
+
+        remarks = self._disaster_recovery.remark() + self.pre_stop.remark(node)
+        summary = f"delete pod {node}{how}; the StatefulSet recreates it{remarks}"
+        return Operation(summary, perform, lines_of(request), check=check)
+
+    def loss_reason(self, node: str) -> str:
+        return self._state_with_data_dir().loss_with_pod(node)
+
+    def _state_with_data_dir(self) -> StatefulSetState:
+        """Return the state, including the data directory if it can be determined."""
+        try:
+            return with_data_dir(self._client)
+        except ProviderError:
+            return self._client.state()
+
+    def return_blocked_reason(self, node: str) -> str:
+        state = self._client.state()
+        if not (first := state.waits_for(node)):
+            return ""
+        return (
+            f"Kubernetes recreates {node} only when {', '.join(first)} is ready "
+            f"(podManagementPolicy OrderedReady of StatefulSet {state.etcd.name})"
+        )
+
+    # -- all nodes -------------------------------------------------------------------------
+
+    def plan_stop_all(self) -> Operation:
+        """Scale to 0 replicas, record the previous count, and wait until the pods are gone."""
+        etcd, request = self._client.state().etcd, self.scale_request(0)
+        deletions = self.deletions(*etcd.wanted, *etcd.stopped)
+
+        def check() -> None:
+            self._require_all_stoppable(self._state_with_data_dir())
+            self._check_scale_down(0)
+
+        def perform() -> str:
+            self._client.refresh()
+            self._require_all_stoppable(state := self._state_with_data_dir())
+            # Someone else may start the pods again.
+            self._disaster_recovery.suspend()
+            etcd = self._client.reader().read_set()
+            if etcd.replicas:
+                self.pre_stop.block(*etcd.wanted)
+                self.scale(etcd, request, stopped_from=etcd.size)
+            # Pods from an earlier scale-down may be left too.
+            self.end_pods(self.deletions(*state.pods) | deletions)
+            self._client.wait_for_scale_down(state.pods, etcd.grace + POD_TERMINATION_GRACE)
+            if not etcd.replicas:
+                return f"{etcd.name}: already scaled to 0 replicas"
+            return f"{etcd.name}: replicas lowered from {etcd.replicas} to 0"
+
+        remarks = self._disaster_recovery.remark() + self.pre_stop.remark(*etcd.wanted)
+        summary = f"{self.scale_summary(0)}, and record its size of {etcd.size} in {STOPPED_FROM}{remarks}"
+        return Operation(summary, perform, lines_of(request, *deletions.values()), check=check)
+
+    def _require_all_stoppable(self, state: StatefulSetState) -> None:
+        etcd = state.etcd
+        self.require_kept_pvcs(etcd)
+        for node in etcd.wanted:
+            if why := state.loss_with_pod(node):
+                raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
+        if (first := etcd.moves_from) and etcd.end > first:
+            raise ProviderError(
+                f"{etcd.name}: its scripts would remove the members from ordinal {first} up",
+                f"scale to {first - etcd.start} first",
+            )
+        for node in etcd.wanted:
+            self.pre_stop.must_block(node)
+
+    def start_blocked_reason(self) -> str:
+        """Return a message naming the stopped pods that have lost their data while others still have theirs.
+
+        Such pods could elect a leader among themselves, which would leave the cluster empty. Returns an empty
+        string if there are none.
+        """
+        state = self._client.refresh_all()
+        etcd = state.etcd
+        require_creation(state)
+        lost = {name: why for name in etcd.stopped if (why := state.lost_data(name))}
+        if not lost or (state.all_lost and etcd.pvcs):
+            return ""
+        return f"{', '.join(lost)} would start without data: {next(iter(lost.values()))}"
+
+    def plan_start_all(self) -> Operation:
+        """Restore the previous number of replicas. It fails if some volumes are gone."""
+        state = self._client.refresh()
+        size = state.etcd.size
+        request = self.scale_request(size)
+
+        def perform() -> str:
+            if why := self.start_blocked_reason():
+                raise ProviderError(why, RECOVER_HINT)
+            self._disaster_recovery.suspend()
+            etcd = self._client.reader().read_set()
+            if etcd.replicas >= etcd.size:
+                return f"{etcd.name}: already scaled to {etcd.replicas} replicas"
+            if etcd.size != size:
+                raise _changed_meanwhile(etcd)
+            self.scale(etcd, request)
+            return f"{etcd.name}: replicas raised from {etcd.replicas} to {size}"
+
+        empty = "; all PVCs are gone: etcd starts with an empty database" if state.all_lost else ""
+        summary = self.scale_summary(size) + self._disaster_recovery.remark() + empty
+        return Operation(summary, perform, lines_of(request), check=lambda: self.check_scale(size))
+
+    # -- replica count ---------------------------------------------------------------------
+
+    def scale_request(self, replicas: int) -> ApiRequest:
+        return ApiRequest("PATCH", self._client.reader().set_path, {"spec": {"replicas": replicas}})
+
+    def scale_summary(self, replicas: int) -> str:
+        etcd = self._client.state().etcd
+        return f"scale StatefulSet {etcd.namespace}/{etcd.name} to {plural(replicas, 'replica')}"
+
+    def scale(self, decided: EtcdSet, request: ApiRequest, *, stopped_from: int = 0) -> None:
+        """Send a `scale_request`, and record in an annotation the count before nodes were stopped.
+
+        The patch includes the resourceVersion of `decided`, so it fails if another client has changed the
+        StatefulSet since. It is retried if only the status has changed.
+
+        Raises ProviderError if the StatefulSet was changed concurrently or the API server rejects the patch.
+        """
+        reader, replicas = self._client.reader(), request.body["spec"]["replicas"]
+        if replicas:
+            # A new pod could not mount a volume that a helper pod is still using.
+            self._client.delete_helpers()
+        is_stopped = stopped_from > replicas
+        annotations = with_format({STOPPED_FROM: str(stopped_from) if is_stopped else None})
+        if data_dir := self._client.state().etcd.known_data_dir:
+            # Record the data directory for a later restore, because stopped pods cannot report it.
+            annotations[DATA_DIR] = data_dir if is_stopped else None
+        version = decided.version
+        for left in reversed(range(MAX_PATCH_ATTEMPTS)):
+            meta = {"annotations": annotations, "resourceVersion": version}
+            try:
+                reader.api.patch(request.path, {"metadata": meta, **request.body})
+                break
+            except ApiError as error:
+                if error.status != 409 or not left:
+                    raise
+                now = reader.api.get(reader.set_path)["metadata"]
+                # The generation changes with the spec, but not with the status.
+                if (now["uid"], now["generation"]) != (decided.uid, decided.generation):
+                    raise _changed_meanwhile(decided) from None
+                version = now["resourceVersion"]
+        now = map(decided.pod, range(decided.start, decided.start + replicas))
+        self._client.remember(now, decided.wanted)
+        reader.invalidate()
+
+    def check_scale(self, replicas: int) -> None:
+        """Raise ProviderError if the user may not set this replica count, or it would be reverted."""
+        self.require_kept(replicas)
+        self._client.require_permissions(permissions.PATCH_SET)
+
+    def require_kept(self, replicas: int) -> None:
+        """Raise ProviderError if an autoscaler would revert this replica count."""
+        scaler = self._client.state().autoscaler
+        if scaler is not None and scaler.would_revert(replicas):
+            raise ProviderError(f"{scaler.sentence()}: it would revert scaling to {replicas}", scaler.way)
+
+    def owner_remarks(self) -> tuple[Note, ...]:
+        return tuple(owner.note() for owner in self._client.state().etcd.owners)
+
+    def removal_notes(self) -> tuple[Note, ...]:
+        if self._client.state().etcd.deletes_pvcs:
+            return (
+                effect("Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"),
+            )
+        return (effect("their PVCs are kept, and deleted when nodes with these names are added again"),)
+
+    # -- versions --------------------------------------------------------------------------
+
+    def releases(self) -> tuple[Release, ...]:
+        """Return the current image and, if nodes can be listed, its other versions cached on them."""
+        etcd = self._client.state().etcd
+        images = {image_version(etcd.image): etcd.image}
+        try:
+            nodes = self._client.reader().api.get("/api/v1/nodes")["items"]
+        except ApiError:
+            nodes = []
+        for node in nodes:
+            for image in (node.get("status") or {}).get("images") or ():
+                for name in image.get("names") or ():
+                    version = image_version(name)
+                    if version and name == image_for(etcd.image, version):
+                        images.setdefault(version, name)
+        images.pop("", None)
+        return tuple(Release(version, images[version]) for version in sorted(images, key=version_key))
+
+    def can_fetch(self, version: str) -> bool:
+        """Return whether the image tag contains a version, so that other versions' tags can be derived."""
+        etcd = self._client.state().etcd
+        return mentions_etcd(etcd.template) and bool(image_for(etcd.image, version))
+
+    def node_release(self, node: str) -> str:
+        del node
+        return image_version(self._client.state().etcd.image)
+
+    def node_image(self, node: str, version: str = "") -> str:
+        del node
+        etcd = self._client.state().etcd
+        return self._image(etcd, version) if version else etcd.image
+
+    def plan_switch(self, node: str, version: str) -> Operation:
+        """Set the image of a version, or a complete image reference, in the template.
+
+        Existing pods keep their image until they are deleted.
+        """
+        etcd = self._client.state().etcd
+        image = self._image(etcd, version)
+        request = self._client.template_patch({"image": image})
+
+        def check() -> None:
+            self._client.require_permissions(permissions.PATCH_SET)
+
+        def perform() -> str:
+            now = self._client.reader().read_set()
+            if now.image == image and now.on_delete:
+                return f"{node}: StatefulSet {etcd.name} already uses {image}"
+            self._client.patch_template(request)
+            return f"{node}: StatefulSet {etcd.name} now uses {image}"
+
+        summary = f"set image {image} in StatefulSet {etcd.namespace}/{etcd.name}, without a rollout"
+        return Operation(summary, perform, lines_of(request), check=check)
+
+    def plan_upgrade(self, node: str, version: str) -> Operation:
+        """Like `plan_switch`, and then delete the pod, unless it already runs that image."""
+        switch, restart = self.plan_switch(node, version), self.plan_restart(node)
+
+        def check() -> None:
+            if why := self.loss_reason(node):
+                raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
+            switch.check()
+            restart.check()
+
+        def perform() -> StepResult:
+            result = StepResult.of(switch.perform())
+            pod, etcd = self._client.reader().pods().get(node), self._client.reader().read_set()
+            images = [container["image"] for container in pod["spec"]["containers"]] if pod else []
+            if pod and etcd.image in images and "deletionTimestamp" not in pod["metadata"]:
+                return result.then("the pod already runs it")
+            return result.then(restart.perform())
+
+        summary, commands = f"{switch.summary}; {restart.summary}", (*switch.commands, *restart.commands)
+        return Operation(summary, perform, commands, check=check)
+
+    def _image(self, etcd: EtcdSet, version: str) -> str:
+        """Return the image of a version. `version` may also be a complete image reference."""
+        image = version if ":" in version else image_for(etcd.image, version)
+        if not image or not mentions_etcd(etcd.template):
+            raise NotOffered(f"{etcd.name}: the tag of {sanitize(etcd.image, 120)} contains no etcd version")
+        return image
+
+
+def image_version(image: str) -> str:
+    """Return the version in an image tag, such as ``3.5.9``, or an empty string."""
+    match = _TAG.fullmatch(image)
+    return match["version"] if match else ""
+
+
+def image_for(image: str, version: str) -> str:
+    """Return the image with its tag changed to another version. Empty if the tag contains no version."""
+    match = _TAG.fullmatch(image)
+    return f"{match['before']}{version}{match['after']}" if match else ""

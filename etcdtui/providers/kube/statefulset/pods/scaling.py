@@ -1,0 +1,501 @@
+"""Adds and removes pods, and replaces their volumes."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import re
+import time
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.model.findings.statefulset import DATA_LOST_MESSAGES
+from etcdtui.model.notes import StepResult
+from etcdtui.model.settings.config_file import load, settings_of
+from etcdtui.model.settings.etcd_config import as_yaml
+from etcdtui.model.state.membership import initial_cluster_flag
+from etcdtui.model.text import sanitize
+from etcdtui.polling import attempts
+from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.kube.connection import permissions
+from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
+from etcdtui.providers.kube.statefulset.bitnami.join_command import bypass_blocked_reason
+from etcdtui.providers.kube.statefulset.observe.resources import POD, options
+from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of
+from etcdtui.providers.kube.statefulset.observe.state import MEMBERS, StatefulSetState
+from etcdtui.providers.kube.statefulset.observe.volumes import stays_with_volume
+from etcdtui.providers.kube.statefulset.pods.halting import Halting
+from etcdtui.providers.kube.statefulset.pods.joining import Joining, bypasses_scripts, has_image_scripts
+from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle, require_creation, require_next
+from etcdtui.providers.kube.statefulset.provider_base import (
+    OBJECT_POLL_INTERVAL,
+    POD_TERMINATION_GRACE,
+    KubeProviderBase,
+)
+from etcdtui.providers.operation import Operation
+from etcdtui.suggestions import Command
+
+_NAME, _CLUSTER, _STATE = "name", "initial-cluster", "initial-cluster-state"
+PVC_DELETE_TIMEOUT = 60.0
+"""Timeout in seconds for a PVC's deletion. A PVC remains while a pod uses it, and controllers can be slow."""
+POD_RECREATE_TIMEOUT = 40.0
+"""Seconds beyond the grace period to wait for a pod to be recreated with a new PVC."""
+
+
+class Scaling:
+    """Adds and removes pods, including their ConfigMap entries and volumes."""
+
+    def __init__(self, client: KubeProviderBase, lifecycle: Lifecycle) -> None:
+        self._client = client
+        self._lifecycle = lifecycle
+        self._joining = Joining(client)
+        self.halting = Halting(client, lifecycle)
+
+    def removal_order(self) -> tuple[str, ...]:
+        """Return the nodes, highest ordinal first."""
+        return tuple(reversed(self._client.state().node_names))
+
+    def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
+        """Return the nodes with the next ordinals, with URLs derived from the existing pods.
+
+        Raises ProviderError if nodes are stopped or the settings for new pods are unknown.
+        """
+        state = self._client.refresh()
+        require_creation(state)
+        self._client.require_permissions(permissions.PATCH_SET, permissions.PATCH_FILES)
+        if not state.etcd.own_file:
+            return self._joining.propose(_next_names(state.etcd, count))
+        nodes = []
+        for pod in _next_names(state.etcd, count):
+            settings = load(self._file_of(state, pod, {}))
+            peer, client = settings["initial-advertise-peer-urls"], settings["advertise-client-urls"]
+            nodes.append(NewNode(pod, peer.partition(",")[0], client.partition(",")[0]))
+        return tuple(nodes)
+
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
+        """Write the settings that a pod needs to join. The request depends on the future member list."""
+        etcd = self._client.state().etcd
+
+        def check() -> None:
+            if self.registers_itself(node.name):
+                raise NotOffered(
+                    f"{node.name}: its start script adds its own member", f"use {Command('scale')}"
+                )
+            if etcd.own_file:
+                self.require_changeable()
+            else:
+                self._joining.check_prepare()
+
+        if etcd.own_file:
+            summary = f"write {_file_name(etcd, node.name)}, with the members and {_STATE} existing"
+        else:
+            summary = self._joining.prepare_summary()
+        return Operation(summary, lambda: self._prepare(node, initial_cluster), check=check)
+
+    def _prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
+        """Raises NodeError if the pod's PVC still exists with the data of a removed member."""
+        state = self._client.refresh()
+        # A stopped node may still have its PVC, because the plan deletes the volume in the next step.
+        if node.name not in (*state.pods, *state.etcd.stopped) and (left := state.existing_pvcs(node.name)):
+            raise NodeError(
+                f"{node.name}: its PVC {', '.join(left)} holds the data of a removed member",
+                "copy the data that you need, then: "
+                f"kubectl -n {state.etcd.namespace} delete pvc {' '.join(left)}",
+            )
+        if not state.etcd.own_file:
+            return f"{node.name}: {self._joining.prepare(node, initial_cluster)}"
+        key = state.etcd.config_file.format(pod=node.name)
+        text = self._file_of(state, node.name, initial_cluster)
+        if state.config.get(key) == text:
+            return f"{node.name}: file {key} already exists"
+        self.write_file(key, text)
+        return f"{node.name}: wrote {key} into ConfigMap {state.etcd.config_map}"
+
+    def plan_require_data(self, node: str) -> Operation | None:
+        """Prevent a member that has joined from starting without its data, for example after a volume loss.
+
+        Otherwise it would vote again although it has lost writes that it had acknowledged. The request
+        depends on the settings that `plan_prepare` writes.
+        """
+        etcd = self._client.state().etcd
+        if self.registers_itself(node):
+            return None
+        if etcd.own_file:
+            summary = f"set {_CLUSTER} to {node} alone in {_file_name(etcd, node)}"
+        else:
+            summary = self._joining.settle_summary()
+        return Operation(summary, lambda: self._require_data(node))
+
+    def _require_data(self, node: str) -> str:
+        state = self._client.refresh_all()
+        if not state.etcd.own_file:
+            return f"{node}: {self._joining.require_data()}"
+        key = state.etcd.config_file.format(pod=node)
+        text = state.config.get(key, "")
+        own = initial_cluster_flag({node: settings_of(text).get("initial-advertise-peer-urls", "")})
+        changed = changed_file(node, text, {_CLUSTER: own, _STATE: "existing"})
+        if changed == text:
+            return f"{node}: file {key} already prevents a start without data"
+        self.write_file(key, changed)
+        return f"{node}: no longer starts without its data"
+
+    def plan_decommission(self, node: str) -> Operation:
+        """Scale down if necessary and remove the node's configuration file. The PVC is kept."""
+        state, left = self._client.state(), self._client.count_with(node) - 1
+        etcd, key = state.etcd, state.etcd.config_file.format(pod=node)
+        request, deletions = self._lifecycle.scale_request(left), self._lifecycle.deletions(node)
+        removals = [self._file_patch(key, None)] if etcd.own_file and not state.immutable else []
+        settles = not etcd.own_file and not self.registers_itself(node)
+
+        def perform() -> str:
+            etcd = self._client.reader().read_set()
+            if left + 1 < etcd.size:
+                last = etcd.pod(etcd.start + etcd.size - 1)
+                raise NodeError(f"{node}: a StatefulSet removes its highest ordinal first, {last}")
+            if left + 1 == etcd.size:
+                # Stopped nodes stay stopped: then only the recorded size changes.
+                lower = request if etcd.replicas >= left else self._lifecycle.scale_request(etcd.replicas)
+                self._lifecycle.scale(etcd, lower, stopped_from=left)
+            self._client.remember(())
+            self._lifecycle.end_pods(deletions)
+            self._client.wait_until_gone(node, etcd.grace + POD_TERMINATION_GRACE)
+            now = self._client.refresh()
+            if removals and key in now.config:
+                self._patch_files(*removals)
+            if settles:
+                # If the node never joined, the pod template still has the join settings. Reset them.
+                with contextlib.suppress(NotOffered):
+                    self._joining.settle()
+            pvcs = "" if etcd.deletes_pvcs else ", ".join(now.existing_pvcs(node))
+            kept = f"; PVC {pvcs} is kept with the old member's data until the StatefulSet grows again"
+            return f"{node}: decommissioned" + (kept if pvcs else "")
+
+        parts = [self._lifecycle.scale_summary(left)]
+        if etcd.own_file:
+            parts.append(f"{'delete' if removals else 'keep'} {_file_name(etcd, node)}")
+        elif settles:
+            parts.append(self._joining.settle_summary())
+        pvcs = ", ".join(etcd.pvc_names(node)) or "none"
+        parts.append(f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}")
+        commands = lines_of(request, *deletions.values(), *removals)
+        return Operation(
+            "; ".join(parts), perform, commands, check=partial(self._lifecycle.check_scale, left)
+        )
+
+    def plan_archive_old_data(self, node: str, stamp: str = "") -> Operation:
+        """Raise NotOffered: a PVC cannot be archived."""
+        del stamp
+        etcd = self._client.state().etcd
+        pvcs = etcd.pvc_names(node)
+        raise NotOffered(
+            f"{node}: a PVC cannot be archived",
+            "stop the node and copy the data that you need, then: "
+            f"kubectl -n {etcd.namespace} delete pvc {' '.join(pvcs)}",
+        )
+
+    # -- the files -------------------------------------------------------------------------
+
+    def _file_of(self, state: StatefulSetState, pod: str, initial_cluster: Mapping[str, str]) -> str:
+        """Return a pod's configuration file, derived from another pod's file or else from its own.
+
+        Raises NodeError if there is no file to copy.
+        """
+        etcd = state.etcd
+        # Use the pod's own file last. It is needed when a StatefulSet's only pod is replaced while members in
+        # other StatefulSets keep quorum.
+        for other in sorted(state.node_names, key=pod.__eq__):
+            text = state.config.get(etcd.config_file.format(pod=other))
+            if text is None:
+                continue
+            try:
+                settings = load(text)
+                named = {**settings, _NAME: pod}
+            except (ValueError, TypeError) as error:
+                raise NodeError(f"{other}: its file in ConfigMap {etcd.config_map}: {error}") from None
+            return as_yaml(_settings_for_pod(named, other, pod, initial_cluster))
+        raise NodeError(f"{pod}: ConfigMap {etcd.config_map} has no file to copy")
+
+    def write_file(self, key: str, text: str | None) -> None:
+        """Write a file to the ConfigMap, or delete it if `text` is None. Raises ProviderError."""
+        self.require_changeable()
+        self._patch_files(self._file_patch(key, text))
+
+    def _file_patch(self, key: str, text: str | None) -> ApiRequest:
+        """Return the request that writes a file to the ConfigMap, or deletes it if `text` is None."""
+        path = f"{self._client.reader().core}/configmaps/{self._client.state().etcd.config_map}"
+        return ApiRequest("PATCH", path, {"data": {key: text}})
+
+    def _patch_files(self, request: ApiRequest) -> None:
+        try:
+            self._client.reader().api.patch(request.path, request.body)
+        except ApiError as error:
+            raise error.about(f"ConfigMap {self._client.state().etcd.config_map}") from None
+        self._client.reader().invalidate()
+
+    def require_changeable(self) -> None:
+        """Raise NotOffered if the ConfigMap with the per-pod files is immutable."""
+        state = self._client.state()
+        if state.etcd.own_file and state.immutable:
+            text = f"ConfigMap {sanitize(state.etcd.config_map)} with the pods' files is immutable"
+            raise NotOffered(f"{state.etcd.name}: {text}", "switch the pods to a mutable ConfigMap")
+
+    # -- pods that register themselves -----------------------------------------------------
+
+    def manages_members(self) -> bool:
+        etcd = self._client.state().etcd
+        return etcd.scripted or etcd.joins_itself
+
+    def registers_itself(self, node: str) -> bool:
+        etcd = self._client.state().etcd
+        if bypasses_scripts(etcd) or not (etcd.registers_at_start or has_image_scripts(etcd)):
+            return False
+        return etcd.initial_size is None or self._client.ordinal_of(node) >= etcd.initial_size
+
+    def join_doubt(self, node: str) -> str:
+        etcd = self._client.state().etcd
+        if not self.registers_itself(node) or etcd.initial_size is not None:
+            return ""
+        why = bypass_blocked_reason(etcd.template) if has_image_scripts(etcd) else ""
+        listed = [pair.partition("=")[0] for pair in etcd.initial_cluster.split(",")]
+        # etcd bootstraps a cluster only if the state is new and the initial cluster contains its name.
+        is_known = len(listed) > 1 and "$" not in etcd.initial_cluster and POD not in listed
+        if is_known and (node not in listed or set(options(etcd.template, _STATE)) == {"existing"}):
+            return ""
+        return (
+            f"{node} may bootstrap a second cluster: {why or 'its start script decides whether it joins'}; "
+            f"first list all pods in {_CLUSTER} and set {_STATE} to existing"
+        )
+
+    def next_nodes(self, count: int) -> tuple[NewNode, ...]:
+        """Return the nodes with the next ordinals. Raises ProviderError if they cannot join."""
+        etcd = self._client.refresh().etcd
+        names = _next_names(etcd, count)
+        if etcd.registers_at_start and etcd.end + 1 < (etcd.initial_size or 0):
+            raise NotOffered(
+                f"{names[0]}: its script expects {etcd.initial_size} pods and bootstraps a new cluster",
+                f"set INITIAL_CLUSTER_SIZE to {etcd.end} in the StatefulSet first",
+            )
+        if not self.registers_itself(names[0]):
+            return self.propose_nodes(count)
+        scheme = "https" if etcd.tls else "http"
+        return tuple(
+            NewNode(n, f"{scheme}://{etcd.host(n)}:{etcd.peer_port}", etcd.client_url(n)) for n in names
+        )
+
+    def plan_size(self, nodes: int) -> Operation:
+        """Scale the StatefulSet up or down by one replica. It fails if the change would be larger."""
+        request = self._lifecycle.scale_request(nodes)
+
+        def perform() -> StepResult | str:
+            etcd = self._client.reader().read_set()
+            if etcd.replicas <= nodes == etcd.size - 1:
+                return self.plan_decommission(etcd.stopped[-1]).perform()
+            if etcd.replicas == nodes:
+                return f"{etcd.name}: replicas are already {nodes}"
+            if abs(etcd.replicas - nodes) != 1:
+                raise ProviderError(
+                    f"{etcd.name}: cannot scale from {etcd.replicas} to {nodes} replicas in one step",
+                    "another client is scaling it: try again",
+                )
+            self._lifecycle.scale(etcd, request)
+            return f"{etcd.name}: replicas {'raised' if nodes > etcd.replicas else 'lowered'} to {nodes}"
+
+        summary, check = self._lifecycle.scale_summary(nodes), partial(self._lifecycle.check_scale, nodes)
+        return Operation(summary, perform, lines_of(request), check=check)
+
+    # -- PVCs ------------------------------------------------------------------------------
+
+    def foreign_data_reason(self, node: str) -> str:
+        pvcs = ", ".join(self._client.state().foreign_pvcs(node))
+        return pvcs and f"PVC {pvcs} holds the data of another cluster, which may have accepted writes"
+
+    def _require_discardable(self, node: str) -> None:
+        if reason := self.foreign_data_reason(node):
+            state = self._client.state()
+            command = f"kubectl -n {state.etcd.namespace} delete pvc {' '.join(state.foreign_pvcs(node))}"
+            raise NodeError(f"{node}: {reason}", f"copy the data that you need, then run `{command}`")
+
+    def has_old_data(self, node: str) -> bool:
+        state = self._client.state()
+        return bool(_remaining_pvcs(state, node) or state.foreign_pvcs(node))
+
+    def plan_discard(self, node: str) -> Operation:
+        """Delete a removed pod's PVCs and wait until they are gone."""
+        deletions = self._pvc_deletions(node)
+
+        def check() -> None:
+            self._require_discardable(node)
+            if self.has_old_data(node):
+                self._client.require_permissions(permissions.DELETE_PVC)
+
+        summary = f"delete the PVCs of {node}: {', '.join(deletions) or 'none'}"
+        perform = partial(self._discard, node, deletions)
+        return Operation(summary, perform, lines_of(*deletions.values()), check=check)
+
+    def _discard(self, node: str, deletions: Mapping[str, ApiRequest]) -> str:
+        reader = self._client.reader()
+        self._client.ordinal_of(node)
+        etcd = reader.read_set()
+        if node in (*etcd.wanted, *etcd.stopped) or node in reader.pods():
+            raise NodeError(f"{node}: its data is in use by the StatefulSet")
+        state = self._client.refresh_all()
+        if state.pvcs is None:
+            raise ProviderError(f"{node}: its PVCs cannot be listed", "request that permission, or try again")
+        self._require_discardable(node)
+        pvcs = _remaining_pvcs(state, node)
+        self._delete_pvcs(node, deletions, {pvc: state.pvcs[pvc]["metadata"]["uid"] for pvc in pvcs})
+        self._wait_for_pvc_deletion(node, pvcs)
+        return f"{node}: deleted PVC {', '.join(pvcs)}" if pvcs else f"{node}: no PVC to delete"
+
+    def _wait_for_pvc_deletion(self, node: str, pvcs: list[str]) -> None:
+        for _ in attempts(PVC_DELETE_TIMEOUT, OBJECT_POLL_INTERVAL):
+            existing = self._client.refresh_all().pvcs
+            left = [pvc for pvc in pvcs if existing is None or pvc in existing]
+            if not left:
+                return
+        raise NodeError(f"{node}: PVC {', '.join(left)} still exists after {PVC_DELETE_TIMEOUT:g} s")
+
+    def _pvc_deletions(self, node: str) -> dict[str, ApiRequest]:
+        path = f"{self._client.reader().core}/persistentvolumeclaims"
+        return {
+            pvc: ApiRequest("DELETE", f"{path}/{pvc}") for pvc in self._client.state().etcd.pvc_names(node)
+        }
+
+    def _delete_pvcs(self, node: str, deletions: Mapping[str, ApiRequest], uids: Mapping[str, str]) -> None:
+        # Delete by UID: another console may recreate a PVC with this name for a new member.
+        for pvc, uid in uids.items():
+            self._client.delete_object(f"{node}: PVC {pvc}", deletions[pvc].path, uid)
+
+    # -- replacing a volume ----------------------------------------------------------------
+
+    def volume_uids(self, node: str) -> dict[str, str]:
+        """Return the UIDs of a pod's PVCs, or the pod's own UID if the StatefulSet has no PVCs."""
+        state = self._client.state()
+        if state.etcd.pvcs:
+            pvcs = state.pvcs or {}
+            return {name: pvcs[name]["metadata"]["uid"] for name in state.existing_pvcs(node)}
+        pod = state.pods.get(node)
+        return {node: pod["metadata"]["uid"]} if pod is not None else {}
+
+    def plan_replace_volume(self, node: str, uids: Mapping[str, str]) -> Operation:
+        """Delete the pod and the PVCs with these UIDs, and wait until Kubernetes has recreated them.
+
+        A stopped node is started. The state at that time decides whether its pod is deleted or created, so
+        the commands have only the PVCs.
+        """
+        etcd, deletions = self._client.state().etcd, self._pvc_deletions(node)
+
+        def check() -> None:
+            self._require_replaceable(etcd, node)
+            self._client.require_permissions(
+                permissions.DELETE_PVC, permissions.DELETE_POD, permissions.PATCH_FILES
+            )
+            if node not in etcd.wanted:
+                self._lifecycle.check_creation(node)
+
+        recreation = self._lifecycle.plan_start(node).summary
+        if node in etcd.wanted:
+            recreation = f"delete pod {node}; the StatefulSet recreates it with an empty volume"
+        summary = "; ".join((*(f"delete PVC {pvc}" for pvc in deletions), recreation))
+        perform = partial(self._replace_volume, node, deletions, uids)
+        return Operation(summary, perform, lines_of(*deletions.values()), check=check)
+
+    def _replace_volume(
+        self, node: str, deletions: Mapping[str, ApiRequest], uids: Mapping[str, str]
+    ) -> StepResult | str:
+        reader = self._client.reader()
+        etcd = reader.read_set()
+        self._require_replaceable(etcd, node)
+        existing = self._client.pvc_uids()
+        old = {name: uid for name, uid in uids.items() if existing.get(name) == uid}
+        if node not in etcd.wanted:
+            self._client.delete_helpers()
+            self._delete_pvcs(node, deletions, old)
+            self._wait_for_pvc_deletion(node, list(old))
+            return self._lifecycle.plan_start(node).perform()
+        pod = reader.pods().get(node)
+        before = pod["metadata"]["uid"] if pod is not None else ""
+        if (etcd.pvcs and uids and not old) or (not etcd.pvcs and uids.get(node) != before):
+            return f"{node}: volume was already replaced"
+        self._delete_pvcs(node, deletions, old)
+        if pod is not None:
+            self._client.delete_pod(node, self._client.pod_deletion(node))
+        self._wait_for_new_pod(etcd, node, before, old)
+        deleted = f"PVC {', '.join(old)} and pod" if old else "pod"
+        return f"{node}: {deleted} deleted and recreated"
+
+    def _require_replaceable(self, etcd: EtcdSet, node: str) -> None:
+        count = self._client.count_with(node)
+        failure = self._client.failures.get(node, ("", ""))[1]
+        data_lost = any(phrase in failure for phrase in DATA_LOST_MESSAGES)  # text of etcd
+        if not data_lost and (reason := stays_with_volume(etcd, self._client.state().config, node)):
+            raise NotOffered(
+                f"{node}: {reason}",
+                "if the others have a quorum, move that data away first, so that etcd fails without it",
+            )
+        require_next(etcd, count)
+
+    def _wait_for_new_pod(self, etcd: EtcdSet, node: str, before: str, old: Mapping[str, str]) -> None:
+        deadline = time.monotonic() + etcd.grace + POD_TERMINATION_GRACE + POD_RECREATE_TIMEOUT
+        while True:
+            existing, pod = self._client.pvc_uids(), self._client.reader().pods().get(node)
+            uid = pod["metadata"]["uid"] if pod is not None else before
+            left = [name for name in old if existing.get(name) in (None, old[name])]
+            if uid != before and not left:
+                self._client.reader().invalidate()
+                return
+            if time.monotonic() > deadline:
+                raise NodeError(f"{node}: was not recreated with a new volume", "check its events")
+            if uid != before and all(name not in existing for name in left):
+                # The pod was created while the old PVC was terminating. It would wait forever, because the
+                # controller only creates a PVC together with its pod.
+                self._client.delete_pod(node, self._client.pod_deletion(node))
+                before = uid
+            time.sleep(OBJECT_POLL_INTERVAL)
+
+
+def changed_file(node: str, text: str, changes: dict[str, str]) -> str:
+    """Return a pod's file with these settings applied; unchanged if it already has them. Raises NodeError."""
+    try:
+        settings = load(text)
+        new = {**settings, **changes}
+        if _CLUSTER in changes and _names_other_sets(cluster := str(settings.get(_CLUSTER, "")), node):
+            # initial-cluster will list only this member, so record the other members for discovery.
+            new[MEMBERS] = cluster
+    except (ValueError, TypeError) as error:
+        raise NodeError(f"{node}: its file in the ConfigMap: {' '.join(str(error).split())}") from None
+    return as_yaml(new) if new != settings else text
+
+
+def _names_other_sets(initial_cluster: str, node: str) -> bool:
+    """Return whether an initial-cluster value lists pods from a different StatefulSet than `node`."""
+    pods = (host_of(pair).partition(".")[0] for pair in initial_cluster.split(",") if pair)
+    return any(pod.rpartition("-")[0] != node.rpartition("-")[0] for pod in pods)
+
+
+def _file_name(etcd: EtcdSet, node: str) -> str:
+    return f"file {etcd.config_file.format(pod=node)} of ConfigMap {etcd.namespace}/{etcd.config_map}"
+
+
+def _remaining_pvcs(state: StatefulSetState, node: str) -> list[str]:
+    """Return the PVCs of a pod that no longer exists."""
+    return [] if node in state.pods else state.existing_pvcs(node)
+
+
+def _next_names(etcd: EtcdSet, count: int) -> list[str]:
+    """Return the names of the next pods. Raises ProviderError if a stopped one has the next ordinal."""
+    if etcd.size > etcd.replicas:
+        raise ProviderError(f"{etcd.pod(etcd.end)} is stopped and has the next ordinal", "start it first")
+    return [etcd.pod(ordinal) for ordinal in range(etcd.end, etcd.end + count)]
+
+
+def _settings_for_pod(
+    settings: Mapping[str, Any], other: str, pod: str, initial_cluster: Mapping[str, str]
+) -> dict[str, Any]:
+    """Adapt the settings of pod `other` to pod `pod`, so that it joins the given cluster."""
+    name = re.compile(rf"(?<![\w-]){re.escape(other)}(?![\w-])")
+    out = json.loads(name.sub(pod, json.dumps({k: v for k, v in settings.items() if k != _CLUSTER})))
+    pairs = [f"{member}={url}" for member, urls in initial_cluster.items() for url in urls.split(",")]
+    return {**out, _CLUSTER: ",".join(pairs), _STATE: "existing"}

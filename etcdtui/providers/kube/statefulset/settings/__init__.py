@@ -1,0 +1,1 @@
+"""The settings, TLS files and passwords of pods."""

@@ -1,0 +1,431 @@
+"""Archives, unarchives and restores the data of a node, for all providers.
+
+Only ``member`` is moved. The data directory and its owner stay, because it may be a mount point or a symlink
+to another disk. Every operation can be interrupted and repeated, and none overwrites a member's data.
+The scripts run in any POSIX shell.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import shlex
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from itertools import count
+from typing import Any, NamedTuple
+
+from etcdtui.errors import NodeError
+from etcdtui.model.notes import StepResult
+from etcdtui.model.state.membership import initial_cluster_flag, restore_flags
+from etcdtui.model.text import sanitize
+from etcdtui.providers.offline.data_dir import restore_timeout
+from etcdtui.providers.operation import Operation
+
+SHELF, ASIDE = "shelf", "aside"
+"""The kinds of archives: one that its plan can move back, and one for the data of a former member."""
+PART = "etcdtui-part"
+"""The name of the directory that a snapshot is restored to, and the prefix of other work directories."""
+OCCUPIED, NOTHING = 21, 22
+"""Exit codes of the scripts: the target already holds other data; there is no data."""
+COMMAND_TIMEOUT = 60.0
+_MAX_SUMMARY = 2000
+
+SYNCED = """
+synced() { sync "$@" 2>/dev/null || sync; }
+"""
+"""Flushes the named files, or with ``-f`` their file system. Other file systems may be busy or hang."""
+# An empty file named `member` is no data: it only keeps etcd from starting. The target of `mv` is the parent,
+# so that it fails instead of moving the data into a `member` that has appeared since the check.
+MOVE = f"""{SYNCED}\
+holds() {{ [ -d "$1/member" ] || [ -s "$1/member" ]; }}
+require_empty() {{ rmdir -- "$1/member" 2>/dev/null || ! holds "$1" || exit {OCCUPIED}; }}
+move() {{
+    require_empty "$2"; mkdir -p -m 700 -- "$2"
+    [ ! -f "$2/member" ] || rm -f -- "$2/member"
+    mv -- "$1/member" "$2/"; synced -- "$2" "$2/.." "$1"
+}}
+"""
+"""Shell functions. ``move FROM TO`` moves ``member`` between two directories, durably."""
+_START = """\
+set -e; data=$1 other=$2
+case $data:$other in /?*:/?*) ;; *) echo "not an absolute path: $data, $other" >&2; exit 1;; esac"""
+_SAVE_NOTE = """\
+! holds "$other" || require_empty "$data"
+[ ! -e "$3" ] || exit 0
+mkdir -p -m 700 -- "${3%/*}"; head -c "$4" >"$3.part"
+[ $(wc -c <"$3.part") -eq "$4" ] || { rm -f -- "$3.part"; echo "only a part of $3 arrived" >&2; exit 1; }
+synced -- "$3.part"; mv -- "$3.part" "$3"; synced -- "${3%/*}"
+"""
+_READ_NOTE = f'[ -e "$3" ] || exit {NOTHING}; cat -- "$3"'
+_DELETE_NOTE = 'rm -f -- "$3"; rmdir -- "$other" "${3%/*}" 2>/dev/null || :'
+_ARCHIVE = f"""\
+! holds "$other" || require_empty "$data"
+! holds "$data" || move "$data" "$other"
+{{}}
+holds "$other" || exit {NOTHING}
+"""
+_UNARCHIVE = f"""\
+if holds "$other"; then
+    if [ ! -d "$data" ]; then
+        mkdir -p -m 700 -- "$data"; (chown "$(stat -c %u:%g "$other/member")" "$data") 2>/dev/null || :
+    fi
+    move "$other" "$data"
+fi
+{{}}
+holds "$data" || exit {NOTHING}
+"""
+_DELETE_PART = f'case $other in *{PART}) rm -rf -- "$other";; *) exit 1;; esac'
+# A file that is named after the token marks a complete restore. It contains the name of the tool.
+_MARK = 'synced -f -- "$other"; echo "$4" >"$other/$3"'
+_MOVE_IN = f"""\
+[ -s "$other/$3" ] && [ -d "$other/member" ] && [ ! -L "$other" ] || exit {NOTHING}
+require_empty "$data"
+{{}}
+move "$other" "$data"; cat -- "$other/$3"; {_DELETE_PART}
+"""
+
+
+class Output(NamedTuple):
+    """The result of a command at a node. Its texts are untrusted."""
+
+    code: int
+    out: str
+    err: str
+
+
+class Archive(NamedTuple):
+    path: str
+    """The directory that the operator is shown. It contains the note with the node's start settings."""
+    data: str
+    """The directory that contains ``member``."""
+
+
+class RestoreTool(NamedTuple):
+    path: str
+    label: str
+    """Its name in results."""
+
+
+@dataclass(frozen=True, slots=True)
+class Restore:
+    """The arguments of one node's restore; see `ManagesNodes`."""
+
+    snapshot: str
+    members: Mapping[str, str]
+    """Comma-separated peer URLs by member name."""
+    token: str
+    bump: int = 0
+
+
+def beside(data_dir: str, name: str, *, is_mount: bool) -> str:
+    """Return a path on the disk of a data directory: next to it, or inside it if it is a mount point."""
+    return f"{data_dir}/{name}" if is_mount else f"{data_dir}.{name}"
+
+
+class NodeData(ABC):
+    """The data directory of one node, for one operation. A provider implements the abstract methods.
+
+    The operations raise NodeError if etcd is running, or if they would overwrite data.
+    """
+
+    node: str
+    member_name: str
+    data_dir: str
+    """The absolute path, without symlinks."""
+    is_mount: bool
+    note_name = "node.json"
+    stamp_format = "%Y%m%dT%H%M%SZ"
+    prefix = ""
+    """Says at the start of a summary where the commands run."""
+    knows_tool = True
+    """Whether `find_tool` works while etcd is running, and so for a review."""
+    after_archive = after_unarchive = ""
+    """Shell code that runs after the move. ``$data`` is the data directory, and ``$other`` the archive."""
+
+    # -- commands ----------------------------------------------------------------------------------
+
+    @abstractmethod
+    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> Output:
+        """Run a command at the node. Raises ProviderError if it has no exit code."""
+
+    def line(self, argv: Sequence[str]) -> str:
+        """Format a command for a review."""
+        return shlex.join(argv)
+
+    @abstractmethod
+    def stopped(self, what: str) -> AbstractContextManager[None]:
+        """Return the context for a change. Raises NodeError if etcd is running, so it cannot be `what`."""
+
+    @abstractmethod
+    def find_tool(self) -> RestoreTool:
+        """Return the binary that restores snapshots. Raises ProviderError if there is none."""
+
+    def tool_command(self, tool: str, *args: str) -> list[str]:
+        return [tool, "snapshot", "restore", *args]
+
+    def call_tool(self, argv: Sequence[str], timeout: float) -> Output:
+        """Like `call`, for a `tool_command`."""
+        return self.call(argv, timeout)
+
+    # -- start settings, inside `stopped` ------------------------------------------------------------
+
+    @abstractmethod
+    def make_note(self) -> bytes:
+        """Return the start settings, to be stored in an archive."""
+
+    @abstractmethod
+    def parse_note(self, note: str, path: str) -> Mapping[str, Any]:
+        """Return the settings in a note. Raises ProviderError if it is damaged or too new."""
+
+    @abstractmethod
+    def block_bootstrap(self) -> None:
+        """Change the settings so that the node cannot bootstrap a cluster once it is empty."""
+
+    @abstractmethod
+    def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
+        """Apply the result of `parse_note`."""
+
+    @abstractmethod
+    def configure_restored(self, initial_cluster: str, token: str) -> None:
+        """Set ``--initial-cluster`` and its token, with the state ``existing``."""
+
+    @abstractmethod
+    def stored_token(self) -> str:
+        """Return the ``--initial-cluster-token`` that belongs to the node's data."""
+
+    # -- optional parts of a restore -----------------------------------------------------------------
+
+    def snapshot_path(self, snapshot: str) -> str:
+        """Return the path at which the node reads a local snapshot."""
+        return snapshot
+
+    def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
+        """Call `restore` while the snapshot is at its `snapshot_path`."""
+        del snapshot
+        restore()
+
+    def before_move_in(self, restore: Restore) -> str:
+        """Return shell code that completes the restored data in ``$other``. The token is in ``$3``."""
+        del restore
+        return ""
+
+    # -- archives ------------------------------------------------------------------------------------
+
+    def archive_of(self, kind: str, archive_id: str) -> Archive:
+        path = beside(self.data_dir, f"{kind}-{archive_id}", is_mount=self.is_mount)
+        return Archive(path, path)
+
+    def plan_archive(self, archive_id: str) -> Operation:
+        """Move the data to an archive, together with the node's start settings."""
+        archive = self.archive_of(SHELF, archive_id)
+        conflict = f"{archive.data} holds data already, and {self.data_dir} holds other data"
+
+        def perform() -> StepResult:
+            with self.stopped("archived"):
+                note = self.make_note()
+                save = self.script(_SAVE_NOTE, archive.data, self.note_of(archive), str(len(note)))
+                if self.run(save, OCCUPIED, stdin=note).code:
+                    raise self._error(conflict)
+                self.block_bootstrap()
+                if (result := self.move_out(archive)) is None:
+                    raise self._error(conflict)
+            return result
+
+        summary = f"move {self.data_dir}/member to {archive.data}/, and keep the empty node from starting"
+        return self.operation(summary, perform, self.move_out_command(archive))
+
+    def plan_archive_old_data(self, stamp: str = "") -> Operation:
+        """Move the data to an archive that is named after a time stamp; by default the time of the move."""
+
+        def perform() -> StepResult:
+            with self.stopped("archived"):
+                return self.set_aside(stamp)
+
+        if not stamp:
+            return self.operation(f"move {self.data_dir}/member to an archive named after the time", perform)
+        archive = self.archive_of(ASIDE, stamp)
+        summary = f"move {self.data_dir}/member to {archive.data}/"
+        return self.operation(summary, perform, self.move_out_command(archive))
+
+    def set_aside(self, stamp: str = "") -> StepResult:
+        """Archive the data of a stopped node. If that archive holds other data, the name gets a number."""
+        stamp = stamp or self.now()
+        names = (stamp if number == 1 else f"{stamp}-{number}" for number in count(1))
+        return next(filter(None, (self.move_out(self.archive_of(ASIDE, name)) for name in names)))
+
+    def now(self) -> str:
+        return datetime.now(UTC).strftime(self.stamp_format)
+
+    def move_out_command(self, archive: Archive) -> list[str]:
+        return self.script(_ARCHIVE.format(self.after_archive), archive.data)
+
+    def move_out(self, archive: Archive) -> StepResult | None:
+        """Move the data, if there is any. Returns None if the archive holds other data."""
+        output = self.call(self.move_out_command(archive), COMMAND_TIMEOUT)
+        if output.code == OCCUPIED:
+            return None
+        if output.code == NOTHING:
+            return StepResult(f"{self.node}: holds no data")
+        if output.code:
+            raise self._error(f"{self.data_dir} cannot be moved to {archive.data}: {_reason(output)}")
+        return StepResult(f"{self.node}: its data is in {archive.path}", archive=archive.path)
+
+    def plan_unarchive(self, archive_id: str) -> Operation:
+        """Move archived data back, and revert the node's start settings. Does nothing without an archive."""
+        archive = self.archive_of(SHELF, archive_id)
+        move = self.script(_UNARCHIVE.format(self.after_unarchive), archive.data)
+        delete = self.script(_DELETE_NOTE, archive.data, self.note_of(archive))
+
+        def perform() -> str:
+            if (settings := self.archived_settings(archive)) is None:
+                return f"{self.node}: no archived data in {archive.path}"
+            with self.stopped("unarchived"):
+                if (code := self.run(move, OCCUPIED, NOTHING).code) == OCCUPIED:
+                    raise self._occupied_error()
+                self.revert_settings(settings, has_data=not code)
+                # The note goes last, because a repeated call does nothing without it.
+                self.run(delete)
+            return (
+                f"{self.node}: held no data" if code else f"{self.node}: its data is back in {self.data_dir}"
+            )
+
+        summary = f"move {archive.data}/member back to {self.data_dir}/, and revert the start settings"
+        return self.operation(summary, perform, move, delete)
+
+    def note_of(self, archive: Archive) -> str:
+        return f"{archive.path}/{self.note_name}"
+
+    def archived_settings(self, archive: Archive) -> Mapping[str, Any] | None:
+        """Return the start settings in an archive; None if there is no such archive."""
+        note = self.run(self.script(_READ_NOTE, archive.data, self.note_of(archive)), NOTHING)
+        return None if note.code else self.parse_note(note.out, self.note_of(archive))
+
+    # -- restores ------------------------------------------------------------------------------------
+
+    @property
+    def part(self) -> str:
+        return beside(self.data_dir, PART, is_mount=self.is_mount)
+
+    def bump_flags(self, tool: str, bump: int) -> list[str]:
+        """Return the flags that skip `bump` revisions; empty if the tool is too old for that."""
+        if not bump:
+            return []
+        flags = ["--bump-revision", str(bump), "--mark-compacted"]
+        usage = self.call_tool(self.tool_command(tool, "--help"), COMMAND_TIMEOUT)
+        return flags if flags[0] in usage.out + usage.err else []  # text of etcdutl
+
+    def plan_stage_restore(self, restore: Restore) -> Operation:
+        """Restore a snapshot into a temporary directory, which is the slow part. etcd may be running."""
+        summary, perform, commands = self._staging(restore)
+        return self.operation(summary, perform, *commands)
+
+    def _staging(self, restore: Restore) -> tuple[str, Callable[[], str], tuple[list[str], ...]]:
+        """Return the summary, the function and the commands of `plan_stage_restore`."""
+        tool = self.find_tool()
+        bump = self.bump_flags(tool.path, restore.bump)
+        flags = [*restore_flags(self.member_name, restore.members, restore.token), *bump]
+        argv = self.tool_command(
+            tool.path, self.snapshot_path(restore.snapshot), "--data-dir", self.part, *flags
+        )
+        delete = self.script(_DELETE_PART, self.part)
+        mark = self.script(_MARK, self.part, restore.token, tool.label)
+
+        def run_tool() -> None:
+            self.run(delete)  # An interrupted restore may have left files.
+            timeout = restore_timeout(restore.snapshot)
+            if (output := self.call_tool(argv, timeout)).code:
+                self.run(delete)
+                raise self._error(f"{posixpath.basename(tool.path)}: {_reason(output)}")
+            self.run(mark, timeout=timeout)
+
+        def perform() -> str:
+            self.run_staging(restore.snapshot, run_tool)
+            return f"{self.node}: the restored data is ready"
+
+        summary = f"restore {restore.snapshot} into {self.part} with {' '.join((tool.path, *bump))}"
+        return summary, perform, (delete, argv, mark)
+
+    def plan_unstage_restore(self) -> Operation:
+        delete = self.script(_DELETE_PART, self.part)
+
+        def perform() -> str:
+            self.run(delete)
+            return f"{self.node}: the temporary directory is deleted"
+
+        return self.operation(f"delete {self.part}", perform, delete)
+
+    def plan_restore(self, restore: Restore, *, staged: bool = False) -> Operation:
+        """Restore a snapshot into the empty data directory. Data that has the same token is kept.
+
+        Args:
+            staged: whether `plan_stage_restore` has run. If its result is gone, it is repeated.
+        """
+        move = self.script(_MOVE_IN.format(self.before_move_in(restore)), self.part, restore.token)
+        staging = self._staging(restore) if self.knows_tool and not staged else None
+
+        def perform() -> str:
+            with self.stopped("restored"):
+                if self.holds_member():
+                    if self.stored_token() != restore.token:
+                        raise self._occupied_error()
+                    return f"{self.node}: was already restored"
+                # List only this member, so that it cannot start without its data. Set the token before the
+                # move: data together with this token then proves that the restore has completed.
+                own = initial_cluster_flag({self.member_name: restore.members[self.member_name]})
+                self.configure_restored(own, restore.token)
+                if (moved := self.run(move, OCCUPIED, NOTHING)).code == NOTHING:
+                    _, stage, _ = staging or self._staging(restore)
+                    stage()
+                    moved = self.run(move, OCCUPIED, NOTHING)
+            if moved.code == OCCUPIED:
+                raise self._occupied_error()
+            if moved.code:
+                raise self._error("the restored data is missing, or belongs to another account")
+            return f"{self.node}: restored from {restore.snapshot} with {sanitize(moved.out.strip(), 200)}"
+
+        summary = f"set the cluster token to {restore.token}, and move {self.part}/member to {self.data_dir}/"
+        if staging is not None:
+            return self.operation(f"{staging[0]}; {summary}", perform, *staging[2], move)
+        if not staged:
+            bump = f", with --bump-revision {restore.bump} if it has that flag" if restore.bump else ""
+            summary = f"restore {restore.snapshot} into {self.part} with etcdutl or etcdctl{bump}; {summary}"
+        return self.operation(summary, perform, move)
+
+    # -- helpers -------------------------------------------------------------------------------------
+
+    def holds_member(self) -> bool:
+        """Return whether a stopped node has data. Deletes an empty ``member`` directory."""
+        return bool(self.run(self.script('require_empty "$data"', self.part), OCCUPIED).code)
+
+    def script(self, text: str, other: str, *args: str) -> list[str]:
+        """Return the command for a script. It gets `MOVE`, ``$data``, ``$other``, and `args` from ``$3``."""
+        return ["sh", "-c", f"{_START}{MOVE}{text}", "sh", self.data_dir, other, *args]
+
+    def run(
+        self, argv: Sequence[str], *allow: int, stdin: bytes = b"", timeout: float = COMMAND_TIMEOUT
+    ) -> Output:
+        """Run a command. Raises NodeError unless its exit code is 0 or in `allow`."""
+        output = self.call(argv, timeout, stdin)
+        if output.code not in (0, *allow):
+            raise self._error(_reason(output))
+        return output
+
+    def operation(
+        self, summary: str, perform: Callable[[], StepResult | str], *argvs: list[str]
+    ) -> Operation:
+        return Operation(sanitize(self.prefix + summary, _MAX_SUMMARY), perform, tuple(map(self.line, argvs)))
+
+    def _occupied_error(self) -> NodeError:
+        return self._error(f"{self.data_dir} holds the data of a member", "move it elsewhere first")
+
+    def _error(self, text: str, hint: str = "") -> NodeError:
+        return NodeError(f"{self.node}: {sanitize(text, _MAX_SUMMARY)}", hint)
+
+
+def _reason(output: Output) -> str:
+    """Return the last line of a failed command. Tools print their log before the error."""
+    lines = (output.err.strip() or output.out.strip()).splitlines()
+    return sanitize(lines[-1], 240) if lines else f"exit code {output.code}"

@@ -1,0 +1,475 @@
+"""Inspects the data directory of a stopped member, and the free space for it. Shared by all providers.
+
+It reads only a few pages of the database and the end of the WAL, regardless of their size. It needs no etcd
+tools and writes nothing.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import subprocess
+import time
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
+from fnmatch import fnmatch
+from functools import partial
+from pathlib import Path
+from typing import Protocol
+
+from etcdtui.errors import NodeError, file_errors, os_errors
+from etcdtui.etcd.storage.database import (
+    BLOCK,
+    DAMAGED,
+    Database,
+    File,
+    Parts,
+    parse_peer,
+    read_database,
+    read_root,
+)
+from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_ids, read_wal
+from etcdtui.model.state.space import time_for
+from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.offline.raft_log import FIRST_WAL, LogStart, count_writes, read_start
+from etcdtui.suggestions import Command
+
+DATABASE = "snap/db"
+_RESTORE_TIMEOUT = 600.0
+_DOWNLOAD_BLOCKS = (4 << 20) // BLOCK
+_DAMAGED_READ_RETRIES = 5
+"""The number of times to reread files that look damaged."""
+MAX_UNIX_TIME = 253402300799
+"""Unix seconds at the end of the year 9999."""
+
+
+class DataDamaged(NodeError):
+    """The files in a data directory cannot be parsed."""
+
+    def __init__(self, message: str, hint: str, *, is_database: bool) -> None:
+        super().__init__(message, hint)
+        self.is_database = is_database
+
+
+@dataclass(frozen=True, slots=True)
+class StoredData:
+    """A summary of a stopped member's data directory. All numbers are 0 if it has no member data."""
+
+    path: str
+    """The data directory."""
+    cluster_id: int = 0
+    member_id: int = 0
+    raft_term: int = 0
+    """The term of the last raft log entry. The member with the highest term, then index, wins an election."""
+    raft_index: int = 0
+    """The index of the last raft log entry, whether committed or not."""
+    revision: int = 0
+    """The last revision in the database."""
+    replayed: int = 0
+    """The number of unapplied log entries, for example after a SIGKILL. They may hold newer revisions."""
+    size: int = 0
+    """The database size in bytes."""
+    modified: int = 0
+    """The time of the last write, as Unix time by the node's clock."""
+    members: int = 0
+    """The number of members in the database. `inspect_survivor` also counts members added in the WAL."""
+    peers: tuple[tuple[int, tuple[str, ...]], ...] = ()
+    """The ID and peer URLs of each member that could be read."""
+    removed: int = 0
+    """The number of removed members, whose messages this member would reject."""
+    ahead: bool = False
+    """Whether the database has applied entries that the raft log lost in a crash."""
+    committed: int = 0
+    """The highest raft index that the files prove to be committed."""
+    archived: str = ""
+    """The location to which a restore or recovery moved the missing data; empty if unknown."""
+    commit: CommitRecord | None = None
+    """The record that a recovery appends to the WAL to keep the entries after `committed`."""
+    unapplied_writes: int = 0
+    """The number of the `replayed` entries that may be client writes."""
+    start: LogStart = field(default_factory=LogStart)
+    absent: tuple[int, ...] = ()
+    """The IDs of the members that have never published their client URLs."""
+
+    @property
+    def latest_revision(self) -> int:
+        """The highest revision that the data can have once the WAL is applied."""
+        return self.revision + self.unapplied_writes
+
+    @property
+    def has_writes(self) -> bool:
+        """Whether clients have ever written. Writes to the v2 store do not change the revision."""
+        return self.latest_revision > 1 or bool(self.start.writes) or self.start.is_purged
+
+    @property
+    def empty(self) -> bool:
+        """Whether there is no member data, so that etcd would start with an empty database."""
+        return not self.member_id
+
+    @property
+    def progress(self) -> tuple[int, int]:
+        """The raft term and index, in the order in which an election compares them."""
+        return self.raft_term, self.raft_index
+
+    @property
+    def recovered_index(self) -> int:
+        """The raft index of the last entry that a recovery from this data keeps."""
+        return self.commit.last_index if self.commit is not None else self.committed
+
+    def sentence(self) -> str:
+        if self.empty:
+            archived = f"; an operation has archived its data in {sanitize(self.archived)}"
+            return f"{sanitize(self.path)} holds no data{archived if self.archived else ''}"
+        # Clamp the time, because a file's owner can set it to any value.
+        written = min(max(0, self.modified), MAX_UNIX_TIME)
+        when = datetime.fromtimestamp(written, UTC).strftime("%Y-%m-%d %H:%M:%S UTC")
+        later = " or later" if self.replayed else ""
+        text = f"revision {self.revision}{later}, raft index {self.raft_index} in term {self.raft_term}"
+        return f"{text}, {si_bytes(self.size)}, written {when}"
+
+
+@dataclass(frozen=True, slots=True)
+class Gap:
+    """Committed entries that a quorum of nodes lacks, for example after their disks were rolled back.
+
+    Those nodes could elect a leader without the entries.
+    """
+
+    keeper: str
+    """The node whose files prove that the entries were committed."""
+    lacks: Mapping[str, int]
+    """The number of committed entries that each lagging node lacks, starting with the newest data."""
+    can_lead: bool
+    """Whether the node with those entries would win an election in which all nodes take part."""
+
+    def sentence(self) -> str:
+        """Describe how many entries each node lacks."""
+        lacks = ", ".join(f"{sanitize(name)} lacks {count}" for name, count in self.lacks.items())
+        return f"of the raft log entries that {sanitize(self.keeper)} has and were committed, {lacks}"
+
+
+def find_gap(held: Mapping[str, StoredData], quorum: int) -> Gap | None:
+    """Return the gap if a quorum of nodes lacks entries that are known to be committed, otherwise None."""
+    keeper = max(held, key=lambda name: held[name].committed, default="")
+    if not keeper:
+        return None
+    kept = held[keeper]
+    behind = {
+        name: data
+        for name, data in held.items()
+        if data.cluster_id == kept.cluster_id and data.raft_index < kept.committed
+    }
+    if len(behind) < quorum:
+        return None
+    order = sorted(behind, key=lambda name: behind[name].progress, reverse=True)
+    lacks = {name: kept.committed - behind[name].raft_index for name in order}
+    return Gap(keeper, lacks, kept.progress > behind[order[0]].progress)
+
+
+def is_outvoted(data: StoredData, others: Iterable[StoredData], quorum: int) -> bool:
+    """Return whether a quorum of nodes has founded an empty cluster that lacks the writes in `data`."""
+    urls = {url for _, own in data.peers for url in own}
+
+    def lacks(other: StoredData) -> bool:
+        if other.cluster_id != data.cluster_id:
+            return not urls.isdisjoint(dict(other.peers).get(other.member_id, ()))
+        # The disks are not read at the same moment, so a slightly shorter log proves nothing.
+        is_shorter = other.raft_index < data.committed // 2
+        is_stranger = data.member_id in other.absent and data.member_id not in data.absent
+        return is_shorter or is_stranger or data.start.conflicts_with(other.start)
+
+    return data.has_writes and sum(data.start.predates(o.start) and lacks(o) for o in others) >= quorum
+
+
+class DataFiles(Protocol):
+    """The files in the ``member`` directory of a stopped node."""
+
+    path: str
+    """The data directory."""
+
+    def list(self) -> Mapping[str, tuple[int, int]]:
+        """Return the size and mtime of `DATABASE`, ``snap/*.snap`` and ``wal/*.wal``.
+
+        Empty if the directory does not exist. Raises ProviderError if it cannot be read.
+        """
+
+    def read(self, name: str, parts: Parts) -> Sequence[bytes]:
+        """Return parts of a file. A part that extends past the end of the file is truncated."""
+
+    def has_only_zeros(self, name: str, offset: int) -> bool:
+        """Return whether a file is known to have only zeros from an offset on, without transferring them."""
+
+    def may_have_v2(self) -> bool:
+        """Return False if no file mentions a key of the v2 API. The files are searched where they are."""
+
+
+def download(files: DataFiles, member: Path, *patterns: str) -> int:
+    """Copy the files whose names match a pattern to a local ``member`` directory, and return their number."""
+    sizes = {
+        name: size for name, (size, _) in files.list().items() if any(fnmatch(name, p) for p in patterns)
+    }
+    with os_errors(NodeError, member, "free some space"):
+        for name, size in sizes.items():
+            # The names come from another host.
+            target = member / ("wal" if name.startswith("wal/") else "snap") / Path(name).name
+            target.parent.mkdir(parents=True, exist_ok=True)
+            with target.open("wb") as stream:
+                for first in range(0, -(-size // BLOCK), _DOWNLOAD_BLOCKS):
+                    (chunk,) = files.read(name, [(first, _DOWNLOAD_BLOCKS)])
+                    stream.write(chunk)
+                    # Most of the last WAL file is preallocated.
+                    if chunk.endswith(bytes(BLOCK)) and files.has_only_zeros(name, stream.tell()):
+                        stream.truncate(size)
+                        break
+    return len(sizes)
+
+
+def newest(held: Iterable[StoredData]) -> StoredData | None:
+    """Return the data of the member that would win an election; None if all are empty."""
+    non_empty = [data for data in held if not data.empty]
+    return max(non_empty, key=lambda data: data.progress, default=None)
+
+
+def restore_timeout(snapshot: str) -> float:
+    """Return the timeout in seconds for restoring a local file. The tool reads, writes and hashes it."""
+    try:
+        return _RESTORE_TIMEOUT + time_for(3 * Path(snapshot).stat().st_size)
+    except OSError:
+        return _RESTORE_TIMEOUT  # The restore itself reports a file that cannot be read.
+
+
+def largest(held: Iterable[StoredData | None]) -> int:
+    """Return the size of the largest known database in bytes."""
+    return max((data.size for data in held if data is not None), default=0)
+
+
+def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> StoredData:
+    """Inspect the data directory of a stopped node.
+
+    Args:
+        wal_members: whether to include members that are only in the WAL. This reads all unapplied entries.
+
+    Raises ProviderError if it cannot be read, or DataDamaged.
+    """
+    listing = files.list()
+    logs = sorted(name for name in listing if name.startswith("wal/") and name.endswith(".wal"))
+    if not logs:
+        return StoredData(files.path)
+    is_database = False
+    try:
+        wal = _open(files, logs[-1], listing[logs[-1]][0])
+        log, committed = read_wal(wal, logs[-1])
+        if DATABASE not in listing:
+            raise ValueError(f"there is no {DATABASE}")
+        size, modified = listing[DATABASE]
+        is_database = True
+        stored = _open(files, DATABASE, size)
+        database, absent = read_database(stored), _absent_members(stored)
+        is_database = False
+        if wal_members and log[-1] > database.applied:
+            database = _with_added_members(database, wal)
+        committed = max(committed, database.applied)
+        commit = commit_record(wal, logs[-1], committed) if log[-1] > committed else None
+    except DAMAGED as error:
+        hint = f"keep that directory, and run {Command('diagnose')}: the fix depends on the other members"
+        message = f"{node}: {sanitize(files.path)}/member is damaged: {error}"
+        raise DataDamaged(message, hint, is_database=is_database) from None
+    latest = max(modified, listing[logs[-1]][1])
+    unapplied = log[-1] - database.applied
+    writes, start = max(0, unapplied), LogStart(is_purged=FIRST_WAL not in listing)
+    # Damage in an entry must not hide the rest of the summary.
+    with contextlib.suppress(TypeError, *DAMAGED):
+        writes = writes and count_writes(wal, database.applied, log[-1])
+        if not start.is_purged:
+            first = wal if len(logs) == 1 else _open(files, FIRST_WAL, listing[FIRST_WAL][0])
+            start = read_start(first, is_only_file=len(logs) == 1)
+    return StoredData(
+        files.path, *log, database.revision, max(0, unapplied), size, latest,
+        database.members, database.peers, len(database.removed),
+        unapplied < 0, committed, commit=commit, unapplied_writes=writes, start=start, absent=absent,
+    )  # fmt: skip
+
+
+def stored_cluster_id(files: DataFiles) -> int:
+    """Return only the cluster ID, in two round trips; 0 if the WAL is missing or damaged."""
+    listing = files.list()
+    with contextlib.suppress(*DAMAGED):
+        last = max(name for name in listing if name.endswith(".wal"))
+        return read_ids(_open(files, last, listing[last][0]))[0]
+    return 0
+
+
+def _absent_members(database: File) -> tuple[int, ...]:
+    members = read_root(database)[0].bucket(b"members")
+    values = (value for _, value, _ in (members.items() if members else ()) if b'"clientURLs"' not in value)
+    return tuple(member for member, _ in filter(None, map(parse_peer, values)))
+
+
+def _with_added_members(database: Database, wal: File) -> Database:
+    """Add the members that etcd had not yet written to the database when it was killed."""
+    known = {*dict(database.peers), *database.removed}
+    added: dict[int, tuple[str, ...]] = {}
+    for member, urls in filter(None, map(parse_peer, added_members(wal, database.applied))):
+        if member not in known:
+            added.setdefault(member, urls)
+    return replace(database, members=database.members + len(added), peers=(*database.peers, *added.items()))
+
+
+def _open(files: DataFiles, name: str, size: int) -> File:
+    return File(partial(files.read, name), name, size)
+
+
+def inspect_survivor(node: str, files: DataFiles) -> StoredData:
+    """Inspect the node that a recovery starts from, including members that are only in its WAL.
+
+    The node may be running without quorum and still writing, which briefly makes the files look damaged.
+    """
+    for _ in range(_DAMAGED_READ_RETRIES):
+        with contextlib.suppress(NodeError):
+            return inspect(node, files, wal_members=True)
+        time.sleep(0.2)
+    return inspect(node, files, wal_members=True)
+
+
+class LocalFiles:
+    def __init__(self, data_dir: Path) -> None:
+        self.path = str(data_dir)
+        self._member = data_dir / "member"
+
+    def list(self) -> Mapping[str, tuple[int, int]]:
+        with file_errors(NodeError, "cannot be read"):
+            stats = {
+                p: p.stat()
+                for p in (
+                    self._member / DATABASE,
+                    *self._member.glob("snap/*.snap"),
+                    *self._member.glob("wal/*.wal"),
+                )
+                if p.exists()
+            }
+        return {
+            str(p.relative_to(self._member)): (info.st_size, int(info.st_mtime)) for p, info in stats.items()
+        }
+
+    def read(self, name: str, parts: Parts) -> Sequence[bytes]:
+        path = self._member / name
+        with os_errors(NodeError, f"{path}: cannot be read"), path.open("rb") as stream:
+            return [stream.read(count * BLOCK) for first, count in parts if stream.seek(first * BLOCK) >= 0]
+
+    def has_only_zeros(self, name: str, offset: int) -> bool:
+        del name, offset
+        return False
+
+    def may_have_v2(self) -> bool:
+        return ShellFiles(
+            self.path, lambda argv: subprocess.run(argv, capture_output=True, check=False).stdout
+        ).may_have_v2()
+
+
+# A request has its method, the tag and the length of its path, and the path. The length can be a line break.
+# Without -a, grep takes zeros for line ends, and so needs little time and memory for a preallocated file.
+_FIND_V2 = r"""
+pattern=$(printf '(PUT|POST)\032..?/[12]/|^/[12]/|"Path":"/[12]/')
+for file in "$1"/member/snap/*.snap "$2"/*.wal; do
+    [ ! -e "$file" ] || { LC_ALL=C grep -qE "$pattern" "$file"; [ $? = 1 ] || exit 0; }
+done
+echo none
+"""
+_LIST = """
+[ -e "$1/member" ] || exit 0
+for file in "$1/member/snap/db" "$1"/member/snap/*.snap "$2"/*.wal; do
+    [ ! -e "$file" ] || stat -c "%s %Y %n" -- "$file" || exit 1
+done
+"""
+_READ = """
+file=$1; shift
+for operands; do dd if="$file" $operands 2>/dev/null || exit 1; done
+"""
+
+
+def _dd_operands(first: int, count: int) -> str:
+    """Return the operands that read a part in the largest possible blocks. Small ones are slow."""
+    blocks = math.gcd(first, count) or 1
+    return f"bs={blocks * BLOCK} skip={first // blocks} count={count // blocks}"
+
+
+class ShellFiles:
+    """The files of a remote data directory, read with ``stat`` and ``dd``.
+
+    Args:
+        run: runs a remote command and returns its output; raises ProviderError.
+        wal_dir: the WAL directory, if it is outside the data directory.
+    """
+
+    def __init__(self, data_dir: str, run: Callable[[Sequence[str]], bytes], wal_dir: str = "") -> None:
+        self.path = data_dir
+        self._run = run
+        self._wal = wal_dir or f"{data_dir}/member/wal"
+        self._sizes: dict[str, int] = {}
+
+    def list(self) -> Mapping[str, tuple[int, int]]:
+        listing: dict[str, tuple[int, int]] = {}
+        for line in self._run(["sh", "-c", _LIST, "sh", self.path, self._wal]).decode().splitlines():
+            size, modified, path = line.split(" ", 2)
+            name = path.rpartition("/")[2]
+            listing[f"wal/{name}" if name.endswith(".wal") else f"snap/{name}"] = int(size), int(modified)
+        self._sizes = {name: size for name, (size, _) in listing.items()}
+        return listing
+
+    def _path(self, name: str) -> str:
+        return f"{self._wal}/{name[4:]}" if name.startswith("wal/") else f"{self.path}/member/{name}"
+
+    def has_only_zeros(self, name: str, offset: int) -> bool:
+        script = '! cmp -s -n "$3" "$1" /dev/zero "$2" 0 2>/dev/null || echo yes'
+        length = self._sizes[name] - offset
+        return self._run(["sh", "-c", script, "sh", self._path(name), str(offset), str(length)]) == b"yes\n"
+
+    def read(self, name: str, parts: Parts) -> Sequence[bytes]:
+        path = self._path(name)
+        output = self._run(["sh", "-c", _READ, "sh", path, *(_dd_operands(*part) for part in parts)])
+        out, at = [], 0
+        for first, count in parts:
+            length = max(0, min(count * BLOCK, self._sizes[name] - first * BLOCK))
+            out.append(output[at : at + length])
+            at += length
+        return out
+
+    def may_have_v2(self) -> bool:
+        return self._run(["sh", "-c", _FIND_V2, "sh", self.path, self._wal]).strip() != b"none"
+
+
+@dataclass(frozen=True, slots=True)
+class Disk:
+    """A file system that a restore writes to."""
+
+    name: str
+    """An identifier that is unique across all file systems of all nodes."""
+    path: str
+    """The path that the restore writes to."""
+    free: int
+    """The free space in bytes."""
+
+
+_MEASURE = """
+for place; do
+    path=$place
+    while [ ! -e "$path" ] && [ "$path" != / ]; do path=$(dirname -- "$path"); done
+    echo "$(stat -c %d -- "$path") $(stat -f -c '%a %S' -- "$path") $place"
+done
+"""
+
+
+def measure(node: str, run: Callable[[Sequence[str]], bytes], *paths: str) -> tuple[Disk, ...]:
+    """Return the file systems of these remote paths. The paths need not exist yet.
+
+    Args:
+        run: runs a remote command and returns its output; raises ProviderError.
+    """
+    disks = []
+    for line in run(["sh", "-c", _MEASURE, "sh", *paths]).decode(errors="replace").splitlines():
+        words = line.split(" ", 3)
+        # The numbers are missing if this account may not access the path.
+        if len(words) == 4 and all(word.isdecimal() for word in words[:3]):
+            disks.append(Disk(f"{node} {words[0]}", words[3], int(words[1]) * int(words[2])))
+    return tuple(disks)

@@ -1,0 +1,291 @@
+"""Turns one member's data into a single-member cluster without losing any of its writes.
+
+``--force-new-cluster`` on the data alone is not enough; see `force_new_cluster_is_safe`. So etcd first
+applies the remaining WAL entries to the database, unreachable for clients. The database is then restored like
+a snapshot.
+"""
+
+from __future__ import annotations
+
+import shlex
+from abc import abstractmethod
+from dataclasses import dataclass, replace
+
+from etcdtui.errors import NodeError
+from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.storage.wal import CommitRecord
+from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.releases.versions import force_new_cluster_is_safe, parse_version
+from etcdtui.model.settings.temporary import Place, temporary_flags
+from etcdtui.model.state.membership import cluster_id, member_id, restore_flags
+from etcdtui.model.state.space import time_for
+from etcdtui.model.text import sanitize
+from etcdtui.providers.offline.archive import MOVE, PART, SHELF, Archive, NodeData
+from etcdtui.providers.offline.data_dir import DataFiles, StoredData, inspect_survivor
+from etcdtui.providers.operation import Operation
+
+READY = "ready to serve client requests"
+"""The message that etcd logs once it has applied its own first entry, and so all earlier entries."""
+
+
+@dataclass(frozen=True, slots=True)
+class RecoveryTools:
+    """The binaries and disk space that a node has for the recovery."""
+
+    etcd: str
+    version: str
+    tool: str = ""
+    """The binary that restores snapshots; empty if there is none."""
+    copies: int = 0
+    """The number of copies of the data that fit on the disk."""
+    why: str = ""
+    """The reason an existing tool cannot be used; empty if none was found."""
+
+
+@dataclass(frozen=True, slots=True)
+class SoleMember:
+    """The method for turning a member's data into a single-member cluster."""
+
+    tool: str = ""
+    """The binary that restores the database; empty if the WAL is kept instead."""
+    flags: tuple[str, ...] = ()
+    """The flags for ``snapshot restore``."""
+    token: str = ""
+    """The ``--initial-cluster-token`` to use from then on."""
+    founds: int | None = None
+    """The new cluster ID; None if the ID is kept, in which case returning members are rejected as removed."""
+    undoable: bool = True
+    """Whether there is space to work on a copy."""
+    applies: bool = True
+    """Whether the WAL has entries that the database has not applied."""
+    commit: CommitRecord | None = None
+    """The record to append to the WAL, so that etcd also applies the entries after its commit index."""
+    size: int = 0
+    """The size of the database in bytes."""
+
+    @property
+    def timeout(self) -> float:
+        """The timeout in seconds for `SCRIPT`, which reads or writes the database up to seven times."""
+        return TIMEOUT + time_for(7 * self.size)
+
+
+def choose(
+    node: str, name: str, held: StoredData, token: str, new_token: str, means: RecoveryTools
+) -> SoleMember:
+    """Choose the method for turning a node's data into a single-member cluster.
+
+    Args:
+        name: the member's name.
+        token: the token that the cluster was bootstrapped with, according to the node's settings.
+        new_token: the token to use if the cluster needs a new ID.
+
+    Raises NodeError if this etcd version would lose writes and there is no tool or space to avoid that.
+    """
+    release = parse_version(means.version)
+    # Never keep a WAL that is behind the database: before 3.5.36, 3.6.17 and 3.7.4, the member would never
+    # start again.
+    sound = release is not None and force_new_cluster_is_safe(release) and not held.ahead
+    founders = _original_members(name, held, token)
+    if means.tool and means.copies > (1 if sound else 0) and (founders or not sound):
+        own = next((",".join(urls) for member, urls in held.peers if member == held.member_id), "")
+        if not own:
+            raise NodeError(f"{node}: its peer URLs were not found in its data", "restore a snapshot instead")
+        kept, founds = token, None
+        if not founders:
+            kept, founds = new_token, cluster_id([member_id(own.split(","), new_token)])
+        flags = restore_flags(name, founders or {name: own}, kept)
+        undoable, applies = means.copies > 1, held.replayed > 0
+        return SoleMember(means.tool, tuple(flags), kept, founds, undoable, applies, held.commit, held.size)
+    if sound:
+        return SoleMember(token=token, undoable=means.copies > 0, commit=held.commit, size=held.size)
+    lacks = "there is no space for a copy of its data"
+    if not means.tool:
+        lacks = sanitize(means.why, 200) or "there is no etcdutl or etcdctl that restores data"
+    text = f"{node}: {lacks}, and etcd {sanitize(means.version, 40) or 'of an unknown version'}"
+    raise NodeError(
+        f"{text} can lose writes when it forces a new cluster",
+        "free space, or choose another node"
+        if means.tool
+        else "install etcdutl of the same version next to the etcd binary",
+    )
+
+
+def _original_members(name: str, held: StoredData, token: str) -> dict[str, str]:
+    """Return all members' peer URLs by name, if a restore would reproduce the cluster and member IDs.
+
+    Otherwise the cluster ID must change. A member that was added or removed since the bootstrap would be
+    unknown to the new cluster but share its ID, and could overwrite its data.
+    """
+    same = {member: member_id(urls, token) for member, urls in held.peers}
+    complete = len(held.peers) == held.members and held.member_id in same and not held.removed
+    if not complete or any(old != new for old, new in same.items()) or cluster_id(same) != held.cluster_id:
+        return {}
+    return {
+        name if member_key == held.member_id else f"{member_key:x}": ",".join(urls)
+        for member_key, urls in held.peers
+    }
+
+
+COMMIT = '[ -z "$2" ] || printf "$4" | dd of="$1/member/$2" bs=1 seek="$3" conv=notrunc 2>/dev/null'
+"""Writes a `CommitRecord`. Arguments: the data directory, then `commit_arguments`."""
+
+
+def commit_arguments(commit: CommitRecord | None) -> list[str]:
+    """Return the file, the offset and the bytes as octal escapes; empty strings if there is no record."""
+    if commit is None:
+        return ["", "", ""]
+    return [commit.file, str(commit.offset), "".join(f"\\{byte:03o}" for byte in commit.frame)]
+
+
+AS_OWNER = """
+as='' owner=$(stat -c %u -- "$like")
+if [ "$(id -u)" = 0 ] && [ "$owner" != 0 ]; then
+    as="setpriv --reuid=$owner --regid=$(stat -c %g -- "$like") --clear-groups --"
+fi
+"""
+"""Sets ``as`` to a command prefix that switches from root to the owner of the file ``$like``."""
+# etcd listens on Unix sockets, named like addresses, in a directory that only its account can access. It runs
+# through a symlink with another name, so that no console mistakes it for the host's member.
+SCRIPT = (
+    MOVE
+    + r"""
+set -e
+data=${1:?} archive=${2:?} copied=$3 applies=$4 etcd=$5 tool=$6 flags=$7; shift 7
+seconds=$1 wal=$2 offset=$3 record=$4; shift 4
+[ ! -e "$data/member" ] || exit 0
+like=$archive/member # the account that etcd runs as
+if [ ! -d "$data" ]; then mkdir -m 700 -- "$data"; chown --reference="$like" -- "$data"; fi
+for left in "$data"/PART.*; do
+    kill -0 "${left##*.}" 2>/dev/null || rm -rf -- "$left"
+done
+work=$data/PART.$$ pid=''
+end() {
+    [ -n "$pid" ] || return 0
+    kill "$pid" 2>/dev/null || :
+    wait "$pid" 2>/dev/null || :
+    pid=''
+}
+trap 'end; rm -rf -- "$work"' EXIT
+trap 'exit 1' HUP INT TERM
+mkdir -m 700 -- "$work"
+chown --reference="$like" -- "$work"
+AS_OWNER
+failed() { tail -n 40 -- "$work/log" >&2; exit 1; }
+alone() {
+    ln -sf -- "$etcd" "$work/alone"
+    ln -sfn -- "$1" "$work/data"
+    eval "set -- $flags"
+    (cd -- "$work" && exec $as env -i "PATH=$PATH" ./alone "$@" --force-new-cluster) >"$work/log" 2>&1 &
+    pid=$! n=0
+    until grep -q 'READY' "$work/log"; do
+        n=$((n + 1))
+        kill -0 "$pid" 2>/dev/null && [ $n -lt $((seconds * 10)) ] || failed
+        sleep 0.1
+    done
+    end
+}
+from=$archive
+chown --reference="$like" -- "$archive"
+if [ "$applies" = 1 ]; then
+    if [ "$copied" = 1 ]; then
+        from=$work/copy
+        mkdir -m 700 -- "$from"
+        cp -a --reflink=auto -- "$archive/member" "$from/member"
+        chown --reference="$like" -- "$from"
+    fi
+    $as sh -c 'COMMIT' sh "$from" "$wal" "$offset" "$record"
+    alone "$from"
+fi
+if [ -n "$tool" ]; then
+    $as env -i "PATH=$PATH" ETCDCTL_API=3 "$tool" snapshot restore "$from/member/snap/db" \
+        --skip-hash-check --data-dir "$work/new" "$@" >"$work/log" 2>&1 || failed
+    from=$work/new
+    alone "$from"
+fi
+synced -f -- "$from"
+move "$from" "$data"
+""".replace("PART", PART)
+    .replace("AS_OWNER", AS_OWNER)
+    .replace("READY", READY)
+    .replace("COMMIT", COMMIT)
+)
+"""Creates the data of a single-member cluster from archived data.
+
+Arguments: the empty data directory; the archive directory; 1 to leave the archive unchanged; 1 to apply the
+WAL; the etcd binary; the restore tool, or an empty string to keep the WAL; etcd's flags, quoted for the
+shell; the timeout in seconds for each start of etcd; `commit_arguments`; the restore flags.
+"""
+TIMEOUT = 3600.0
+"""Generous, because etcd may have to read a large database and replay a long WAL."""
+_START_TIMEOUT = 600
+
+
+class RecoverableData(NodeData):
+    """The data directory of a node at which etcd itself can run; see `HasOfflineTools`."""
+
+    @abstractmethod
+    def files_in(self, path: str) -> DataFiles:
+        """Return the files of the data directory or of an archive."""
+
+    @abstractmethod
+    def recovery_tools(self, path: str) -> RecoveryTools:
+        """Return the binaries that can work on the data in `path`. Raises ProviderError without etcd."""
+
+    @abstractmethod
+    def member_settings(self) -> MemberSettings:
+        """Return the node's settings, whose limits also apply to the temporary etcd."""
+
+    @abstractmethod
+    def set_token(self, token: str) -> None:
+        """Change only ``--initial-cluster-token``. Other settings could let the empty node bootstrap."""
+
+    def choose_method(self, path: str, archive_id: str) -> tuple[SoleMember, RecoveryTools]:
+        """Return how to recover from the data in `path`. Raises NodeError if that could lose writes."""
+        held = inspect_survivor(self.node, self.files_in(path))
+        if held.empty:
+            raise NodeError(f"{self.node}: {path} holds no data", "choose another node")
+        means, new_token = self.recovery_tools(path), f"recovered-{archive_id}"
+        return choose(self.node, self.member_name, held, self.stored_token(), new_token, means), means
+
+    def plan_copy(
+        self, archive_id: str, *, keep: bool = True, bump: int = 0, sole: SoleMember | None = None
+    ) -> Operation:
+        """Copy archived data back as the data of a single-member cluster.
+
+        The review has no command, because the arguments depend on the WAL at the time etcd stops.
+
+        Args:
+            sole: the expected method, for the summary.
+        """
+        archive = self.archive_of(SHELF, archive_id)
+
+        def perform() -> str:
+            with self.stopped("copied"):
+                self.copy(archive, archive_id, keep=keep, bump=bump)
+            return f"{self.node}: {self.data_dir} holds its data as the only member"
+
+        source = f"a copy of {archive.data}" if keep else archive.data
+        parts = [f"commit the last WAL entries and run etcd --force-new-cluster on {source}, without clients"]
+        if sole is not None and sole.tool:
+            flags = (*sole.flags, *self.bump_flags(sole.tool, bump))
+            parts.append(f"restore its database with {shlex.join((sole.tool, *flags))}")
+        return self.operation("; ".join((*parts, f"move the result to {self.data_dir}/")), perform)
+
+    def copy(self, archive: Archive, archive_id: str, *, keep: bool, bump: int) -> None:
+        if self.holds_member():
+            return
+        sole, means = self.choose_method(archive.data, archive_id)
+        if sole.token != self.stored_token():
+            self.set_token(sole.token)
+        if sole.tool:
+            sole = replace(sole, flags=(*sole.flags, *self.bump_flags(sole.tool, bump)))
+        flags = temporary_flags(self.member_name, Place("data"), self.member_settings(), means.version)
+        arguments = (
+            self.data_dir, archive.data, str(int(keep)), str(int(sole.applies)), means.etcd, sole.tool,
+            shlex.join(flags), str(_START_TIMEOUT + time_for(sole.size)), *commit_arguments(sole.commit),
+            *sole.flags,
+        )  # fmt: skip
+        if (output := self.call(["sh", "-c", SCRIPT, "sh", *arguments], sole.timeout)).code:
+            lines = output.err.splitlines()
+            reason = sanitize(exit_reason(lines) or (lines[-1] if lines else "no reason given"), 240)
+            raise NodeError(f"{self.node}: cannot create a new cluster from its data: {reason}")

@@ -1,0 +1,1 @@
+"""Reads, tries and replaces the settings and files of nodes."""

@@ -1,0 +1,77 @@
+"""The capability to read a node's settings and the public parts of its TLS files."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from typing import Protocol, runtime_checkable
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.model.observed.facts import Defect, MemberSettings
+from etcdtui.model.settings.setting import Setting, describe
+from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS
+from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.model.text import sanitize
+from etcdtui.providers.certs.kubeadm import KubeadmPki
+
+_FLAG_ERROR = re.compile(
+    r"flag provided but not defined: .*|invalid .*value .* for .*|'.*' is not a valid flag"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class TlsFile:
+    """The public content of a certificate or key file."""
+
+    pem: bytes = b""
+    """The certificates in the file. For a key file, only the public key."""
+    error: str = ""
+    """The reason why etcd cannot use the file, such as ``does not exist``."""
+    unchecked: str = ""
+    """The reason why etcdtui could not read the file. It may be fine for etcd."""
+    defect: Defect = Defect.INVALID
+    """The kind of `error`."""
+
+
+@dataclass(frozen=True, slots=True)
+class NodeConfig:
+    """Everything that the next start of a node's etcd depends on, except for its data."""
+
+    settings: MemberSettings
+    files: Mapping[str, TlsFile] = field(default_factory=dict)
+    """By the name of the setting, such as ``peer-cert-file``."""
+    kubeadm: KubeadmPki | None = None
+    """The certificates of the control plane on the same host, if kubeadm created one."""
+
+
+@runtime_checkable
+class HasNodeConfig(Protocol):
+    def node_config(self, node: str) -> NodeConfig:
+        """Read the configuration for the node's next start. Changes nothing and never prompts.
+
+        Raises ProviderError if the settings cannot be read.
+        """
+
+
+def settings_or_unknown(read: Callable[[], NodeConfig]) -> MemberSettings:
+    """Return a node's settings for a temporary etcd, which can also run without them."""
+    try:
+        return read().settings
+    except EtcdtuiError:
+        return UNKNOWN_SETTINGS
+
+
+def tls_paths(settings: MemberSettings) -> dict[str, str]:
+    return {name: path for name in FILE_KINDS if (path := settings.get(name))}
+
+
+def flag_problems(output: str, where: str) -> tuple[str, ...]:
+    """Return the error in the output of ``etcd --version FLAGS``, which parses the flags and exits."""
+    error = _FLAG_ERROR.search(output)
+    return (f"etcd rejects its flags ({sanitize(where, 120)}): {sanitize(error[0], 200)}",) if error else ()
+
+
+def missing_address(address: str, setting: Setting) -> str:
+    """Describe a listen URL whose IP address the host does not have."""
+    return f"{describe(setting)}: the host does not have the address {sanitize(address, 60)}"

@@ -1,0 +1,1 @@
+"""The capabilities for new clusters and new hosts."""

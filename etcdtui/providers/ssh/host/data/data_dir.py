@@ -1,0 +1,297 @@
+"""Archives a host's etcd data directory and restores it from a snapshot."""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import json
+import os
+import posixpath
+import time
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+from etcdtui.errors import NodeError, NotOffered
+from etcdtui.model.formats import newer
+from etcdtui.model.notes import StepResult, task
+from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
+from etcdtui.model.state.membership import hardening_changes
+from etcdtui.model.text import sanitize
+from etcdtui.model.untrusted import read_json
+from etcdtui.providers.offline.archive import NOTHING, Archive, Output, Restore, RestoreTool
+from etcdtui.providers.offline.data_dir import Disk, ShellFiles, StoredData, inspect, measure
+from etcdtui.providers.offline.sole_member import RecoverableData, RecoveryTools
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.settings.node_config import settings_or_unknown
+from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.host.detect.detection import ServiceManager
+from etcdtui.providers.ssh.host.detect.mounts import require_mounted
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult
+from etcdtui.providers.ssh.host.detect.tools import FIND_TOOL, find_tools, tool_arguments
+from etcdtui.providers.ssh.host.files import Files, sha256
+from etcdtui.providers.ssh.host.host import RECORDS
+from etcdtui.providers.ssh.host.settings.node_config import read_config
+from etcdtui.providers.ssh.host.settings.sources import Source, change_settings, owner, read
+from etcdtui.providers.ssh.host.writer import WRITER
+from etcdtui.suggestions import Command
+
+MEMBERSHIP_SETTINGS = ("initial-cluster", "initial-cluster-state", "initial-cluster-token")
+DEFAULT_TOKEN = "etcd-cluster"  # noqa: S105  # etcd's default --initial-cluster-token
+_LOCATION_TTL = 3.0
+"""Seconds for which the location of the data is cached. A plan asks for it several times."""
+# Prints the real path, whether it is a mount point, and the archives that older versions put next to a link.
+_LOCATE = r"""
+set -e; data=$(readlink -m -- "$1"); up=$(dirname "$data") mount=''
+if [ -d "$data" ] && [ "$(stat -c %d -- "$data")" != "$(stat -c %d -- "$up")" ]; then mount=1; fi
+printf '%s\0' "$data" "$mount"
+for old in "$1".shelf-*; do
+    [ -e "$old/member" ] || continue
+    [ -z "$mount" ] && [ "$old" -ef "$data${old#"$1"}" ] || printf '%s\0' "$old"
+done
+"""
+_ROOM = """
+set -e
+if [ -e "$1/member" ]; then echo "$1 holds a member's data: move it elsewhere first" >&2; exit 1; fi
+[ ! -d "$1" ] || exit 0
+mkdir -p -m 755 -- "$(dirname "$1")"; mkdir -m 700 -- "$1"
+[ -z "$2" ] || chown "$2" -- "$1"
+"""
+# Symlinks are resolved, because the path of etcd is the real one only while it runs.
+_TOOL = (
+    FIND_TOOL
+    + """
+if [ -z "$tool" ]; then echo "${why:-there is no etcdutl to restore with}" >&2; exit 1; fi
+real=$(readlink -f -- "$tool") && [ "${real##*/}" = "${tool##*/}" ] && tool=$real
+echo "$tool"
+"""
+)
+_HAND_OVER = f"""\
+[ -d "$data" ] && [ -O "$other" ] || exit {NOTHING}
+chown -R --reference="$data" -- "$other/member\""""
+
+
+class HostData(RecoverableData):
+    """The data of a host. Its note has the initial-cluster settings."""
+
+    def __init__(self, directory: DataDir, configured: str, location: Sequence[str]) -> None:
+        self._directory, self._configured = directory, configured
+        self._host, self._files = directory.host, directory.files
+        self.node, self.member_name = self._host.name, self._host.member_name
+        self.prefix = f"{self._host.connection.hop.label}: "
+        self.data_dir, mount, *self._old_archives = location
+        self.is_mount = bool(mount)
+        self._probe: ProbeResult | None = None
+
+    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> Output:
+        result = self._files.call(argv, stdin=stdin, timeout=timeout)
+        return Output(result.code, result.text, result.err)
+
+    def line(self, argv: Sequence[str]) -> str:
+        return self._files.command(argv).line
+
+    @contextlib.contextmanager
+    def stopped(self, what: str) -> Iterator[None]:
+        self._probe = self._host.require_stopped(what)
+        if (path := self._directory.path()) != self._configured:
+            raise NodeError(f"{self.node}: its data directory has changed to {sanitize(path)}")
+        yield
+
+    def archive_of(self, kind: str, archive_id: str) -> Archive:
+        old = f"{self._configured}.{kind}-{archive_id}"
+        return Archive(old, old) if old in self._old_archives else super().archive_of(kind, archive_id)
+
+    # -- restores ------------------------------------------------------------------------------------
+
+    def find_tool(self) -> RestoreTool:
+        self._directory.path()
+        tool = self.run(["sh", "-c", _TOOL, "sh", *tool_arguments(self._host)]).out.strip()
+        return RestoreTool(tool, tool)
+
+    def tool_command(self, tool: str, *args: str) -> list[str]:
+        return ["env", "ETCDCTL_API=3", *super().tool_command(tool, *args)]
+
+    def snapshot_path(self, snapshot: str) -> str:
+        return posixpath.join(self._directory.home, _upload_name(snapshot))
+
+    def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
+        directory, local = self._directory, Path(snapshot)
+        if not directory.holds_member():
+            directory.create(self._configured, owner(self._files, read(self._host)))
+        upload = self._files.upload(local, _upload_name(snapshot), sha256(local))
+        restore()
+        self._host.shell.run(["rm", "-f", "--", upload])
+        staged = self.files_in(self.part)
+        directory.staged = staged.list(), inspect(self.node, staged)
+
+    def before_move_in(self, restore: Restore) -> str:
+        del restore
+        return _HAND_OVER
+
+    # -- start settings ------------------------------------------------------------------------------
+
+    @cached_property
+    def _source(self) -> Source:
+        """The settings before the operation."""
+        return read(self._host, self._probe)
+
+    def make_note(self) -> bytes:
+        return json.dumps({key: self._source.settings.get(key) for key in MEMBERSHIP_SETTINGS}).encode()
+
+    def parse_note(self, note: str, path: str) -> Mapping[str, Any]:
+        try:
+            values = dict(read_json(note))
+            if why := newer(values):
+                raise NodeError(f"{self.node}: {path}: {why}", "upgrade etcdtui")
+            return {key: values[key] for key in MEMBERSHIP_SETTINGS}
+        except (ValueError, KeyError, TypeError):
+            raise NodeError(f"{self.node}: {path}: damaged", "move the data back manually") from None
+
+    def block_bootstrap(self) -> None:
+        changes = hardening_changes(self._source.settings)
+        if changes or FORCE_NEW_CLUSTER in self._source.manifest_text:
+            change_settings(self._files, self._source, changes)
+
+    def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
+        del has_data
+        if any(self._source.settings.get(key) != value for key, value in settings.items()):
+            change_settings(self._files, self._source, settings)
+
+    def configure_restored(self, initial_cluster: str, token: str) -> None:
+        values = initial_cluster, "existing", token
+        change_settings(self._files, self._source, dict(zip(MEMBERSHIP_SETTINGS, values, strict=True)))
+
+    def stored_token(self) -> str:
+        return self._source.settings.get("initial-cluster-token") or DEFAULT_TOKEN
+
+    # -- recovery ------------------------------------------------------------------------------------
+
+    def files_in(self, path: str) -> ShellFiles:
+        return ShellFiles(path, lambda argv: self._files.run(argv).out)
+
+    def recovery_tools(self, path: str) -> RecoveryTools:
+        return find_tools(self._files, path)
+
+    def member_settings(self) -> MemberSettings:
+        return settings_or_unknown(lambda: read_config(self._host))
+
+    def set_token(self, token: str) -> None:
+        change_settings(self._files, self._source, {"initial-cluster-token": token})
+
+
+def _upload_name(snapshot: str) -> str:
+    """Return the path of a snapshot's copy below the login account's home. The file need not exist yet."""
+    return f"{RECORDS}/snapshot-{hashlib.sha256(os.fsencode(snapshot)).hexdigest()[:16]}.db"
+
+
+class DataDir:
+    """The etcd data directory on one host. etcd must be stopped for every change.
+
+    Methods raise NodeError if etcd is running or existing data would be overwritten.
+    """
+
+    def __init__(self, files: Files) -> None:
+        self.host, self.files = files.host, files
+        self.staged: tuple[Mapping[str, tuple[int, int]], StoredData] | None = None
+        """The files and the description of the staged data, read before the outage."""
+        self._location: tuple[str, float, list[str]] = "", 0.0, []
+
+    def locate(self) -> HostData:
+        """Return the operations on the data, with its real path. Raises ProviderError if that is unknown."""
+        if not self.host.probed:
+            self.host.probe()
+        path, (cached, expires, location) = self._full_path(), self._location
+        if cached != path or time.monotonic() > expires:
+            location = self.files.run(["sh", "-c", _LOCATE, "sh", path]).text.split("\0")[:-1]
+            self._location = path, time.monotonic() + _LOCATION_TTL, location
+        return HostData(self, path, location)
+
+    @cached_property
+    def home(self) -> str:
+        """The home directory of the login account, to which snapshots are uploaded."""
+        return checked(self.host.shell.run(["sh", "-c", "cd && pwd"]), self.host.name).text.strip()
+
+    def inspect(self) -> StoredData:
+        """Describe the contents of a stopped etcd's data directory. Read-only."""
+        files = self.data_files()
+        if (staged := self.staged) is not None and files.list() == staged[0]:
+            self.staged = None
+            return replace(staged[1], path=files.path)
+        return inspect(self.host.name, files)
+
+    def data_files(self) -> ShellFiles:
+        """Return read-only access to the database and the WAL."""
+        host = self.host
+        if not host.probed:
+            host.probe()
+        if host.etcd.contained and not host.etcd.data_dir:
+            raise NotOffered(f"{host.name}: its data is in a container")
+        path = self._full_path()
+        return ShellFiles(path, lambda argv: self.files.run(argv).out, host.etcd.wal_dir)
+
+    def plan_require_data(self) -> Operation:
+        """Reduce an added member's initial-cluster to itself, so that it cannot start without its data."""
+        summary = f"set initial-cluster of {self.host.name} to list only itself, unless that needs a restart"
+        return Operation(summary, self._require_data)
+
+    def _require_data(self) -> StepResult:
+        host, source = self.host, read(self.host)
+        if changes := hardening_changes(source.settings):
+            if source.manager is not ServiceManager.SYSTEMD and not source.config_file:
+                # The kubelet restarts etcd if its manifest changes, and a process keeps its command line.
+                harden = Command("harden", flags=("--restart",))
+                left = task(f"prevent {host.name} from starting without its data", harden)
+                return StepResult(f"{host.name}: not changed, because that needs a restart", (left,))
+            change_settings(self.files, source, changes)
+        return StepResult(f"{host.name}: does not start without its data")
+
+    def restore_disks(self) -> tuple[Disk, ...]:
+        """Return the file systems of the data directory and of the home directory, used for the upload."""
+        return measure(self.host.name, lambda argv: self.files.run(argv).out, self._full_path(), self.home)
+
+    def write_file(self, name: str, content: bytes) -> None:
+        """Replace a file in the ``member`` directory."""
+        self.host.require_stopped("restored")
+        script = 'set -e; stage "$1" "$2" 600; commit "$1.etcdtui-part" "$1"; flush "${1%/*}"'
+        self._run(
+            WRITER + '[ ! -L "$1" ] || fail "$1 is a symlink"; ' + script,
+            f"{self.path()}/member/{name}",
+            str(len(content)),
+            stdin=content,
+        )
+
+    # -- helpers -------------------------------------------------------------------------------------
+
+    def path(self) -> str:
+        """Return the absolute path of the data directory.
+
+        Raises NodeError if it is unknown or --wal-dir is set.
+        """
+        path = self._full_path()
+        if self.host.etcd.settings.get("wal-dir"):
+            raise NodeError(
+                f"{self.host.name}: its WAL is outside of its data directory (--wal-dir)",
+                "move both manually",
+            )
+        return path
+
+    def _full_path(self) -> str:
+        name, path = self.host.name, self.host.etcd.data_dir
+        if not path.startswith("/"):
+            raise NodeError(f"{name}: the full path of its data directory is unknown ({path or 'none'})")
+        return posixpath.normpath(path)
+
+    def create(self, path: str, owner: str) -> None:
+        """Create the data directory if it does not exist. Raises NodeError if it contains member data."""
+        # A plan that is resumed after a reboot has not been planned again.
+        require_mounted(self.host, path)
+        self._run(_ROOM, posixpath.normpath(path), owner)
+
+    def holds_member(self) -> bool:
+        return bool(self._run('[ ! -e "$1/member" ] || echo yes', self._full_path()))
+
+    def _run(self, script: str, *args: str, **options: Any) -> str:
+        return self.files.run(["sh", "-c", script, "sh", *args], **options).text.strip()

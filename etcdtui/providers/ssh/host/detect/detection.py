@@ -1,0 +1,469 @@
+"""Detects what runs etcd on a host, with which settings, and which actions are possible there."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+
+from etcdtui.config.remote import SshHost, SshProfile
+from etcdtui.model.settings.arguments import parse_flags, without_force_new
+from etcdtui.model.settings.effective import ReadFile, read_settings, split_urls
+from etcdtui.providers.ssh.host.detect.manifest import (
+    MANIFEST,
+    USUAL_PORT,
+    client_urls,
+    command_in,
+    find_manifest,
+    mounts_in,
+    read_pod,
+    runs_member,
+)
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process, StoppedContainer, host_path
+from etcdtui.providers.ssh.host.detect.shell_command import is_server
+from etcdtui.providers.ssh.host.detect.supervision import (
+    Action,
+    Supervisor,
+    others_in,
+    supervisor_of,
+    supervisor_of_manifest,
+    supervisor_of_tool,
+    supervisor_of_unit,
+)
+from etcdtui.providers.ssh.host.detect.unit import start_of, working_directory
+
+
+class ServiceManager(StrEnum):
+    """The mechanism that runs etcd on a node."""
+
+    UNKNOWN = "unknown"
+    SYSTEMD = "systemd unit"
+    STATIC_POD = "static pod"
+    PROCESS = "process"
+    SUPERVISED = "supervised process"
+    """Run by a process supervisor or container runtime that has its own start and stop commands."""
+
+
+ServiceSettings = SshHost | SshProfile
+"""Profile settings that describe the etcd service: `unit`, `manifest`, `pid_file`, `command`, `log_file`."""
+
+
+def is_configured(configured: ServiceSettings) -> bool:
+    """Return whether the profile specifies how etcd is run on the host."""
+    return bool(configured.unit or configured.manifest or configured.pid_file or configured.command)
+
+
+_IN_IMAGE = (Action.UPGRADE, Action.CONFIGURE)
+
+
+@dataclass(frozen=True, slots=True)
+class DetectedService:
+    """The detected etcd service of a host.
+
+    This value alone determines the status shown for the host, the available actions and how they are run.
+    """
+
+    manager: ServiceManager = ServiceManager.UNKNOWN
+    unit: str = ""
+    manifest: str = ""
+    pid_file: str = ""
+    argv: tuple[str, ...] = ()
+    """The last seen command line of etcd. If a shell wraps etcd, this is the inner command."""
+    log_file: str = ""
+    binary: str = ""
+    settings: Mapping[str, str] = field(default_factory=dict)
+    """etcd's settings, keyed by flag name."""
+    next_settings: Mapping[str, str] = field(default_factory=dict)
+    """The flags and variables of a unit, which may have changed since etcd started. Empty if unknown."""
+    uid: int = -1
+    """The user ID of the process, or -1 if unknown."""
+    why: str = ""
+    """The reason why detection failed, if it did."""
+    cwd: str = ""
+    """The working directory of the process."""
+    env: Mapping[str, str] = field(default_factory=dict)
+    """The environment variables of the process that etcd and the Go runtime read."""
+    supervisor: Supervisor | None = None
+    """The supervisor that runs etcd. None for a dedicated unit, a kubeadm static pod or a manual start."""
+    service: str = ""
+    """The service name or container ID that the supervisor's commands take."""
+    label: str = ""
+    """Display name, such as the container name."""
+    others: tuple[str, ...] = ()
+    """Other processes that would also stop if the service is stopped."""
+    tied: str = ""
+    """The reason why stopping or starting the service would have side effects, if any."""
+    contained: bool = False
+    """Whether etcd runs in a container, so that its paths are not valid on the host."""
+    mounts: Mapping[str, str] = field(default_factory=dict)
+    """The host directory of each mount point of a static pod. A manual restore often changes only this."""
+
+    def refusal(self, action: Action) -> tuple[str, str]:
+        """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
+        row = self.supervisor
+        instead = row.instead.get(action, "") if row is not None else ""
+        if self.others and action is not Action.UPGRADE:
+            stops = f"`systemctl stop {self.unit}` on the host stops all of them"
+            return f"{self.unit} also runs {', '.join(self.others[:6])}", instead or stops
+        if instead and row is not None:
+            return f"its etcd is run by {row.name}", instead
+        if self.tied:
+            return self.tied, "stop and start it with the tool that manages it"
+        if row is not None and row.commands and not self.service:
+            return f"its etcd runs in a {row.name} that only root can identify", "log in with sudo"
+        if self.manager is ServiceManager.STATIC_POD and not self.manifest:
+            return "the manifest of its static pod was not found", "set `manifest` in the profile"
+        if self.contained and self.manager is ServiceManager.PROCESS:
+            return "its etcd runs in a container of an unknown runtime", "use that runtime's own commands"
+        if self.contained and self.manager is not ServiceManager.STATIC_POD and action in _IN_IMAGE:
+            return f"its etcd runs in a container of {self.unit or 'the host'}", "change its definition there"
+        return "", ""
+
+    @property
+    def member_name(self) -> str:
+        return self.settings.get("name", "")
+
+    @property
+    def data_dir(self) -> str:
+        """The data directory on the host."""
+        return self._on_host("data-dir")
+
+    @property
+    def wal_dir(self) -> str:
+        return self._on_host("wal-dir")
+
+    def _on_host(self, setting: str) -> str:
+        path = self.settings.get(setting, "")
+        return host_path(path, self.mounts) or path
+
+    @property
+    def client_urls(self) -> tuple[str, ...]:
+        return split_urls(self.settings.get("advertise-client-urls", ""))
+
+    @property
+    def peer_urls(self) -> tuple[str, ...]:
+        return split_urls(self.settings.get("initial-advertise-peer-urls", ""))
+
+
+def exclude_unrelated_processes(
+    probe: ProbeResult, configured: ServiceSettings, known: DetectedService, login: int
+) -> ProbeResult:
+    """Drop processes that are unlikely to be the host's member. Any user can run a binary named etcd.
+
+    A process is kept if root, a system unit or a static pod started it, or if it belongs to the owner of the
+    data or to our login account. A process of another account is kept only if nothing else is known to run
+    etcd and no other account has such a process.
+
+    Args:
+        login: user ID of the login account, or -1 if unknown.
+    """
+    accounts = {0, login, probe.owner} - {-1}
+    units = {known.unit, *probe.candidates}
+    members = [p for p in probe.processes if runs_member(p.argv) and (p.comm == "etcd" or p.unit in units)]
+    ours = [
+        p for p in members
+        if p.in_pod or p.pid == probe.pidfile or {p.unit, p.runner} & units - {""}
+        # Being root inside a pod does not make a process root on the host.
+        or (p.uid in accounts and "kubepods" not in p.cgroup)
+    ]  # fmt: skip
+    strangers = [p for p in members if p not in ours]
+    expected = (
+        ours or configured.unit or known.manager in (ServiceManager.SYSTEMD, ServiceManager.STATIC_POD)
+        or any(probe.candidates.values()) or probe.manifest in ("present", "aside")
+    )  # fmt: skip
+    if known.manager in (ServiceManager.PROCESS, ServiceManager.SUPERVISED) and known.uid >= 0:
+        expected = expected or known.uid not in {p.uid for p in strangers}
+        ours += [p for p in strangers if not expected and p.uid == known.uid]
+    elif not expected:
+        # Prefer a unit's main process or its child, since a unit may use a wrapper script. Other processes in
+        # a unit prove nothing, because any service can run a binary named etcd.
+        likely = [p for p in strangers if p.unit and p.main in (p.pid, p.ppid)] or strangers
+        ours = likely if len({p.uid for p in likely}) == 1 else []
+    probe.processes, probe.strangers = ours, [p for p in strangers if p not in ours]
+    return probe
+
+
+def detect(
+    probe: ProbeResult, configured: ServiceSettings, known: DetectedService, read: ReadFile
+) -> DetectedService:
+    """Detect the etcd service of a host from a full probe.
+
+    Args:
+        known: the previous detection result.
+    """
+    process = member_process(probe, configured, known, read)
+    elsewhere = configured.unit or configured.pid_file
+    if configured.manifest or (not elsewhere and _is_pod(probe, process, read)):
+        return _static(configured, process, known, probe, read)
+    if configured.pid_file or configured.command:
+        return _process(configured, process, known, read)
+    if configured.unit:
+        return _unit(configured.unit)
+    if process is not None and not process.unit and _runs_outside(process, known):
+        return _unit(known.unit)
+    if process is not None and process.unit and _is_other_cluster(process, known, probe, read):
+        return _unit(known.unit)
+    at_boot = [name for name, enabled in probe.candidates.items() if enabled]
+    if process is not None:
+        unknown = known.manager is ServiceManager.UNKNOWN
+        if unknown and process.unit in at_boot and USUAL_PORT not in (served_by(process, read) or USUAL_PORT):
+            # This process does not use the default port, so the member's unit may be another one that is
+            # stopped.
+            return _one_of(at_boot)
+        return _running(process, configured, known, probe, read)
+    if known.manager is not ServiceManager.UNKNOWN:
+        return known
+    containers = [container for container in probe.stopped if _starts_etcd(container.argv)]
+    if containers and not at_boot:
+        return _stopped(containers)
+    if units := at_boot or list(probe.candidates):
+        return _one_of(units)
+    if probe.strangers:
+        processes = ", ".join(f"pid {p.pid} of uid {p.uid}" for p in probe.strangers)
+        return DetectedService(
+            why=f"cannot tell which process is the member: {processes}; set its `pid_file` in the profile"
+        )
+    return DetectedService(why="etcd is not running, and no unit or manifest was found")
+
+
+def _one_of(units: Sequence[str]) -> DetectedService:
+    if sorted(units) == ["etcd-events.service", "etcd.service"]:
+        # kubespray's second cluster has to be named in the profile.
+        return _unit("etcd.service")
+    if len(units) == 1:
+        return _unit(units[0])
+    names = ", ".join(units)
+    return DetectedService(why=f"several units run etcd ({names}): name one as `unit` in the profile")
+
+
+def _starts_etcd(argv: Sequence[str]) -> bool:
+    """Return whether a container starts etcd, directly or through an entrypoint script like Bitnami's."""
+    return bool(argv) and (is_server(argv[0]) or "/etcd/" in argv[0])
+
+
+def _stopped(containers: Sequence[StoppedContainer]) -> DetectedService:
+    """Return the service for a stopped etcd container, so that it can be started again."""
+    if len(containers) > 1:
+        names = ", ".join(f"{candidate.tool} {candidate.name}" for candidate in containers)
+        return DetectedService(
+            why=f"several stopped containers run etcd: {names}; start the right one on the host"
+        )
+    (container,) = containers
+    settings = parse_flags(container.argv)
+    for path in ("data-dir", "wal-dir"):
+        # These paths are inside the container and are not valid on the host.
+        settings.pop(path, None)
+    return DetectedService(
+        manager=ServiceManager.SUPERVISED,
+        supervisor=supervisor_of_tool(container.tool),
+        service=container.id[:12],
+        label=container.name,
+        argv=container.argv,
+        settings=settings,
+        contained=True,
+    )
+
+
+def _running(
+    process: Process, configured: ServiceSettings, known: DetectedService, probe: ProbeResult, read: ReadFile
+) -> DetectedService:
+    """Return the service for a running process: supervised, in a systemd unit, or started manually."""
+    supervisor, service = supervisor_of(process)
+    detected = replace(_process(configured, process, known, read), supervisor=supervisor)
+    if supervisor is not None and supervisor.commands and service:
+        _, _, deleted, name, swarm, *_ = [*process.container.split(" "), "", "", "", "", ""]
+        tied = "it was started with --rm: stopping it deletes its container" if deleted == "true" else ""
+        tied = (
+            f"its container belongs to the Swarm service {swarm}, which would recreate it" if swarm else tied
+        )
+        # A unit that wraps `docker run` would restart the container after we stop it.
+        if supervisor.container and (units := [name for name in probe.candidates if name in probe.active]):
+            tied = f"its container is run by {units[0]}"
+        return replace(
+            detected, manager=ServiceManager.SUPERVISED, service=service, label=name.lstrip("/"), tied=tied
+        )
+    if unit := process.unit or process.runner:
+        # The unit may only be the login session that started etcd. `is_etcd_unit` checks for that.
+        return _unit(unit)
+    return detected
+
+
+def _runs_outside(process: Process, known: DetectedService) -> bool:
+    """Return whether the process uses the data of the known unit but runs outside that unit."""
+    return known.manager is ServiceManager.SYSTEMD and process.data_dir in ("", known.data_dir)
+
+
+def _is_other_cluster(process: Process, known: DetectedService, probe: ProbeResult, read: ReadFile) -> bool:
+    """Return whether the process runs in another unit with different data, so it is a different member."""
+    if not known.unit or known.unit == process.unit or probe.unit.get("LoadState") == "not-found":
+        return False
+    data = read_settings(process.argv, process.env, read).get("data-dir", "")
+    return bool(data and known.data_dir) and data != known.settings["data-dir"]
+
+
+def _unit(name: str) -> DetectedService:
+    return DetectedService(manager=ServiceManager.SYSTEMD, unit=name if "." in name else f"{name}.service")
+
+
+def is_etcd_unit(probe: ProbeResult, detected: DetectedService, configured: ServiceSettings) -> bool:
+    """Return whether the unit is an etcd service rather than the login session or job that started etcd."""
+    if configured.unit or detected.unit in probe.candidates:
+        return True
+    pid = probe.unit.get("MainPID", "0")
+    return any(pid in (str(p.pid), str(p.ppid)) for p in probe.processes if p.unit == detected.unit) or any(
+        p.runner == detected.unit for p in probe.processes
+    )
+
+
+def as_process(
+    probe: ProbeResult, configured: ServiceSettings, known: DetectedService, read: ReadFile
+) -> DetectedService:
+    """Treat the running etcd as a manually started process."""
+    return _process(configured, member_process(probe, configured), known, read)
+
+
+def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> DetectedService:
+    """Return the service with the settings of its systemd unit, based on a full probe of the unit."""
+    process, row = unit_process(probe), supervisor_of_unit(detected.unit)
+    start = start_of(probe.unit, read)
+    argv, env, cwd = start.argv, dict(start.env), ""
+    if process is not None:
+        argv, env, cwd = without_force_new(process.argv), env | process.env, process.cwd
+    elif not start.contained and read_settings(argv, env, read):
+        # Only resolve paths if etcd is configured. A freshly installed package unit has no data directory.
+        cwd = working_directory(probe.unit)
+    # If the unit starts something other than etcd, its flags are not etcd settings.
+    settings = read_settings(argv, env, read, cwd) if process or is_server(start.program) else {}
+    if row is not None and row.config:
+        settings = read_settings(("etcd", f"--config-file={row.config}"), {}, read)
+    contained = start.contained or (process or detected).contained
+    if process is not None:
+        settings = process.on_host(settings)
+    elif contained:
+        # The paths in the command line are inside the container and are not valid on the host.
+        settings = {**settings, "data-dir": "", "wal-dir": "", **detected.settings}
+    if row is not None:
+        settings.setdefault("data-dir", row.data)
+    # A configuration file need not be read again: `settings` already has its current content.
+    next_settings = read_settings(start.argv, start.env, lambda _: "") if is_server(start.program) else {}
+    return DetectedService(
+        manager=ServiceManager.SYSTEMD, unit=detected.unit, argv=argv, settings=settings, supervisor=row,
+        next_settings=next_settings,
+        binary=process.exe if process and process.exe else start.program,
+        others=others_in(probe.beside, detected.unit, process), contained=contained,
+        tied="it was started by systemd-run: stopping it removes its unit"
+        if probe.unit.get("FragmentPath", "").startswith("/run/systemd/transient/") else "",
+    )  # fmt: skip
+
+
+def member_process(
+    probe: ProbeResult,
+    configured: ServiceSettings,
+    known: DetectedService | None = None,
+    read: ReadFile = lambda _: "",
+) -> Process | None:
+    """Return the process of the configured unit or pid file, or else the most likely member process.
+
+    A host can run members of several clusters, such as a separate etcd for Kubernetes events.
+
+    Args:
+        known: the previous detection result.
+    """
+    if configured.unit:
+        return unit_process(probe) or next(
+            (p for p in probe.processes if p.unit.startswith(configured.unit)), None
+        )
+    if configured.pid_file:
+        return next((p for p in probe.processes if p.pid == probe.pidfile), None)
+    if len(probe.processes) > 1:
+        return max(
+            probe.processes, key=lambda process: _member_likelihood(process, known or DetectedService(), read)
+        )
+    return probe.processes[0] if probe.processes else None
+
+
+def _member_likelihood(
+    process: Process, known: DetectedService, read: ReadFile
+) -> tuple[bool, bool, bool, bool]:
+    """Return a sort key for how likely a process is the host's member, strongest evidence first."""
+    return (
+        bool(process.argv) and process.argv == known.argv,
+        bool(process.data_dir) and process.data_dir == known.settings.get("data-dir"),
+        bool(process.unit) or process.in_pod,
+        USUAL_PORT in served_by(process, read),
+    )
+
+
+def served_by(process: Process, read: ReadFile) -> str:
+    """Return the client URLs configured for a process, concatenated."""
+    return client_urls(read_settings(process.argv, process.env, read, process.cwd))
+
+
+def running_process(
+    probe: ProbeResult, configured: ServiceSettings, known: DetectedService
+) -> Process | None:
+    is_unit = known.manager is ServiceManager.SYSTEMD
+    return unit_process(probe) if is_unit else member_process(probe, configured, known)
+
+
+def unit_process(probe: ProbeResult) -> Process | None:
+    """Return the main process of the probed unit, or another etcd process that belongs to the unit."""
+    pid = probe.unit.get("MainPID", "0")
+    name = probe.unit.get("Id", "")
+    return next(
+        (p for p in probe.processes if str(p.pid) == pid or (name and name in (p.unit, p.runner))),
+        None,
+    )
+
+
+def _is_pod(probe: ProbeResult, process: Process | None, read: ReadFile) -> bool:
+    if process is not None:
+        return process.in_pod
+    return probe.manifest in ("present", "aside") or bool(find_manifest(probe.pods, (), read))
+
+
+def _manifest_of(probe: ProbeResult, process: Process | None, known: DetectedService, read: ReadFile) -> str:
+    argv, pod = (process.argv, process.pod) if process is not None else (known.argv, "")
+    return find_manifest(probe.pods, argv, read, pod) or known.manifest
+
+
+def _static(
+    configured: ServiceSettings,
+    process: Process | None,
+    known: DetectedService,
+    probe: ProbeResult,
+    read: ReadFile,
+) -> DetectedService:
+    argv: tuple[str, ...] = process.argv if process else ()
+    env = dict(process.env) if process else {}
+    manifest = configured.manifest or _manifest_of(probe, process, known, read)
+    if not manifest and probe.manifest in ("present", "aside", "hidden"):
+        manifest = MANIFEST
+    text = read_pod(manifest, read) if manifest else ""
+    if not argv:
+        argv, env, _ = command_in(text)
+    settings = read_settings(argv or known.argv, env, read)
+    return DetectedService(
+        manager=ServiceManager.STATIC_POD, manifest=manifest, argv=argv or known.argv,
+        binary=process.exe if process else known.binary, settings=settings or known.settings,
+        uid=process.uid if process else known.uid, supervisor=supervisor_of_manifest(manifest),
+        mounts=mounts_in(text) or known.mounts,
+    )  # fmt: skip
+
+
+def _process(
+    configured: ServiceSettings, process: Process | None, known: DetectedService, read: ReadFile
+) -> DetectedService:
+    argv = without_force_new(process.argv if process else configured.command or known.argv)
+    env, cwd = (process.env, process.cwd) if process else (known.env, known.cwd)
+    settings = read_settings(argv, env, read, cwd) or dict(known.settings)
+    if process is not None:
+        settings = process.on_host(settings)
+    out = process.out if process and process.out.startswith("/") and process.out != "/dev/null" else ""
+    return DetectedService(
+        manager=ServiceManager.PROCESS, pid_file=configured.pid_file, argv=configured.command or argv,
+        log_file=configured.log_file or out or known.log_file,
+        binary=process.exe if process else known.binary,
+        settings=settings, uid=process.uid if process else known.uid,
+        cwd=cwd, env=env, contained=process.contained if process else known.contained,
+    )  # fmt: skip

@@ -1,0 +1,213 @@
+"""Compares a host's fstab and mount units with its real mounts, for etcd's data and WAL directories."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+import shlex
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.model.observed.mounts import MissingMount, NodeStorage, refuse_missing
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.host.detect.supervision import SUPERVISORS
+from etcdtui.providers.ssh.host.host import Host
+
+FSTAB = "/etc/fstab"
+UNIT_DIRECTORIES = ("/etc/systemd/system", "/run/systemd/system", "/usr/local/lib/systemd/system")
+"""Highest precedence first. The operating system's own units, such as tmp.mount, are no data disks."""
+_TABLES = r"""
+fstab=$1 service=$2 wal=$3 database=$4; shift 4
+exec 2>/dev/null
+cut -d ' ' -f 1,2,5 /proc/self/mountinfo | sed 's/^/mounted /'
+sed 's/^/fstab /' "$fstab"; echo
+for folder; do
+    for file in "$folder"/*.mount; do
+        [ -e "$file" ] || continue
+        printf 'unit %s\n' "$file"; sed 's/^/setting /' "$file"; echo
+    done
+    for link in "$folder"/*.wants/*.mount "$folder"/*.requires/*.mount; do
+        [ ! -L "$link" ] || printf 'enabled %s\n' "${link##*/}"
+    done
+done
+[ -z "$service" ] || systemctl show -p RequiresMountsFor -- "$service" | sed 's/^[^=]*=/needs /'
+is_hidden() { while [ ! -e "$1" ]; do set -- "$(dirname "$1")"; done; [ -d "$1" ] && [ ! -x "$1" ]; }
+set -- "$wal"/*.wal
+if [ -e "$1" ] && [ -e "$database" ]; then echo 'data present'
+elif ! is_hidden "$wal" && ! is_hidden "$database"; then echo 'data absent'; fi
+"""
+# `readlink -f` fails if a link's target is on the missing disk, and BusyBox has no `readlink -m`.
+_RESOLVE = r"""
+for path; do
+    rest=$path real='' links=0
+    while [ -n "$rest" ]; do
+        part=${rest%%/*}
+        case $rest in */*) rest=${rest#*/};; *) rest='';; esac
+        case $part in '' | .) continue;; ..) real=${real%/*}; continue;; esac
+        if [ -L "$real/$part" ] && [ $((links += 1)) -le 40 ]; then
+            target=$(readlink "$real/$part") rest=$target/$rest
+            case $target in /*) real='';; esac
+        else
+            real=$real/$part
+        fi
+    done
+    printf '%s\0%s\0' "${real:-/}" "$(stat -L -c %d:%i "$path" 2>/dev/null)"
+done
+"""
+_ON_DEMAND = frozenset({"noauto", "x-systemd.automount"})
+_Run = Callable[[Sequence[str]], str]
+
+
+class Declared(NamedTuple):
+    """An entry of fstab, or a mount unit."""
+
+    point: str
+    file: str
+    command: str
+    is_automatic: bool
+    """Whether it is mounted at boot."""
+    bound_from: str = ""
+    """The source directory of a bind mount."""
+
+
+class _Path(NamedTuple):
+    real: str
+    inode: str = ""
+    """The device and the inode. Empty if the path does not exist, or was not looked up."""
+
+
+def host_storage(host: Host) -> NodeStorage:
+    """Read the storage of the host's member, without a prompt. Raises ProviderError or OutcomeUnknown."""
+    if not host.probed:
+        host.probe()
+    if not host.etcd.settings and not host.etcd.contained:
+        # The files that name the data directory may be on the missing disk too.
+        config = parse_flags(host.etcd.argv).get("config-file", "")
+        usual = [config] if config.startswith("/") else [row.data for row in SUPERVISORS if row.data]
+        return read_storage(_runner(host), "/var/lib/etcd", others=usual)._replace(has_data=None)
+    return read_storage(_runner(host), host.etcd.data_dir, host.etcd.wal_dir, host.etcd.unit)
+
+
+def require_mounted(host: Host, data_dir: str, wal_dir: str = "") -> None:
+    """Raise GuardRefused if a later mount would hide the data that is written to these directories."""
+    if missing := read_storage(_runner(host), data_dir, wal_dir, host.etcd.unit).missing():
+        raise GuardRefused(*refuse_missing(host.name, missing))
+
+
+def _runner(host: Host) -> _Run:
+    return lambda argv: checked(host.shell.run_privileged(argv), host.name).text
+
+
+def read_storage(
+    run: _Run, data_dir: str, wal_dir: str = "", unit: str = "", others: Sequence[str] = ()
+) -> NodeStorage:
+    """Return the missing mounts below which these directories lie. `run` returns a command's output."""
+    if not data_dir.startswith("/"):
+        return NodeStorage()
+    wal = wal_dir if wal_dir.startswith("/") else f"{data_dir}/member/wal"
+    database = f"{data_dir}/member/snap/db"
+    output = run(["sh", "-c", _TABLES, "sh", FSTAB, unit, wal, database, *UNIT_DIRECTORIES])
+    lines = [(word, rest) for word, _, rest in (line.partition(" ") for line in output.split("\n"))]
+
+    def values(key: str) -> list[str]:
+        return [rest for word, rest in lines if word == key]
+
+    has_data = next((state == "present" for state in values("data")), None)
+    mounted = visible_mounts(values("mounted"))
+    declared = [*_units(lines, values("enabled")), *parse_fstab(values("fstab"))]
+    # A path that is mounted needs no lookup, which could hang on a network file system.
+    suspects = [own for own in declared if own.bound_from or own.point not in mounted]
+    if not suspects or not mounted:
+        return NodeStorage(has_data=has_data)
+    needed = " ".join(values("needs")).split()
+    named = (path for own in suspects for path in (own.point, own.bound_from) if path)
+    paths = list(dict.fromkeys((database, wal, *others, *named)))
+    fields = run(["sh", "-c", _RESOLVE, "sh", *paths]).split("\0")[:-1]
+    if len(fields) != 2 * len(paths):
+        raise NodeError("unexpected output while reading the mounts")
+    resolved = dict(zip(paths, map(_Path, fields[::2], fields[1::2]), strict=True))
+    suspects = [
+        own._replace(is_automatic=own.is_automatic or any(_is_below(path, own.point) for path in needed))
+        for own in suspects
+    ]
+    return NodeStorage(tuple(_missing([database, wal, *others], suspects, mounted, resolved)), has_data)
+
+
+def _missing(
+    paths: Sequence[str], declared: Sequence[Declared], mounted: set[str], resolved: Mapping[str, _Path]
+) -> Iterator[MissingMount]:
+    """Yield the missing mounts above the paths, each after the mounts that it depends on."""
+    # Of several declarations for one directory, an automatic one counts, and otherwise the first.
+    ordered = sorted(declared, key=lambda own: not own.is_automatic)
+    by_point = {resolved[own.point].real: own for own in reversed(ordered)}
+    for point in sorted(by_point):
+        if not any(_is_below(resolved[path].real, point) or _is_below(path, point) for path in paths):
+            continue
+        own, source = by_point[point], resolved.get(by_point[point].bound_from, _Path(""))
+        others = [other for other in declared if resolved[other.point].real != point]
+        before = list(_missing([own.bound_from], others, mounted, resolved)) if own.bound_from else []
+        inode = resolved[own.point].inode
+        if point not in mounted:
+            create = "" if inode else f"mkdir -p {shlex.quote(point)} && "
+            yield from before
+            yield MissingMount(own.point, own.file, create + own.command, own.is_automatic)
+        elif before or (source.inode and source.inode != inode):
+            # A bind mount that was made before its source was mounted keeps showing the directory below.
+            is_below = source.inode == inode
+            yield from (mount._replace(is_required=mount.is_required and is_below) for mount in before)
+            yield MissingMount(own.point, own.file, f"umount {shlex.quote(point)} && {own.command}", False)
+
+
+def _is_below(path: str, directory: str) -> bool:
+    return f"{path}/".startswith(f"{directory}/")
+
+
+def _unescape(field: str) -> str:
+    """fstab and mountinfo write a space, a tab and a backslash as three octal digits."""
+    return re.sub(r"\\([01][0-7]{2})", lambda match: chr(int(match[1], 8)), field)
+
+
+def _mount_point(text: str) -> str:
+    """Return the normalized path. Empty for the root directory, and for the placeholders of swap."""
+    return posixpath.normpath(f"/{text.lstrip('/')}").rstrip("/") if re.fullmatch("/[^\0]*", text) else ""
+
+
+def visible_mounts(lines: Iterable[str]) -> set[str]:
+    """Return the mount points in lines of ``ID PARENT POINT``, unless a later mount covers them."""
+    mounts = {(fields[1], _unescape(fields[2])) for fields in map(str.split, lines) if len(fields) == 3}
+    return {
+        point
+        for parent, point in mounts
+        if not any((parent, point[:at]) in mounts for at, char in enumerate(point) if char == "/")
+    }
+
+
+def parse_fstab(lines: Iterable[str]) -> Iterator[Declared]:
+    for line in lines:
+        source, place, kind, options, *_ = (*map(_unescape, re.findall(r"[^ \t\r]+", line)), "", "", "", "")
+        if (point := _mount_point(place)) and not source.startswith("#") and kind not in ("swap", "ignore"):
+            is_automatic = _ON_DEMAND.isdisjoint(options.split(","))
+            yield Declared(point, FSTAB, f"mount {shlex.quote(point)}", is_automatic, _bound(source, options))
+
+
+def _bound(source: str, options: str) -> str:
+    return _mount_point(source) if {"bind", "rbind"} & set(options.split(",")) else ""
+
+
+def _units(lines: Iterable[tuple[str, str]], enabled: Sequence[str]) -> Iterator[Declared]:
+    files: dict[str, dict[str, str]] = {}
+    settings: dict[str, str] = {}
+    for word, rest in lines:
+        if word == "unit":
+            settings = files[rest] = {}
+        elif word == "setting":
+            key, _, value = rest.partition("=")
+            settings[key.strip()] = value.strip().replace("%%", "%")
+    # The first file of a name counts. An empty one masks the others.
+    for name, file in {posixpath.basename(file): file for file in reversed(files)}.items():
+        settings, command = files[file], f"systemctl start {shlex.quote(name)}"
+        if point := _mount_point(settings.get("Where", "")):
+            source = _bound(settings.get("What", ""), settings.get("Options", ""))
+            yield Declared(point, file, command, name in enabled, source)

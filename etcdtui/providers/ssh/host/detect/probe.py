@@ -1,0 +1,373 @@
+"""The probe script that inspects etcd on a host, and the parser for its output."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from pathlib import PurePosixPath
+
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.environment import parse_variables
+from etcdtui.providers.ssh.host.detect.shell_command import SHELLS, may_start_etcd
+from etcdtui.providers.ssh.host.detect.unit import shown_commands
+
+UNIT_PROPERTIES = (
+    "Id", "LoadState", "ActiveState", "SubState", "MainPID", "NRestarts", "StateChangeTimestamp", "Result",
+    "ExecMainStatus", "UnitFileState", "ExecStart", "Environment", "EnvironmentFiles", "Restart", "User",
+    "FragmentPath", "DropInPaths", "Job", "MemoryMax", "ExecMainPID", "RestartUSec",
+    "WorkingDirectory",
+)  # fmt: skip
+
+# This runs every second, so it starts a small, fixed number of processes and avoids the slow pgrep.
+PROBE = r"""
+unit=$1 manifest=$2 pidfile=$3 deep=$4 data=$6 wal=$8 path=$9 known=${10}
+# Omit values with control characters, because a line break in a path could forge further output.
+line() { case $2 in *[[:cntrl:]]*) echo "$1";; *) printf '%s %s\n' "$1" "$2";; esac; }
+about='' commands='' processes=''
+for p in $(grep -lxE 'etcd|k3s-server' /proc/[0-9]*/comm 2>/dev/null); do
+    p=${p#/proc/} p=${p%/comm}
+    [ -e /proc/$p/cmdline ] || continue
+    processes="$processes $p" commands="$commands /proc/$p/cmdline"
+    about="$about /proc/$p/status /proc/$p/cgroup"
+    printf 'proc %s\n' "$p"
+done
+if [ -n "$about" ]; then
+    grep -aE '^(Name|State|Uid|PPid):|^[0-9]+:[[:print:]]*$' $about /proc/1/cgroup 2>/dev/null
+    grep -azH '' $commands 2>/dev/null | tr '\000-\037' '\n '
+fi
+if [ -n "$unit" ]; then
+    systemctl show $5 -- "$unit" 2>/dev/null | sed 's/^/unit /'
+fi
+if [ -n "$manifest" ]; then
+    folder=$(dirname "$manifest")
+    if [ -e "$manifest" ]; then echo 'manifest present'
+    elif [ -e "$7" ]; then echo 'manifest aside'
+    elif [ -x "$folder" ] || [ ! -e "$(dirname "$folder")" ]; then echo 'manifest absent'
+    else echo 'manifest hidden'; fi
+fi
+if [ -n "$pidfile" ] && [ -r "$pidfile" ]; then read -r first < "$pidfile"; printf 'pidfile %s\n' "$first"; fi
+if [ -n "$data" ]; then
+    if [ -d "$data" ]; then echo 'data present'
+        [ "$deep" = 0 ] || stat -c 'owner %u' -- "$data" 2>/dev/null
+    elif [ -x "$(dirname "$data")" ]; then echo 'data absent'
+    else echo 'data hidden'; fi
+    for place in "$data" "$wal"; do
+        [ -n "$place" ] || continue
+        # If the directory is not accessible, measure its parent instead, unless it is a mount point.
+        until stat -f -c 'space %a %b %S' -- "$place" 2>/dev/null; do
+            [ "$place" != / ] && ! grep -qF " $place " /proc/mounts || break
+            place=$(dirname "$place")
+        done
+    done
+fi
+:
+"""
+
+
+_HIERARCHY = re.compile(r"^\d+:[^:]*:")
+_STATIC_POD = re.compile(r"/(?!user\.slice)([^/.]+(\.slice)?/)*[^/]*pod[0-9a-f]{32}\b")
+
+
+@dataclass(slots=True)
+class Parent:
+    """An ancestor of a process."""
+
+    pid: int
+    name: str = ""
+    folder: str = ""
+
+
+@dataclass(slots=True)
+class Neighbor:
+    """A process in the control group of a unit."""
+
+    pid: int
+    program: str
+    """The name of the executable. For a script, this is the shell."""
+    name: str
+    cgroup: str = ""
+
+
+@dataclass(slots=True)
+class Process:
+    """A process named etcd."""
+
+    pid: int
+    argv: tuple[str, ...] = ()
+    comm: str = "etcd"
+    """The process name from the kernel."""
+    state: str = ""
+    """The state from /proc, for example ``S (sleeping)`` or ``T (stopped)``."""
+    uid: int = -1
+    ppid: int = -1
+    cgroup: str = ""
+    in_systemd_tree: bool = False
+    """Whether `cgroup` comes from the cgroup v1 ``name=systemd`` hierarchy."""
+    env: dict[str, str] = field(default_factory=dict)
+    exe: str = ""
+    out: str = ""
+    """The target of standard output, if it could be read."""
+    main: int = 0
+    """The main PID of the process's unit, if probed."""
+    cwd: str = ""
+    contained: bool = False
+    """Whether the process has its own root directory, so that its paths are not valid on the host."""
+    above: list[Parent] = field(default_factory=list)
+    """The ancestors, parent first, if probed."""
+    container: str = ""
+    """The container's runtime, ID, auto-remove flag, name and swarm service."""
+    pod: str = ""
+    """The pod's namespace, name, node and ID, as they appear in the name of its log directory."""
+    mounts: dict[str, str] = field(default_factory=dict)
+    """Maps mount points in the container to directories on the host."""
+    runner: str = ""
+    """The unit that runs the container."""
+
+    @property
+    def unit(self) -> str:
+        """The systemd system service of the process; empty if there is none or it is a user service."""
+        return unit_of(self.cgroup)
+
+    def on_host(self, settings: Mapping[str, str]) -> dict[str, str]:
+        """Return the settings with container data paths translated to host paths.
+
+        Unmounted paths are dropped.
+        """
+        out = dict(settings)
+        for key in ("data-dir", "wal-dir") if self.contained and not self.in_pod else ():
+            if path := host_path(out.pop(key, "") or "/", self.mounts):
+                out[key] = path
+        return out
+
+    @property
+    def in_pod(self) -> bool:
+        """Whether the process runs in a static pod, whose ID is a hash. Other, untrusted pods have a UUID."""
+        return self.unit == "kubelet.service" or bool(_STATIC_POD.match(self.cgroup))
+
+    @property
+    def data_dir(self) -> str:
+        """The data directory from the flags or environment; empty if not found there."""
+        return parse_flags(self.argv).get("data-dir") or parse_variables(self.env).get("data-dir", "")
+
+    @property
+    def frozen(self) -> bool:
+        """Whether the process is stopped by a signal."""
+        return self.state[:1] in ("T", "t")
+
+
+@dataclass(slots=True)
+class StoppedContainer:
+    """A stopped container that may run etcd."""
+
+    tool: str
+    id: str
+    name: str
+    argv: tuple[str, ...] = ()
+
+
+@dataclass(slots=True)
+class ProbeResult:
+    processes: list[Process] = field(default_factory=list)
+    unit: dict[str, str] = field(default_factory=dict)
+    manifest: str = ""
+    """``present``, ``aside`` (moved away by etcdtui), ``absent`` or ``hidden`` (unreadable directory).
+
+    Empty if not probed.
+    """
+    pidfile: int | None = None
+    data: str = ""
+    """Whether the data directory exists: ``present``, ``absent``, ``hidden``; empty when not probed."""
+    owner: int = -1
+    """The user ID of the data directory's owner."""
+    space: tuple[tuple[int, int], ...] = ()
+    """Free and total bytes of the file systems of the data directory and of a separate WAL directory."""
+    strangers: list[Process] = field(default_factory=list)
+    """Processes named etcd that are not the host's member."""
+    host: str = ""
+    candidates: dict[str, bool] = field(default_factory=dict)
+    """Units whose ExecStart runs etcd, and whether they start at boot."""
+    active: set[str] = field(default_factory=set)
+    """The candidate units that are active."""
+    beside: list[Neighbor] = field(default_factory=list)
+    """The processes of the units that were probed."""
+    pods: list[str] = field(default_factory=list)
+    """The manifests in the kubelet's static pod directory that mention etcd."""
+    stopped: list[StoppedContainer] = field(default_factory=list)
+
+
+def host_path(path: str, mounts: Mapping[str, str]) -> str:
+    """Translate a path in a container, given the host directory of each mount point. Empty if unmounted."""
+    inside = PurePosixPath(path)
+    nearest = max(filter(inside.is_relative_to, mounts), key=len, default=None)
+    return "" if nearest is None else str(mounts[nearest] / inside.relative_to(nearest))
+
+
+def unit_of(cgroup: str) -> str:
+    """Return the system service in a cgroup path; empty if there is none or it is a user service."""
+    # Use only the first unit. Deeper names, for example inside a container, are chosen by its processes.
+    parts = cgroup.strip("/").split("/")
+    name = next((part for part in parts if not part.endswith(".slice")), "")
+    return name if name.endswith(".service") and parts[0] != "user.slice" else ""
+
+
+def bus_path(unit: str) -> str:
+    """Return the last part of a unit's D-Bus object path (``bus_label_escape``)."""
+    name = unit if "." in unit else f"{unit}.service"
+    return re.sub(r"[^A-Za-z0-9]|^[0-9]", lambda match: f"_{ord(match[0]):02x}", name)
+
+
+def probe_arguments(
+    unit: str, manifest: str, pidfile: str, data: str, wal: str, *, full: bool, known_units: str = ""
+) -> list[str]:
+    """Return the arguments for `PROBE`. Empty values are not probed.
+
+    Args:
+        known_units: units of distributions that embed etcd, each as ``UNIT=DATA_DIRECTORY``.
+    """
+    # systemd 219 takes one property for each -p.
+    properties = " ".join(f"-p{name}" for name in UNIT_PROPERTIES)
+    aside = stopped_manifest(manifest) if manifest else ""
+    arguments = [unit, manifest, pidfile, "1" if full else "0", properties, data, aside, wal]
+    return [*arguments, bus_path(unit) if unit else "", known_units] if full else arguments
+
+
+def stopped_manifest(path: str) -> str:
+    """Return the path that a manifest is moved to in order to stop its pod.
+
+    It is next to the manifest directory, so that it stays on the same file system.
+    """
+    whole = PurePosixPath(path)
+    return str(whole.parent.parent / f"{whole.name}.stopped-by-etcdtui")
+
+
+_ETCD_UNIT_NAME = re.compile(r"etcd(2|-member|-server)?(@.*)?\.service")
+"""Unit names that are assumed to run etcd, regardless of their ExecStart."""
+_PROCESS_LINE = re.compile(r"/proc/(\d+)/(?:status:(Name|State|Uid|PPid):\t|(cgroup|cmdline):)(.*)")
+"""A line of probe output about a process: a status field, an argument or a cgroup (the last one wins)."""
+
+
+def parse_probe(text: str) -> ProbeResult:
+    """Parse the output of a probe; unknown lines are skipped."""
+    probe, init = ProbeResult(), ""
+    units: list[dict[str, str]] = []
+    process: Process | None = None
+    # Avoid splitlines(): an argument may contain other characters that it treats as line breaks.
+    for line in text.split("\n"):
+        word, _, rest = line.partition(" ")
+        if match := _PROCESS_LINE.fullmatch(line):
+            pid, status, other, value = match.groups()
+            if (pid, other) == ("1", "cgroup"):
+                init = _HIERARCHY.sub("", value).removesuffix("/init.scope").rstrip("/")
+            for entry in probe.processes:
+                if entry.pid == int(pid):
+                    _set_property(entry, status or other, value)
+        elif word == "proc" and rest.isdecimal():
+            process = next((p for p in probe.processes if p.pid == int(rest)), None)
+            if process is None:
+                process = Process(int(rest))
+                probe.processes.append(process)
+        elif word == "unit":
+            key, _, value = rest.partition("=")
+            # A unit may have several environment files, one line each.
+            probe.unit[key] = f"{probe.unit[key]}\n{value}" if key in probe.unit else value
+        elif word == "manifest":
+            probe.manifest = rest
+        elif word == "pidfile":
+            probe.pidfile = int(rest) if rest.strip().isdecimal() else None
+        elif word == "data":
+            probe.data = rest
+        elif word == "owner":
+            probe.owner = int(rest) if rest.isdecimal() else -1
+        elif word == "space" and len(sizes := [int(n) for n in rest.split() if n.isdecimal()]) == 3:
+            free, blocks, size = sizes
+            probe.space = (*probe.space, (free * size, blocks * size))
+        elif word == "host":
+            probe.host = rest
+        elif word == "candidate":
+            name, _, state = rest.partition(" ")
+            probe.candidates[name] = state.startswith("enabled")
+            if state.endswith((" active", " reloading")):
+                probe.active.add(name)
+        elif word == "likely":
+            key, _, value = rest.partition("=")
+            if not key or not units:
+                units.append({})
+            units[-1][key] = f"{units[-1][key]}\n{value}" if key in units[-1] else value
+        elif word == "beside" and len(parts := rest.split(" ", 2)) == 3 and parts[0].isdecimal():
+            probe.beside.append(Neighbor(int(parts[0]), parts[1], parts[2]))
+        elif word == "within" and probe.beside:
+            probe.beside[-1].cgroup = _HIERARCHY.sub("", rest).removeprefix(init)
+        elif word == "stopped" and len(parts := rest.split(" ")) == 3:
+            probe.stopped.append(StoppedContainer(parts[0], parts[1], parts[2]))
+        elif word == "argument" and probe.stopped:
+            probe.stopped[-1].argv += (rest,)
+        elif word == "pod" and rest.startswith("/"):
+            probe.pods.append(rest)
+        elif process is not None:
+            _set_property(process, word, rest)
+    for unit in units:
+        commands = list(shown_commands(unit.get("ExecStart", "")))
+        name = unit.get("Id", "")
+        if name and (_ETCD_UNIT_NAME.fullmatch(name) or not commands or any(map(may_start_etcd, commands))):
+            probe.candidates[name] = unit.get("UnitFileState", "").startswith("enabled")
+            if unit.get("ActiveState") in ("active", "reloading"):
+                probe.active.add(name)
+    for entry in probe.processes:
+        entry.cgroup = entry.cgroup.removeprefix(init)
+    probe.processes = [entry for entry in probe.processes if _is_alive(entry)]
+    return probe
+
+
+def _is_alive(process: Process) -> bool:
+    """Return whether the process is alive and is not just a shell script named etcd."""
+    # A zombie is still listed under its name. A process that exited during the probe has no state.
+    gone = process.state.startswith("Z") or not (process.state or process.uid >= 0)
+    return not gone and PurePosixPath(*process.argv[:1]).name not in SHELLS
+
+
+def _set_property(process: Process, word: str, rest: str) -> None:
+    if word == "cmdline":
+        # Arguments may be empty, but argv[0] may not.
+        process.argv += (rest,) if rest or process.argv else ()
+    elif word == "Name":
+        process.comm = rest
+    elif word == "State":
+        process.state = rest
+    elif word == "Uid":
+        real = rest.split("\t")[0]
+        process.uid = int(real) if real.isdecimal() else -1
+    elif word == "PPid":
+        process.ppid = int(rest) if rest.isdecimal() else -1
+    elif word == "cgroup":
+        # Prefer the v1 name=systemd hierarchy, because older container runtimes do not use cgroup v2.
+        if not process.in_systemd_tree:
+            process.in_systemd_tree = ":name=systemd:" in rest
+            process.cgroup = _HIERARCHY.sub("", rest)
+    elif word == "main":
+        process.main = int(rest) if rest.isdecimal() else 0
+    elif word == "exe":
+        process.exe = rest
+    elif word == "out":
+        process.out = rest
+    elif word == "cwd":
+        process.cwd = rest
+    elif word == "contained":
+        process.contained = True
+    elif word == "container":
+        process.container = rest
+    elif word == "mount":
+        source, _, target = rest.partition(" ")
+        process.mounts[target] = source
+    elif word == "called":
+        process.pod = rest
+    elif word == "runner":
+        process.runner = rest
+    elif word == "above":
+        pid, _, name = rest.partition(" ")
+        process.above.append(Parent(int(pid) if pid.isdecimal() else -1, name))
+    elif word == "folder" and process.above:
+        process.above[-1].folder = rest
+    elif word == "env":
+        key, _, value = rest.partition("=")
+        process.env[key] = value

@@ -1,0 +1,179 @@
+"""Describes the state of a host's etcd, including mismatches between its unit, process and data."""
+
+from __future__ import annotations
+
+from etcdtui.model.cluster import RunState
+from etcdtui.model.state.space import low_disks
+from etcdtui.model.text import plural, sanitize
+from etcdtui.providers.ssh.host.detect.detection import (
+    DetectedService,
+    ServiceManager,
+    ServiceSettings,
+    member_process,
+    unit_process,
+)
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
+
+_STATES = {
+    "active": RunState.RUNNING,
+    "reloading": RunState.RUNNING,
+    "activating": RunState.STARTING,
+    "deactivating": RunState.RUNNING,
+    "inactive": RunState.STOPPED,
+    "failed": RunState.FAILED,
+}
+_EXIT = {
+    "203": "its binary cannot be executed (203/EXEC)",
+    "200": "its working directory is missing (200/CHDIR)",
+    "217": "its user does not exist (217/USER)",
+    "209": "its output file cannot be opened (209/STDOUT)",
+}
+
+
+class Mismatch(str):
+    """A status text that reports a mismatch between the unit, the process and the data."""
+
+
+def describe(
+    probe: ProbeResult, detected: DetectedService, configured: ServiceSettings, trouble: str
+) -> tuple[RunState, str, int | None]:
+    """Return the run state, a description and the PID.
+
+    Args:
+        trouble: the reason why the member did not respond. Empty if it responded.
+    """
+    state, parts, process = _status(probe, detected, configured, trouble)
+    return state, sanitize("; ".join(filter(None, parts))), process.pid if process else None
+
+
+def mismatches(
+    probe: ProbeResult, detected: DetectedService, configured: ServiceSettings, trouble: str
+) -> tuple[str, ...]:
+    """Return the mismatches between unit, process and data. Takes the same arguments as `describe`."""
+    parts = _status(probe, detected, configured, trouble)[1]
+    return tuple(sanitize(word) for word in parts if isinstance(word, Mismatch))
+
+
+def _status(
+    probe: ProbeResult, detected: DetectedService, configured: ServiceSettings, trouble: str
+) -> tuple[RunState, list[str], Process | None]:
+    if detected.manager is ServiceManager.UNKNOWN:
+        return RunState.UNKNOWN, [detected.why], None
+    state, parts, process = _DESCRIBE[detected.manager](probe, detected, configured)
+    if process is not None and process.frozen:
+        state = RunState.FROZEN
+        stopped = f"pid {process.pid} is stopped by a signal; kill -CONT {process.pid} resumes it"
+        parts = [stopped, *parts[1:]]
+    if probe.data == "absent" and detected.data_dir:
+        # A member must not restart without its data, because it would no longer be the same member.
+        parts.append(Mismatch(f"its data directory {detected.data_dir} is missing"))
+    for other in [stranger for stranger in probe.strangers if stranger.in_pod]:
+        parts.append(
+            f"another etcd (pid {other.pid}) serves another cluster from {other.data_dir or 'other data'}"
+        )
+    parts += [text for _, text in low_disks(probe.space)]
+    if state is RunState.RUNNING and trouble:
+        parts.append(f"it is running but not responding: {trouble}")
+    return state, parts, process
+
+
+def _systemd(
+    probe: ProbeResult, detected: DetectedService, configured: ServiceSettings
+) -> tuple[RunState, list[str], Process | None]:
+    del configured
+    unit = probe.unit
+    active, sub = unit.get("ActiveState", ""), unit.get("SubState", "")
+    process = unit_process(probe)
+    if unit.get("LoadState") == "not-found" or not active:
+        return _outside_unit(probe, detected, RunState.UNKNOWN, [f"unit {detected.unit} not found"])
+    state = _STATES.get(active, RunState.UNKNOWN)
+    if sub == "auto-restart":
+        state = RunState.FAILED
+    elif sub == "exited" and process is None:
+        # The start script exited successfully, and the etcd that it started has exited too.
+        state = RunState.STOPPED
+    elif state is RunState.STARTING and process is not None:
+        # A Type=notify unit stays in "activating" until there is a quorum, although etcd is running.
+        state = RunState.RUNNING
+    elif state.has_ended and unit.get("Job", "0") not in ("", "0"):
+        # The job is waiting for other units, or systemd is busy.
+        return RunState.STARTING, [f"{detected.unit} {active} ({sub}): queued by systemd"], None
+    since = unit.get("StateChangeTimestamp", "")
+    parts = [f"pid {process.pid}" if process and state is RunState.RUNNING else ""]
+    parts.append(f"{detected.unit} {active} ({sub})" + (f" since {since}" if since else ""))
+    if state is RunState.FAILED:
+        code = unit.get("ExecMainStatus", "")
+        parts.append(_EXIT.get(code, f"{unit.get('Result', '')}, exit status {code}"))
+    if (restarts := unit.get("NRestarts", "0")) not in ("", "0"):
+        parts.append(f"restarted {plural(int(restarts), 'time')} by systemd" if restarts.isdecimal() else "")
+    if state is RunState.RUNNING and process is None:
+        parts.append(Mismatch("the unit is active but has no etcd process"))
+    if unit.get("UnitFileState") in ("disabled", "masked"):
+        parts.append(Mismatch(f"the unit is {unit['UnitFileState']}: it does not start at boot"))
+    if state.has_ended:
+        return _outside_unit(probe, detected, state, parts)
+    return state, parts, process
+
+
+def _outside_unit(
+    probe: ProbeResult, detected: DetectedService, state: RunState, parts: list[str]
+) -> tuple[RunState, list[str], Process | None]:
+    """Return the state of a stopped unit. It counts as running if an etcd outside the unit uses its data."""
+    # If an etcd in another unit has an unknown data directory, assume that it belongs to another cluster.
+    outside = [
+        p
+        for p in probe.processes
+        if not p.in_pod and (p.data_dir == detected.data_dir or not (p.data_dir or p.unit))
+    ]
+    if outside:
+        parts.append(Mismatch(f"an etcd runs on its data outside of the unit, pid {outside[0].pid}"))
+        return RunState.RUNNING, parts, outside[0]
+    return state, parts, None
+
+
+def _static(
+    probe: ProbeResult, detected: DetectedService, configured: ServiceSettings
+) -> tuple[RunState, list[str], Process | None]:
+    process = member_process(probe, configured, detected)
+    parts = [f"pid {process.pid}" if process else "", f"static pod {detected.manifest}".rstrip()]
+    if probe.manifest == "hidden":
+        parts.append("reading the manifest directory requires root")
+    if process is not None:
+        if detected.manifest and probe.manifest in ("absent", "aside"):
+            parts.append("its manifest was moved out: the kubelet is stopping it")
+        return RunState.RUNNING, parts, process
+    if probe.manifest == "present":
+        parts.append("its manifest exists, but etcd is not running: check the kubelet")
+        return RunState.STARTING, parts, None
+    return RunState.STOPPED, [*parts, _MANIFEST.get(probe.manifest, "")], None
+
+
+def _process(
+    probe: ProbeResult, detected: DetectedService, configured: ServiceSettings
+) -> tuple[RunState, list[str], Process | None]:
+    process = member_process(probe, configured, detected)
+    row = detected.supervisor
+    supervised = f"{row.name} {detected.label or detected.service}".rstrip() if row is not None else ""
+    if process is not None:
+        unmanaged = "in a container" if detected.contained else "started manually"
+        how = f"pid file {configured.pid_file}" if configured.pid_file else supervised or unmanaged
+        return RunState.RUNNING, [f"pid {process.pid}", how], process
+    others = [p for p in probe.processes if detected.data_dir and p.data_dir == detected.data_dir]
+    if others:
+        wrong = Mismatch(f"the pid file {configured.pid_file} points to another process")
+        return RunState.RUNNING, [f"pid {others[0].pid}", wrong], others[0]
+    if probe.pidfile is not None:
+        return RunState.STOPPED, [f"pid {probe.pidfile} of {configured.pid_file} is gone"], None
+    if supervised:
+        return RunState.STOPPED, [f"{supervised} is stopped"], None
+    unknown = "" if detected.argv else ", and its command line is unknown"
+    return RunState.STOPPED, [f"etcd is not running{unknown}"], None
+
+
+_MANIFEST = {"aside": "its manifest was moved out", "absent": Mismatch("its manifest is missing")}
+_DESCRIBE = {
+    ServiceManager.SYSTEMD: _systemd,
+    ServiceManager.STATIC_POD: _static,
+    ServiceManager.PROCESS: _process,
+    ServiceManager.SUPERVISED: _process,
+}

@@ -1,0 +1,191 @@
+"""The part of a full probe that detects the etcd service: parent processes, containers, units and manifests.
+
+The script never executes anything that it finds.
+"""
+
+from __future__ import annotations
+
+# This script is appended to the probe script and uses its variables.
+SURVEY = r"""
+swarm='{{with index .Config.Labels "com.docker.swarm.service.name"}}{{.}}{{end}}'
+about="{{.HostConfig.AutoRemove}} {{.Name}} $swarm"
+units=$unit here=$(stat -c %d:%i /)
+# Prints the cgroup of a process, like the probe: the one in the systemd hierarchy, or else the last one.
+group_of() { sed -n '/:name=systemd:/{p;q;}; $p' "/proc/$1/cgroup" 2>/dev/null; }
+# Prints the host paths of the directories that are mounted into a container.
+mounts() {
+    awk '
+    FNR == NR { device[NR] = $3; root[NR] = $4 == "/" ? "" : $4; at[NR] = $5 == "/" ? "" : $5; next }
+    $5 ~ /^\/(proc|sys|dev|)(\/|$)/ { next }
+    {
+        best = 0
+        for (n in device)
+            if (device[n] == $3 && index($4 "/", root[n] "/") == 1)
+                if (!best || length(root[n]) > length(root[best])) best = n
+        if (best) print at[best] substr($4, length(root[best]) + 1), $5
+    }' /proc/self/mountinfo "/proc/$1/mountinfo" 2>/dev/null | while read -r source target; do
+        [ ! "$source" -ef "/proc/$1/root$target" ] || line mount "$source $target"
+    done
+}
+# Prints the unit whose docker, nerdctl or ctr process runs a container, matched by ID, name or etcd flags.
+client() {
+    for q in $(grep -lxE 'docker|nerdctl|ctr' /proc/[0-9]*/comm 2>/dev/null); do
+        case " $(tr '\0=' '  ' 2>/dev/null < "${q%comm}cmdline")" in
+        *" $1 "* | *" $2 "* | *" $3") ;;
+        *) continue;;
+        esac
+        # Ignore user units, because a user can name any program docker.
+        line runner "$(sed -n '$!d; /user\.slice/d; s|^[^/]*\(/[^/]*\.slice\)*/\([^/]*\.service\).*|\2|p' \
+            "${q%comm}cgroup")"
+    done
+}
+for p in $processes; do
+    last=$(group_of "$p")
+    printf 'proc %s\n' "$p"
+    case $last in *.service*)
+        name=${last%%.service*}.service name=${name##*/} units="$units $name"
+        systemctl show -p MainPID -- "$name" 2>/dev/null | sed 's/^MainPID=/main /';;
+    esac
+    tr '\0' '\n' < /proc/$p/environ 2>/dev/null |
+        sed -nE '/[Pp][Aa][Ss][Ss][Ww]/d; s/^(ETCD_|GO[A-Z]+=|SUPERVISOR_(GROUP|PROCESS)_NAME=)/env &/p'
+    line exe "$(readlink /proc/$p/exe 2>/dev/null)"
+    line out "$(readlink /proc/$p/fd/1 2>/dev/null)"
+    line cwd "$(readlink /proc/$p/cwd 2>/dev/null)"
+    # In a container, paths refer to its image.
+    root=$(stat -Lc %d:%i /proc/$p/root 2>/dev/null)
+    if [ -n "$root" ] && [ "$root" != "$here" ]; then
+        echo 'contained yes'
+        case $last in *kubepods*) ;; *) mounts "$p";; esac
+    fi
+    parent=$p group=$last
+    for _ in 1 2 3 4 5 6; do
+        # Use only shell builtins, because there may be many etcd processes with many ancestors.
+        read -r stat 2>/dev/null < "/proc/$parent/stat" || break
+        set -- ${stat##*) }
+        parent=$2
+        [ "$parent" -gt 1 ] 2>/dev/null && read -r called 2>/dev/null < "/proc/$parent/comm" || break
+        line above "$parent $called"
+        case $called in
+        runsv) line folder "$(readlink "/proc/$parent/cwd" 2>/dev/null)";;
+        conmon | containerd-shim*)
+            group="$group $(tr '\0' ' ' < "/proc/$parent/cmdline" 2>/dev/null)"
+            runner=$(group_of "$parent" | sed -n 's|.*/\([^/]*\.service\)\(/.*\)*$|\1|p')
+            [ -z "$runner" ] || ! systemctl show -p MainPID -- "$runner" | grep -qx "MainPID=$parent" ||
+                line runner "$runner"
+            break;;
+        esac
+    done
+    case $group in
+    *kubepods*)
+        for folder in /var/log/pods/*_"$(printf '%s\n' "$last" | sed 's/.*pod\([0-9a-f]*\).*/\1/')"; do
+            [ ! -d "$folder" ] || line called "$(basename "$folder")"
+        done
+        continue;;
+    *k8s.io* | *crio*) continue;;
+    *libpod*) tool=podman;;
+    *docker* | *moby*) tool=docker;;
+    *nerdctl* | *containerd-shim*) tool=nerdctl;;
+    *) continue;;
+    esac
+    id=$(printf '%s\n' "$group" | grep -oE '[0-9a-f]{64}' | head -n 1)
+    # With ctr, the container ID can be any name.
+    [ -n "$id" ] || id=$(printf '%s\n' "$group" | sed -n 's/.* -id \([^ ]*\) .*/\1/p')
+    found=$("$tool" inspect --format "$about" "${id:--}" 2>/dev/null)
+    set -- $found
+    [ -z "$found" ] || line container "$tool $id $found"
+    name=${2#/} given=$(tr '\0=' '  ' 2>/dev/null < "/proc/$p/cmdline" | sed 's/^[^ ]* //')
+    [ "$tool" = podman ] || client "${id:--}" "${name:--}" "${given:--}"
+done
+if [ -n "$unit" ]; then
+    for property in ExecStart ExecStartEx Environment EnvironmentFiles; do
+        value=$(busctl get-property org.freedesktop.systemd1 "/org/freedesktop/systemd1/unit/$path" \
+            org.freedesktop.systemd1.Service $property 2>/dev/null) && line unit "bus $property=$value"
+    done
+    # EnvironmentFile may be a glob pattern.
+    systemctl show -p EnvironmentFiles -- "$unit" 2>/dev/null | grep '[*?[]' |
+        sed 's/^EnvironmentFiles=//; s/ (ignore_errors=[a-z]*)$//' | while read -r pattern; do
+            for file in $pattern; do [ ! -f "$file" ] || line unit "files of $pattern=$file"; done
+        done
+    # A wrapper script may also be named etcd.
+    systemctl show -p ExecStart -- "$unit" 2>/dev/null | sed -n 's/.*{ path=\(.*\) ; argv\[\]=.*/\1/p' |
+        while read -r program; do
+            [ "$(head -c 2 -- "$program" 2>/dev/null)" != '#!' ] || line unit "scripts=$program"
+        done
+fi
+for name in $(printf '%s\n' $units | sort -u); do
+    for p in $(grep -lF "/$name" /proc/[0-9]*/cgroup 2>/dev/null | head -n 40); do
+        p=${p#/proc/} p=${p%/cgroup}
+        called=$(cat "/proc/$p/comm" 2>/dev/null) || continue
+        program=$(readlink "/proc/$p/exe" 2>/dev/null) || program=$called
+        line beside "$p $(basename -- "$program" | tr ' ' _) $called"
+        line within "$(group_of "$p")"
+    done
+done
+echo "host $(hostname 2>/dev/null)"
+# Matches the etcd binary, a script that starts it, or a snap.
+starts='([/ "@+!:=-]etcd|[/ ](start|run)[-_]?etcd|/etcd[-_.]?(wrapper|start|run)|/snap run [a-z.-]*etcd)'
+starts="$starts([.]sh)?([^A-Za-z0-9._/-]|\$)"
+names=$(for d in /etc/systemd/system /run/systemd/system /run/systemd/generator \
+    /usr/local/lib/systemd/system /lib/systemd/system /usr/lib/systemd/system; do
+    for file in "$d"/*.service; do [ ! -f "$file" ] || printf '%s\n' "$file"; done
+done | tr '\n' '\0' | xargs -0 -r awk -v etcd="$starts" '
+    FNR == 1 { text = "" }
+    { text = text " " $0 }
+    /\\$/ { sub(/\\$/, "", text); next }
+    text ~ /^[ \t]*ExecStart[ \t]*=/ && (text ~ etcd || FILENAME ~ /\/etcd(2|-member|-server)?@?\.service$/) {
+        print FILENAME
+    }
+    { text = "" }
+' 2>/dev/null | sed 's|.*/||' | sort -u | while read -r name; do
+    case $name in
+    *@.service)
+        for file in /etc/systemd/system/*.wants/"${name%.service}"*.service; do
+            [ ! -L "$file" ] || basename "$file"
+        done;;
+    *) printf '%s\n' "$name";;
+    esac
+done)
+# Query all units in one call. There may be many, and some only mention etcd.
+[ -z "$names" ] || systemctl show -pId -pUnitFileState -pActiveState -pExecStart -- $names 2>/dev/null |
+    sed 's/^/likely /'
+# Units of distributions that embed etcd, if their etcd data directory exists.
+for pair in $known; do
+    [ -d "${pair#*=}/member" ] || continue
+    state=$(systemctl is-enabled "${pair%%=*}" 2>/dev/null)
+    [ -z "$state" ] || echo "candidate ${pair%%=*} $state $(systemctl is-active "${pair%%=*}" 2>/dev/null)"
+done
+# Inspect stopped containers, because nothing else reveals their etcd.
+path='{{println .Path}}' arguments='{{range .Args}}{{println .}}{{end}}'
+[ -n "$processes" ] || for tool in docker podman nerdctl; do
+    command -v "$tool" >/dev/null || continue
+    "$tool" ps -a --no-trunc --format '{{.ID}} {{.Names}} {{.Command}}' 2>/dev/null |
+        grep -E '^[^ ]+ [^ ]+ .*etcd' | while read -r id name _; do
+            line stopped "$tool $id $name"
+            "$tool" inspect --format "$path$arguments" "$id" 2>/dev/null |
+                sed '/^$/d; s/^/argument /'
+        done
+done
+folders='' static='s/^[[:space:]]*"?staticPodPath"?:[[:space:]]*"?([^",]*[^",[:space:]]).*/\1/p'
+for p in $(grep -lx kubelet /proc/[0-9]*/comm 2>/dev/null); do
+    flag=''
+    for word in $(tr '\0 ' '\n_' < "${p%comm}cmdline" 2>/dev/null); do
+        case $word in --config | --config-dir | --pod-manifest-path) flag=$word=; continue;; esac
+        word=$flag$word flag=''
+        case $word in
+        --pod-manifest-path=*) folders="$folders ${word#*=}";;
+        --config=* | --config-dir=*)
+            for file in "${word#*=}" "${word#*=}"/*.conf; do
+                [ ! -f "$file" ] || folders="$folders $(sed -nE "$static" "$file" | tail -n 1)"
+            done;;
+        esac
+    done
+done
+set -- $folders
+[ $# != 0 ] || set -- /etc/kubernetes/manifests /var/lib/rancher/rke2/agent/pod-manifests
+for folder; do
+    folder=${folder%/}
+    grep -lE '(^|[^A-Za-z0-9._-])etcd([^A-Za-z0-9._-]|$)' "$folder"/* "${folder%/*}"/*.stopped-by-etcdtui \
+        2>/dev/null | while read -r file; do line pod "$folder/$(basename "$file" .stopped-by-etcdtui)"; done
+done
+"""
+"""Shell script that takes the same arguments as `etcdtui.providers.ssh.host.detect.probe.PROBE`."""

@@ -1,0 +1,1 @@
+"""Makes a host ready for a new member, and decommissions it again."""

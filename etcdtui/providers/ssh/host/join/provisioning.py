@@ -1,0 +1,525 @@
+"""Finds hosts without a member, provisions them like the other hosts, and decommissions or reuses them."""
+
+from __future__ import annotations
+
+import contextlib
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Mapping
+from functools import partial
+from typing import Any
+from urllib.parse import urlsplit
+
+from etcdtui.errors import EtcdtuiError, NodeError, ProviderError
+from etcdtui.etcd.api import EtcdWriter
+from etcdtui.model.notes import StepResult
+from etcdtui.model.settings.environment import parse_environment_file
+from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.model.state.advertised import is_loopback, parse_ip
+from etcdtui.model.state.membership import initial_cluster_flag
+from etcdtui.model.text import plural
+from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, shown
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.files import stamp
+from etcdtui.providers.ssh.host.host import RETIRED
+from etcdtui.providers.ssh.host.join.new_host_files import (
+    adapt_path,
+    command_like,
+    files_like,
+    image_of,
+    kubespray_host,
+    log_like,
+)
+from etcdtui.providers.ssh.host.join.new_host_install import PACKAGE_HINT, exists, permissions_like
+from etcdtui.providers.ssh.host.join.requirements import check_host
+from etcdtui.providers.ssh.host.settings.sources import (
+    ADMIN_UNIT_DIR,
+    Source,
+    adapt_to_host,
+    change_settings,
+    hostname,
+    matching_address,
+    member_name,
+    owner,
+    read,
+    with_host,
+)
+
+
+class Provisioning:
+    """Finds the hosts of a profile that can run a new member, and provisions them.
+
+    Args:
+        name: the profile's name.
+        hosts: returns the hosts by name.
+        dial: returns the API of a client URL.
+        planned: returns the member that the profile plans for a host, or None.
+    """
+
+    def __init__(
+        self,
+        name: str,
+        hosts: Callable[[], Mapping[str, EtcdHost]],
+        dial: Callable[[str], EtcdWriter],
+        planned: Callable[[str], NewNode | None],
+    ) -> None:
+        self._name, self._hosts, self._dial, self._planned = name, hosts, dial, planned
+
+    # -- hosts that run members ----------------------------------------------------------------------
+
+    def siblings(self, other: EtcdHost) -> list[EtcdHost]:
+        """Return the other hosts that run members, sorted with the most common service manager first."""
+        hosts = [h for h in self._hosts().values() if h is not other and h.etcd.peer_urls and not h.available]
+        kinds = Counter(host.etcd.manager for host in hosts)
+        return sorted(hosts, key=lambda host: -kinds[host.etcd.manager])
+
+    def sibling(self, other: EtcdHost) -> EtcdHost:
+        """Return a host to use as the template for `other`. Raises ProviderError if there is none."""
+        for host in self.siblings(other):
+            if host.etcd.manager is ServiceManager.STATIC_POD and not _runs_pods(other, host.etcd.manifest):
+                continue
+            if host.etcd.manager is not ServiceManager.UNKNOWN and host.etcd.client_urls:
+                return host
+        raise ProviderError(f"{self._name}: no member's host can serve as a template for {other.name}")
+
+    def member_names(self, other: EtcdHost) -> dict[str, str]:
+        """Return the names of the members on the other hosts, by host."""
+        return {
+            h.address or h.given_name: h.etcd.member_name for h in self.siblings(other) if h.etcd.member_name
+        }
+
+    # -- available hosts -------------------------------------------------------------------------------
+
+    def propose(self, count: int) -> tuple[NewNode, ...]:
+        """Return `count` available hosts. Raises ProviderError if there are fewer."""
+        free = self.available()
+        if len(free) < count:
+            summary = f"{plural(len(free), 'host')} of the profile without a member"
+            unseen = [f"; {h.name}: {h.connection.why()}" for h in self._hosts().values() if not h.probed]
+            unseen += (f"; {h.name}: {PACKAGE_HINT}" for h in self._hosts().values() if _is_unconfigured(h))
+            raise ProviderError(
+                f"{self._name}: {summary}, {count} needed{''.join(unseen)}",
+                "add hosts to `hosts` or --ssh, or use --peer-urls for an etcd that you start manually",
+            )
+        return free[:count]
+
+    def available(self) -> tuple[NewNode, ...]:
+        """Return the hosts without a member, with URLs modeled on the other hosts. Raises ProviderError."""
+        members = self._member_urls()
+        if not members:
+            raise ProviderError(f"{self._name}: no member is responding, so the available hosts are unknown")
+        hosts = self._hosts().values()
+        self._unlock(hosts)
+        free = [host for host in hosts if host.available and host.probed]
+        # Prefer hosts that ran a member before: they are already set up, and clients know their addresses.
+        nodes = [self._node(host) for host in (*filter(_is_emptied, hosts), *free)]
+        # The host of a member that is merely down is not available.
+        return tuple(node for node in nodes if node.peer_url not in members)
+
+    def blank(self, peer_urls: Collection[str]) -> NewNode | None:
+        """See `SetsUpHosts.blank_node`."""
+        for host in self._hosts().values():
+            with contextlib.suppress(ProviderError):
+                if host.available and (node := self._node(host)).peer_url in peer_urls:
+                    return node
+        return None
+
+    def _unlock(self, hosts: Iterable[EtcdHost]) -> None:
+        """Enable sudo on hosts where only root can check for existing member data."""
+        for host in hosts:
+            try:
+                seen = host.available or host.etcd.peer_urls or host.shell.has_passwordless_root()
+                if not seen and host.shell.unlock():
+                    host.probe(full=True)
+            except ProviderError:
+                continue
+
+    def _member_urls(self) -> frozenset[str]:
+        """Return the peer URLs in the member list of the first member that responds; empty if none does."""
+        for host in self._hosts().values():
+            for url in host.etcd.client_urls[:1]:
+                api = self._dial(url)
+                try:
+                    return frozenset(url for m in api.member_list(2.0) for url in m.peer_urls)
+                except EtcdtuiError:
+                    continue
+                finally:
+                    api.close()
+        return frozenset()
+
+    def _node(self, host: EtcdHost) -> NewNode:
+        if planned := self._planned(host.name):
+            return planned
+        if not host.available:
+            return NewNode(host.name, host.etcd.peer_urls[0], host.etcd.client_urls[0])
+        sibling = next((h for h in self.siblings(host) if h.etcd.client_urls), None)
+        if sibling is None:
+            raise ProviderError(f"{self._name}: no host is known to run a member, so addresses are unknown")
+        peer, client = sibling.etcd.peer_urls[0], sibling.etcd.client_urls[0]
+        if is_loopback(peer) or not is_loopback(client):
+            client = with_host(client, matching_address(host, sibling, client))
+        return NewNode(host.name, with_host(peer, matching_address(host, sibling, peer)), client)
+
+    # -- setting up --------------------------------------------------------------------------------------
+
+    def check(self, host: EtcdHost, node: NewNode) -> None:
+        """Raise NodeError if the host cannot run a member."""
+        if host.available and not is_remembered(host):
+            sibling = self.sibling(host)
+            pattern, changes, _ = like_sibling(host, sibling, node, {}, self.member_names(host))
+            if pattern.manager is ServiceManager.PROCESS:
+                command_like(pattern, changes, host.name)
+            settings = {**pattern.settings, **changes}
+            _require_program(host, program_of(pattern), _account(host, sibling, pattern))
+            listening = [url for key in _LISTENING for url in settings.get(key, "").split(",")]
+            program = program_of(pattern)
+            # `Setup` copies a missing binary, or refuses.
+            is_missing = program.startswith("/") and not exists(host, program)
+            data_dir, wal_dir = settings["data-dir"], settings.get("wal-dir", "")
+            check_host(host, sibling, "" if is_missing else program, data_dir, listening, wal_dir)
+        elif host.available:
+            memo, others = host.kept(RETIRED), self.siblings(host)
+            argv = memo.get("argv") if memo.get("runs") != ServiceManager.STATIC_POD else ()
+            program = str(argv[0]) if argv else ""
+            check_host(host, others[0] if others else host, program, str(memo.get("data_dir", "")), ())
+        else:
+            check_host(host, host, program_of(read(host)), host.data_dir.path(), ())
+
+    def summarize(self, host: EtcdHost, node: NewNode) -> str:
+        """Return the summary of `prepare`."""
+        how = "etcd with its previous configuration"
+        if host.available and not is_remembered(host):
+            sibling = self.sibling(host)
+            how = f"a {sibling.etcd.manager} as on {sibling.name}"
+            if sibling.etcd.manager is ServiceManager.STATIC_POD:
+                how += f" with the image {image_of(read(sibling), host.name)}"
+        how += f", named {node.member}" if node.member else ""
+        urls = f"peer {node.peer_url}, client {node.client_url}"
+        return f"set up {how}: {urls}, to join an existing cluster"
+
+    def prepare(self, host: EtcdHost, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
+        """Configure a host to join, reusing its previous setup or else copying a sibling's.
+
+        Raises NodeError if etcd is running there, member data exists, or a requirement is missing.
+        """
+        if not host.available or recommission(host):
+            return _prepare_former_member(host, node, initial_cluster)
+        return _prepare_like(host, self.sibling(host), node, initial_cluster, self.member_names(host))
+
+
+def _is_unconfigured(host: EtcdHost) -> bool:
+    """Return whether etcd has run with only the settings in the unit of Debian's package."""
+    return not host.available and host.etcd.settings.keys() == {"name", "data-dir"}
+
+
+def _is_emptied(host: EtcdHost) -> bool:
+    """Return whether a host is still configured for a member whose data has been archived."""
+    try:
+        if host.available or not host.etcd.client_urls or not host.etcd.peer_urls:
+            return False
+        host.require_stopped("used")
+        return not host.data_dir.holds_member()
+    except ProviderError:
+        return False
+
+
+def _runs_pods(host: EtcdHost, manifest: str) -> bool:
+    """Return whether a host has a directory for static pod manifests."""
+    return host.shell.run_privileged(["sh", "-c", '[ -d "$(dirname "$1")" ]', "sh", manifest]).code == 0
+
+
+_LISTENING = ("listen-peer-urls", "listen-client-urls", "listen-metrics-urls")
+_THIS_MACHINE = ("localhost", "127.0.0.1", "::1", "0.0.0.0", "::")  # noqa: S104  # only compared, never bound
+
+
+def _prepare_former_member(host: EtcdHost, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
+    """Configure a node that was a member before to join as a new member. Raises NodeError."""
+    host.require_stopped("prepared")
+    before = read(host)
+    name = node.member or before.settings.get("name") or node.name
+    changes = _join_settings(node, name, initial_cluster)
+    already = all(before.settings.get(key) == value for key, value in changes.items())
+    host.data_dir.create(host.data_dir.path(), owner(host.files, before))
+    if not already:
+        change_settings(host.files, before, changes)
+    return f"{host.name}: {'was already prepared' if already else 'prepared'} to join as {node.peer_url}"
+
+
+def _prepare_like(
+    host: EtcdHost,
+    sibling: EtcdHost,
+    node: NewNode,
+    initial_cluster: Mapping[str, str],
+    names: Mapping[str, str],
+) -> str:
+    """Configure a host using a sibling as the template. Raises NodeError.
+
+    Args:
+        names: member names by node name.
+    """
+    pattern, changes, name = like_sibling(host, sibling, node, initial_cluster, names)
+    host.forget(_service_like(sibling, pattern, host))
+    probe = host.probe(full=True) if pattern.manager is ServiceManager.SYSTEMD else None
+    unit = probe.unit if probe is not None and probe.unit.get("LoadState") == "loaded" else {}
+    if pattern.unit_file and not unit.get("FragmentPath", "").startswith(ADMIN_UNIT_DIR):
+        # The sibling's own unit overrides a packaged one, which would start another binary.
+        unit = {}
+    settings = {**pattern.settings, **changes}
+    require_files(host, settings)
+    _require_program(host, program_of(pattern), _account(host, sibling, pattern))
+    if pattern.manager is ServiceManager.PROCESS:
+        command = command_like(pattern, changes, host.name)
+        host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
+        log = log_like(sibling.etcd.log_file, settings["data-dir"])
+        host.keep_command(command, log, int(_account(host, sibling, pattern)))
+        host.forget()
+    else:
+        texts = files_like(pattern, changes, unit, host.name, substitutions(host, sibling, name, node))
+        host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
+        _write(host, sibling, pattern, texts)
+    host.probe(full=True)
+    return f"{host.name}: set up like {sibling.name}, to join as {name} at {node.peer_url}"
+
+
+def like_sibling(
+    host: EtcdHost,
+    sibling: EtcdHost,
+    node: NewNode,
+    initial_cluster: Mapping[str, str],
+    names: Mapping[str, str],
+) -> tuple[Source, dict[str, str], str]:
+    """Return a sibling's setup, the settings that differ on the new host, and the new member's name.
+
+    Raises NodeError if the data directory is unknown.
+    """
+    pattern = read(sibling)
+    others = {key for key in initial_cluster if key != node.name}
+    name = node.member or member_name(host.name, dict(names), others)
+    theirs = pattern.settings.get("name")
+    if not node.member and theirs != (sibling.address or sibling.given_name) and theirs == hostname(sibling):
+        # Debian's unit names the member after its host.
+        name = own if (own := hostname(host)) not in ("", "localhost", *others) else name
+    swaps = substitutions(host, sibling, name, node)
+    swaps |= _other_addresses(host, sibling, swaps)
+    changes = {
+        key: own
+        for key, value in pattern.settings.items()
+        if not key.startswith("initial-cluster") and (own := adapt_to_host(value, swaps)) != value
+    }
+    changes |= {
+        key: own
+        for key, path in tls_settings(pattern.settings).items()
+        if (own := adapt_path(path, swaps)) != path
+    }
+    changes |= {key: value for key, value in _join_settings(node, name, initial_cluster).items() if value}
+    if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
+        raise NodeError(f"{sibling.name}: the full path of its data directory is unknown")
+    return pattern, changes, name
+
+
+def _write(host: EtcdHost, sibling: EtcdHost, pattern: Source, texts: Mapping[str, str]) -> None:
+    """Write the files that start etcd on the host."""
+    account = owner(host.files, pattern)
+    for path, text in texts.items():
+        # Settings can contain secrets, so they are never world-readable, even in a package's file.
+        unit = path.startswith(f"{ADMIN_UNIT_DIR}/")
+        mode, user = (0o644, "") if unit else (0o600, account or "root")
+        if pattern.files.get(path) and not (theirs := permissions_like(host, sibling, path))[0] & 0o007:
+            mode, user = theirs
+        host.files.write(path, text, mode, user)
+    if pattern.manager is ServiceManager.SYSTEMD:
+        host.files.run(["systemctl", "daemon-reload"])
+        if pattern.enabled:
+            host.files.run(["systemctl", "-q", "enable", pattern.unit])
+    host.forget(_service_like(sibling, pattern, host))
+
+
+def _join_settings(node: NewNode, name: str, initial_cluster: Mapping[str, str]) -> dict[str, str]:
+    members = dict(initial_cluster)
+    if name != node.name and node.name in members:
+        members[name] = members.pop(node.name)
+    return {
+        "name": name,
+        "initial-advertise-peer-urls": node.peer_url,
+        "advertise-client-urls": node.client_url,
+        "initial-cluster": initial_cluster_flag(members),
+        "initial-cluster-state": "existing",
+    }
+
+
+def substitutions(host: EtcdHost, sibling: EtcdHost, name: str, node: NewNode) -> dict[str, str]:
+    """Return the host's names and addresses for the sibling's. `name` is the new member's."""
+    settings, theirs, ours = sibling.etcd.settings, hostname(sibling), hostname(host)
+    swaps = {settings.get("name", ""): name}
+    if ours:
+        swaps |= {theirs: ours, theirs.partition(".")[0]: ours.partition(".")[0]}
+    label = ours if host.address or parse_ip(host.given_name) else host.given_name
+    if not sibling.address and not parse_ip(sibling.given_name):
+        swaps[sibling.given_name] = label
+    swaps.setdefault(kubespray_host(settings), label)
+    for urls, own in ((sibling.etcd.client_urls, node.client_url), (sibling.etcd.peer_urls, node.peer_url)):
+        swaps |= {urlsplit(url).hostname or "": urlsplit(own).hostname or "" for url in urls[:1]}
+    # A host or member named "etcd" must not rename /etc/etcd.
+    return {old: new for old, new in swaps.items() if old not in ("", "etcd", "default", *_THIS_MACHINE)}
+
+
+def _other_addresses(host: EtcdHost, sibling: EtcdHost, known: Mapping[str, str]) -> dict[str, str]:
+    """Return the host's address for each further address in the sibling's URLs."""
+    swaps: dict[str, str] = {}
+    for key in ("initial-advertise-peer-urls", "advertise-client-urls", *_LISTENING):
+        for url in sibling.etcd.settings.get(key, "").split(","):
+            seen = urlsplit(url).hostname or ""
+            if seen and seen not in (*known, *swaps, *_THIS_MACHINE):
+                swaps[seen] = matching_address(host, sibling, url)
+    return swaps
+
+
+def tls_settings(settings: Mapping[str, str]) -> dict[str, str]:
+    """Return the absolute paths of the member's certificates, keys and CA files, by setting."""
+    names = (name for name, kind in FILE_KINDS.items() if kind != "crl" and "discovery" not in name)
+    return {name: settings[name] for name in names if settings.get(name, "").startswith("/")}
+
+
+def _service_like(sibling: EtcdHost, pattern: Source, host: EtcdHost) -> DetectedService:
+    uid = host.shell.uid if sibling.etcd.uid == sibling.shell.uid else sibling.etcd.uid
+    return DetectedService(manager=pattern.manager, unit=pattern.unit, manifest=pattern.manifest, uid=uid)
+
+
+def _account(host: EtcdHost, sibling: EtcdHost, pattern: Source) -> str:
+    """Return the account that will run etcd, by name or number."""
+    if pattern.manager is ServiceManager.PROCESS:
+        return str(_service_like(sibling, pattern, host).uid)
+    return pattern.user or "0"
+
+
+def program_of(source: Source) -> str:
+    """Return the etcd binary; empty if it comes from a container image."""
+    return "" if source.manager is ServiceManager.STATIC_POD else source.program
+
+
+def require_files(host: EtcdHost, settings: Mapping[str, str]) -> None:
+    """Raise NodeError if a file that the settings refer to does not exist."""
+    files = [value for key, value in settings.items() if key.endswith("-file") and value.startswith("/")]
+    script = 'for f; do [ -e "$f" ] || echo "$f"; done'
+    lacking = host.files.run(["sh", "-c", script, "sh", *files]).text.splitlines()
+    if lacking:
+        raise NodeError(
+            f"{host.name} lacks {shown(list(dict.fromkeys(lacking)))}", "put the files there first"
+        )
+
+
+_REPLACEABLE = SAFELY + 'me=$(id -u -- "$2" 2>/dev/null) || me=0; ! command -v -- "$1" >&2 || trusted "$1"'
+
+
+def _require_program(host: EtcdHost, program: str, account: str) -> None:
+    """Raise NodeError if other accounts can replace the binary, whose path was copied from a sibling."""
+    if program and host.shell.run_privileged(["sh", "-c", _REPLACEABLE, "sh", program, account]).code:
+        text = f"{host.name}: other accounts can replace {shown([program])}, which {account} would run"
+        raise NodeError(text, "make root the owner of the file and its parent directories")
+
+
+_RESTORE_FILES_SCRIPT = 'for f; do [ -e "$f" ] || [ ! -e "$f.$0" ] || mv -nT -- "$f.$0" "$f" || exit 1; done'
+
+
+def plan_decommission(host: EtcdHost) -> Operation:
+    """Archive a stopped node's data and rename the files that start its etcd."""
+    detected, commands = host.etcd, []
+    # For the undo of a setup that has not run yet, the paths are unknown.
+    data = f"{detected.data_dir}/member" if detected.data_dir and not host.available else "its data"
+    service = "mark the files that start etcd as retired"
+    match ServiceManager.UNKNOWN if host.available else detected.manager:
+        case ServiceManager.SYSTEMD:
+            service = f"disable {detected.unit}, and mark its unit and environment files as retired"
+            commands.append(_disable(host, detected.unit))
+        case ServiceManager.STATIC_POD:
+            service = f"mark {stopped_manifest(detected.manifest)} as retired"
+        case ServiceManager.PROCESS:
+            service = "forget its command line"
+    summary = f"move {data} to a timestamped archive; {service}"
+    return host.shell.operation(summary, partial(_decommission, host), *commands)
+
+
+def _disable(host: EtcdHost, unit: str) -> HostCommand:
+    return host.files.command(["systemctl", "-q", "disable", unit])
+
+
+def _decommission(host: EtcdHost) -> StepResult | str:
+    if host.available:
+        return f"{host.name}: already decommissioned"
+    if host.configured.command and not host.configured_file:
+        raise NodeError(
+            f"{host.name}: its command line is set in the profile", "remove the host from the profile"
+        )
+    probe = host.require_stopped("decommissioned")
+    before, ending = read(host), stamp()
+    host.data_dir.path()  # refuses a WAL outside of the data directory
+    archive = host.data_dir.locate().set_aside(ending).archive
+    files = _files(before, probe.unit.get("FragmentPath", ""))
+    # Any other etcd unit on the host belongs to another cluster. Record it, so that it is not later mistaken
+    # for this cluster's member.
+    beside = {name for name, at_boot in probe.candidates.items() if at_boot or name in probe.active}
+    memo = _retirement_record(host, before, files, f"retired-{ending}")
+    host.keep(RETIRED, {**memo, "beside": sorted(beside - {before.unit})})
+    if before.manager is ServiceManager.SYSTEMD:
+        _disable(host, before.unit).run()
+    host.files.rename(files, f"retired-{ending}")
+    if before.manager is ServiceManager.SYSTEMD:
+        host.files.run(["systemctl", "daemon-reload"])
+    if before.manager is ServiceManager.PROCESS:
+        host.drop_command(ending)
+    host.refresh()
+    data = f"its data is in {archive}" if archive else "it held no data"
+    return StepResult(f"{host.name}: decommissioned; {data}", archive=archive)
+
+
+def _files(before: Source, fragment: str) -> list[str]:
+    """Return the files that configure this etcd, except files that belong to a package."""
+    config = [before.config_file] if before.config_file else []
+    if before.manager is not ServiceManager.SYSTEMD:
+        return [stopped_manifest(before.manifest)] if before.manager is ServiceManager.STATIC_POD else config
+    held = [path for path, text in before.files.items() if parse_environment_file(text)]
+    # Skip a template unit file, which other units share.
+    own = [fragment] if fragment == f"{ADMIN_UNIT_DIR}/{before.unit}" else []
+    return [*held, before.drop_in_path, *config, *own]
+
+
+def _retirement_record(host: EtcdHost, before: Source, files: list[str], ending: str) -> dict[str, Any]:
+    detected = host.etcd
+    return {
+        "runs": str(before.manager), "unit": before.unit, "enabled": before.enabled,
+        "manifest": before.manifest, "files": files, "ending": ending,
+        "argv": list(detected.argv), "log": detected.log_file, "uid": detected.uid,
+        "data_dir": detected.data_dir,
+        "settings": {"name": host.member_name, **({} if before.manifest else tls_settings(before.settings))},
+    }  # fmt: skip
+
+
+def is_remembered(host: EtcdHost) -> bool:
+    """Return whether the host has a record of how etcd ran before it was decommissioned."""
+    return bool(host.kept(RETIRED))
+
+
+def recommission(host: EtcdHost) -> bool:
+    """Restore a decommissioned host's previous setup and return whether it worked. Raises NodeError."""
+    memo = host.kept(RETIRED)
+    try:
+        manager = ServiceManager(memo.get("runs", ""))
+        files, ending = [str(path) for path in memo["files"]], str(memo["ending"])
+        detected = DetectedService(
+            manager=manager, unit=memo["unit"], manifest=memo["manifest"], uid=int(memo["uid"])
+        )
+    except (ValueError, KeyError, TypeError):
+        return False
+    host.forget(detected)
+    host.files.run(["sh", "-c", _RESTORE_FILES_SCRIPT, ending, *files])
+    if manager is ServiceManager.SYSTEMD:
+        host.files.run(["systemctl", "daemon-reload"])
+        if memo["enabled"]:
+            host.files.run(["systemctl", "-q", "enable", detected.unit])
+    elif manager is ServiceManager.PROCESS:
+        host.keep_command(memo["argv"], memo["log"], detected.uid)
+    host.refresh(DetectedService() if manager is ServiceManager.PROCESS else detected)
+    return not host.available

@@ -1,0 +1,88 @@
+"""Checks a host's binary, ports, disk space and permissions before a member is added."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from urllib.parse import urlsplit
+
+from etcdtui.errors import NodeError
+from etcdtui.model.releases.versions import minor_version
+from etcdtui.model.state.advertised import parse_ip
+from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.ssh.host.detect.mounts import require_mounted
+from etcdtui.providers.ssh.host.detect.tools import PROGRAM
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+
+MIN_FREE_BYTES = 300_000_000
+"""The disk space that a new member allocates immediately."""
+_VERSION = PROGRAM + 'if command -v -- "$1" >/dev/null; then version "$1"; else echo none; fi'
+_PLACE = r"""
+export LC_ALL=C
+place=$1; shift
+while [ ! -d "$place" ]; do place=$(dirname "$place"); done
+[ -w "$place" ] || echo "closed $place"
+df -Pk "$place" 2>/dev/null | awk 'NR == 2 { print "space " $4 }'
+"""
+_LISTENING = r"""cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" { print $2 }'"""
+
+
+def check_host(
+    host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, urls: Iterable[str], wal_dir: str = ""
+) -> None:
+    """Check that a host can run a member configured like a sibling's.
+
+    Args:
+        program: the etcd binary; empty if it comes from a container image.
+        data_dir: the future data directory; empty if unknown.
+        urls: the URLs to listen on; empty if the previous member is still running.
+
+    Raises NodeError with all unmet requirements, or GuardRefused if the data disk is not mounted.
+    """
+    require_mounted(host, data_dir, wal_dir)
+    problems = [*_program_faults(host, sibling, program)] if program else []
+    problems += [*(_data_dir_faults(host, data_dir) if data_dir else ()), *port_faults(host, urls)]
+    if problems:
+        hint = "correct this first; the membership has not been changed"
+        raise NodeError(f"{host.name}: {'; '.join(problems)}", hint)
+
+
+def _program_faults(host: EtcdHost, sibling: EtcdHost, program: str) -> Iterable[str]:
+    version = _version(host, program)
+    if version == "none":
+        yield f"there is no {sanitize(program)}: install it as on {sibling.name}"
+        return
+    mine, theirs = minor_version(version), minor_version(_version(sibling, program))
+    if mine and theirs and not theirs <= mine <= (theirs[0], theirs[1] + 1):
+        yield f"{sanitize(program)} is etcd {sanitize(version, 40)}, and {sibling.name} runs {theirs}"
+
+
+def _version(host: EtcdHost, program: str) -> str:
+    return host.shell.run(["sh", "-c", _VERSION, "sh", program]).text.strip()
+
+
+def _data_dir_faults(host: EtcdHost, data_dir: str) -> Iterable[str]:
+    for line in host.files.run(["sh", "-c", _PLACE, "sh", data_dir]).text.splitlines():
+        word, _, rest = line.partition(" ")
+        if word == "closed":
+            yield f"{sanitize(rest)} cannot be written to"
+        elif word == "space" and rest.isdecimal() and int(rest) * 1024 < MIN_FREE_BYTES:
+            yield f"only {si_bytes(int(rest) * 1024)} free for {sanitize(data_dir)}"
+
+
+def port_faults(host: EtcdHost, urls: Iterable[str]) -> Iterable[str]:
+    """Yield an error for each URL whose port is already in use on its address."""
+    taken = [line.partition(":") for line in host.shell.run(["sh", "-c", _LISTENING]).text.split()]
+    for url in dict.fromkeys(urls):
+        parts = urlsplit(url)
+        if any(
+            port == f"{parts.port or 0:04X}" and _overlap(at, parts.hostname or "") for at, _, port in taken
+        ):
+            yield f"port {parts.port} is in use"
+
+
+def _overlap(listening: str, wanted: str) -> bool:
+    """Return whether a listening address in /proc/net/tcp format conflicts with a URL's host."""
+    if (address := parse_ip(wanted)) is None:
+        return True
+    groups = (address.packed[at : at + 4][::-1].hex().upper() for at in range(0, len(address.packed), 4))
+    return not listening.strip("0") or address.is_unspecified or listening.endswith("".join(groups))

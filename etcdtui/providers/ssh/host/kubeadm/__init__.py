@@ -1,0 +1,1 @@
+"""The Kubernetes control plane on a member's host."""

@@ -1,0 +1,325 @@
+"""The Kubernetes API server on a member's host, as a dependent of that member."""
+
+from __future__ import annotations
+
+import contextlib
+import posixpath
+import shlex
+import time
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from urllib.parse import urljoin, urlsplit
+
+from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
+from etcdtui.model.bootstrap.plan import CLIENT_PORT
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.config_file import load
+from etcdtui.model.state.advertised import is_loopback, parse_ip
+from etcdtui.model.state.client_access import ApiClient
+from etcdtui.model.state.dependents import Dependent, Readiness
+from etcdtui.polling import wait_until
+from etcdtui.providers.certs.parse import alternative_names, common_name_of
+from etcdtui.providers.certs.parse import load as load_chain
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.ssh.connection.shell import HostCommand, script
+from etcdtui.providers.ssh.host.detect.manifest import MANIFEST, command_of
+from etcdtui.providers.ssh.host.detect.probe import Process, parse_probe
+from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.kubeadm import readyz
+from etcdtui.providers.ssh.host.service import kubelet
+from etcdtui.providers.ssh.host.settings.node_config import host_addresses
+from etcdtui.suggestions import Command
+
+API_SERVER = "kube-apiserver"
+COMPONENTS = (API_SERVER, "kube-controller-manager", "kube-scheduler")
+UNIT_TIMEOUT = 200.0
+"""Timeout in seconds for systemd to restart a unit. By default it allows 90 s each to stop and to start."""
+_PRINT_JOIN_COMMAND = (
+    "kubeadm token create --print-join-command "
+    "--certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -n 1)"
+)
+_KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
+# Prints, each after a NUL: the last error, etcd's last denial in the log, and the manifests.
+_FIND = r"""
+printf '\0'
+log=$(ls -t /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log | head -n 1)
+[ -z "$log" ] || tail -n 1 -- "$log" | sed -nE 's/^[^ ]+ stderr F ([EF][0-9]{4} [^]]*\]|Error:) //p'
+printf '\0'
+[ -z "$log" ] || tail -n 50 -- "$log" | grep -oE 'etcdserver: (permission denied|user name is empty)'
+for file in "$1"/*; do
+    if [ -f "$file" ] && grep -q -e --etcd-servers -- "$file"; then printf '\0'; cat -- "$file"; fi
+done
+"""
+# A unit of Type=notify does not finish its start without etcd.
+_RESET_UNIT = 'systemctl kill -s KILL -- "$1"; systemctl restart --no-block -- "$1"'
+
+
+@dataclass(frozen=True, slots=True)
+class _ApiServer:
+    flags: Mapping[str, str]
+    is_static_pod: bool
+    pid: int | None = None
+    unit: str = ""
+    """The systemd unit that runs only the API server."""
+    last_error: str = ""
+    was_denied: bool = False
+    probed_address: str = ""
+    """The address at which the kubelet probes the static pod."""
+
+
+class ControlPlane:
+    """The Kubernetes components on a host. Methods raise ProviderError.
+
+    Args:
+        client_urls: the advertised client URLs of all members.
+    """
+
+    def __init__(self, host: Host, client_urls: Iterable[str]) -> None:
+        self._host = host
+        self._client_urls = tuple(client_urls)
+
+    def dependents(self) -> tuple[Dependent, ...]:
+        """Return the host's API server with its readiness, if it uses this cluster."""
+        server = self._find()
+        return () if server is None else (self._check(server),)
+
+    def api_client(self) -> ApiClient | None:
+        """Return the etcd settings of the host's API server, if it uses this cluster."""
+        if (server := self._find()) is None:
+            return None
+        flags, version = server.flags, None
+        certificate, trusted = (
+            self._read_public(flags.get(name, "")) for name in ("etcd-certfile", "etcd-cafile")
+        )
+        with contextlib.suppress(ProviderError, OutcomeUnknown):
+            url = urljoin(readyz_url(flags), "/version")
+            version = self._request(server, url).version if server.pid else None
+        client = ApiClient(self._host.name, _endpoints(flags), version=version, trusted=trusted)
+        if chain := load_chain(certificate):
+            user, names = common_name_of(chain[0]), tuple(alternative_names(chain[0]))
+            return replace(client, user=user, names=names, certificate=certificate)
+        return client if flags.get("etcd-certfile") else replace(client, user="", names=())
+
+    def _read_public(self, path: str) -> bytes:
+        """Return the certificates in a file, which may also hold a key. Empty if it cannot be read."""
+        argv = ["sed", "-n", "/-BEGIN CERTIFICATE-/,/-END CERTIFICATE-/p", path]
+        return self._host.shell.run_privileged(argv).out if path.startswith("/") else b""
+
+    def start(self) -> str:
+        """End the kubelet's back-off for all components, without waiting for them."""
+        host, unit = self._host, kubelet.require_working(self._host)
+        is_starting = unit.is_running and unit.age < kubelet.STARTUP_TIME
+        if not is_starting:
+            kubelet.require_restart(host)
+        return f"{host.name}: the kubelet is starting {API_SERVER}"
+
+    def plan_restart(self) -> Operation:
+        """Restart only the API server."""
+        if unit := self._unit():
+            command = HostCommand(
+                self._host.shell, ["systemctl", "restart", "--", unit], timeout=UNIT_TIMEOUT
+            )
+            return self._operation(command.line, command, f"restarted {unit}")
+        return kubelet.plan_restart_pods(self._host, [API_SERVER])
+
+    def plan_reset(self) -> Operation:
+        """Kill the components that have cached etcd's data. Without etcd, they have nothing to finish."""
+        host, server = self._host, self._find()
+        if server is not None and (unit := server.unit):
+            command = HostCommand(host.shell, script(_RESET_UNIT, unit))
+            return self._operation(f"kill {unit} and start it again", command, f"restarting {unit}")
+        summary = f"kill {', '.join(COMPONENTS)}, and restart the kubelet"
+        return host.shell.operation(summary, self._reset_pods, kubelet.restart_command(host))
+
+    def _operation(self, summary: str, command: HostCommand, result: str) -> Operation:
+        def perform() -> str:
+            command.run()
+            return f"{self._host.name}: {result}"
+
+        return self._host.shell.operation(summary, perform, command)
+
+    def _reset_pods(self) -> str:
+        host = self._host
+        host.shell.unlock()
+        pods = kubelet.read_pods(host, COMPONENTS)
+        if not pods.is_running(API_SERVER):
+            self._unit()  # Raises NodeError if the host has no API server.
+        old = pods.pids
+        kubelet.send_signal(host, "KILL", old)
+        kubelet.require_restart(host)
+
+        def have_exited() -> bool:
+            return not old & kubelet.read_pods(host, COMPONENTS).pids
+
+        if not wait_until(have_exited, kubelet.GRACE_PERIOD, kubelet.POLL):
+            raise NodeError(f"{host.name}: the control plane did not exit after SIGKILL")
+        return f"{host.name}: restarting the control plane and the kubelet"
+
+    def task_after_rebuild(self) -> str:
+        """Return the operator's task; see `ControlsDependents`."""
+        server = self._find()
+        if server is None or not server.is_static_pod:
+            return f"restart {', '.join(COMPONENTS[1:])} and the kubelets, which may have cached the old data"
+        return "restart the kubelets of worker nodes and your own controllers: they have cached the old data"
+
+    def tasks_after_removal(self, lost: Sequence[str]) -> Iterator[str]:
+        """Yield the operator's tasks; see `HasControlPlane`."""
+        if lost and self._host.etcd.manifest == MANIFEST:
+            # kubeadm names each member after its Kubernetes node.
+            yield f"delete the nodes that are lost for good: `kubectl delete node {shlex.join(lost)}`"
+            yield f"to replace them, run this as root on {self._host.name}: `{_PRINT_JOIN_COMMAND}`"
+            yield (
+                "then, on each replacement host, copy /var/lib/etcd if you still need it; "
+                "run `kubeadm reset`, which deletes it, and the printed `kubeadm join` command"
+            )
+
+    def _unit(self) -> str:
+        """Return the API server's unit; empty for a static pod. Raises NodeError if it is neither."""
+        server = self._find()
+        if server is None or not (server.is_static_pod or server.unit):
+            raise NodeError(f"{self._host.name}: found no static pod or running unit of {API_SERVER}")
+        return server.unit
+
+    def _find(self) -> _ApiServer | None:
+        host = self._host
+        directory = posixpath.dirname(host.etcd.manifest or MANIFEST)
+        try:
+            output = host.shell.run_privileged(
+                script(kubelet.LIST_PROCESSES + _FIND, API_SERVER, directory)
+            ).text
+        except OutcomeUnknown as error:
+            raise ProviderError(error.message) from None
+        processes, last_error, denial, *manifests = f"{output}\0\0".split("\0")
+        servers = [
+            _ApiServer(parse_flags(p.argv), p.in_pod, p.pid, p.unit if "apiserver" in p.unit else "")
+            for p in parse_probe(processes).processes
+            if self._is_trusted(p)
+        ]
+        for text in manifests:
+            for own in _servers_in(text):
+                servers = [
+                    replace(s, probed_address=own.probed_address) if s.is_static_pod else s for s in servers
+                ]
+                servers.append(replace(own, last_error=last_error.strip()))
+        # A host without a member has no settings. Its next member listens on the default port.
+        listen = host.etcd.settings.get("listen-client-urls") or f"//localhost:{CLIENT_PORT}"
+        urls = (*self._client_urls, *listen.split(","))
+        server = next((s for s in servers if uses_etcd(s.flags, urls) or self._is_cut_off(s, urls)), None)
+        return server and replace(server, was_denied=server.is_static_pod and bool(denial.strip()))
+
+    def _is_cut_off(self, server: _ApiServer, urls: Iterable[str]) -> bool:
+        """Return whether an API server expects this etcd on loopback, where it does not listen."""
+        etcd, ca = self._host.etcd, server.flags.get("etcd-cafile")
+        is_related = etcd.manifest == MANIFEST or (ca and ca == etcd.settings.get("trusted-ca-file"))
+        return bool(is_related) and uses_etcd(server.flags, [f"//localhost:{p}" for _, p in _addresses(urls)])
+
+    def _is_trusted(self, process: Process) -> bool:
+        """Any account or pod can name a process kube-apiserver, and its flags name files that root reads."""
+        is_ours = process.uid in (0, self._host.shell.uid) and "kubepods" not in process.cgroup
+        return process.in_pod or bool(process.unit) or is_ours
+
+    def _check(self, server: _ApiServer) -> Dependent:
+        flags, url = server.flags, readyz_url(server.flags)
+        dependent = Dependent(
+            API_SERVER,
+            self._host.name,
+            Readiness.NOT_READY,
+            check=f"GET {url}",
+            run=str(server.pid or ""),
+            can_restart=server.is_static_pod or bool(server.unit),
+            files=tuple(filter(None, map(flags.get, ("etcd-cafile", "etcd-certfile", "etcd-keyfile")))),
+            endpoints=_endpoints(flags),
+        )
+        if server.pid is None:
+            reason = f" ({server.last_error})" if server.last_error else ""
+            return replace(dependent, detail=f"it is not running{reason}", was_denied=server.was_denied)
+        try:
+            dependent = _with_response(dependent, self._request(server, url))
+            dependent = replace(dependent, was_denied=server.was_denied and not dependent.is_ready)
+            if dependent.is_ready and self._has_lost_address(server):
+                address = server.probed_address
+                detail = f"the kubelet probes it at {address}, which the host no longer has"
+                repair = f"replace {address} in kube-apiserver's manifest, certificate and kubeconfigs"
+                return replace(
+                    dependent, readiness=Readiness.NOT_READY, detail=detail, needs_repair=True, repair=repair
+                )
+        except (ProviderError, OutcomeUnknown) as error:
+            return replace(dependent, readiness=Readiness.UNKNOWN, detail=error.message)
+        return dependent
+
+    def _request(self, server: _ApiServer, url: str) -> readyz.Response:
+        # Every authenticated user may read /readyz and /version.
+        own = server.flags.get("kubelet-client-certificate", ""), server.flags.get("kubelet-client-key", "")
+        return readyz.request(self._host, url, filter(all, ((_KUBELET_CERT, _KUBELET_CERT), own)))
+
+    def _has_lost_address(self, server: _ApiServer) -> bool:
+        """After a change of the host's address, /readyz still passes on loopback, but kubectl fails."""
+        address = parse_ip(server.probed_address)
+        if address is None or address.is_loopback:
+            return False
+        present = host_addresses(self._host)
+        if not present or address in map(parse_ip, present):
+            return False
+        # The address may be translated to this host.
+        return not self._request(server, readyz_url({**server.flags, "bind-address": str(address)})).status
+
+
+def _endpoints(flags: Mapping[str, str]) -> tuple[str, ...]:
+    return tuple(filter(None, flags.get("etcd-servers", "").split(",")))
+
+
+def _with_response(dependent: Dependent, response: readyz.Response) -> Dependent:
+    if response.expires is not None and response.expires < time.time():
+        return replace(
+            dependent,
+            detail="its serving certificate has expired",
+            needs_repair=True,
+            repair="renew that certificate and restart it; with kubeadm, run",
+            command=Command("certs renew-kubeadm"),
+        )
+    if response.status == 200:
+        return replace(dependent, readiness=Readiness.READY)
+    if response.status in readyz.DENIED:
+        detail = f"/readyz returns HTTP {response.status}, and the host has no accepted client certificate"
+        return replace(dependent, readiness=Readiness.UNKNOWN, detail=detail)
+    if response.failed:
+        detail = f"failed checks: {', '.join(response.failed)}"
+        return replace(dependent, detail=detail, is_disconnected="etcd" in response.failed)
+    detail = f"/readyz returns HTTP {response.status}" if response.status else "/readyz does not respond"
+    return replace(dependent, detail=detail)
+
+
+def _servers_in(manifest: str) -> Iterator[_ApiServer]:
+    """Yield the API servers in a manifest."""
+    with contextlib.suppress(ValueError, KeyError, TypeError, AttributeError):
+        for container in load(manifest)["spec"]["containers"]:
+            argv = command_of(container).argv
+            if API_SERVER in (container.get("name"), *map(posixpath.basename, argv)):
+                probe = (container.get("livenessProbe") or {}).get("httpGet") or {}
+                yield _ApiServer(parse_flags(("", *argv)), True, probed_address=str(probe.get("host", "")))
+
+
+def readyz_url(flags: Mapping[str, str]) -> str:
+    """Return the URL of an API server's readiness check on its own host."""
+    address, port = parse_ip(flags.get("bind-address", "")), flags.get("secure-port", "")
+    name = "127.0.0.1" if address is None or address.is_unspecified else str(address)
+    is_port = port.isdecimal() and len(port) <= 5 and int(port) < 65536
+    return f"https://{f'[{name}]' if ':' in name else name}:{int(port) if is_port else 6443}/readyz"
+
+
+def uses_etcd(flags: Mapping[str, str], urls: Iterable[str]) -> bool:
+    """Return whether an API server connects to one of the URLs that etcd advertises or listens on."""
+    servers = flags.get("etcd-servers", "").split(",")
+    for override in flags.get("etcd-servers-overrides", "").split(","):
+        servers += override.partition("#")[2].split(";")
+    return not set(_addresses(servers)).isdisjoint(_addresses(urls))
+
+
+def _addresses(urls: Iterable[str]) -> Iterator[tuple[str, int | None]]:
+    for url in urls:
+        with contextlib.suppress(ValueError):
+            parts = urlsplit(url if "//" in url else f"//{url}")
+            if name := parts.hostname:
+                address = parse_ip(name)
+                is_local = is_loopback(parts.geturl()) or (address is not None and address.is_unspecified)
+                yield "localhost" if is_local else name, parts.port

@@ -1,0 +1,293 @@
+"""Makes a host's kubelet start the containers of static pods without delay.
+
+After repeated exits, the kubelet waits up to five minutes before it starts a container again. It keeps that
+back-off in memory, so a restart of the kubelet ends it. Running containers are not affected by that restart.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import re
+import time
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from functools import partial
+from typing import NamedTuple
+
+from etcdtui.errors import NodeError
+from etcdtui.model.text import sanitize
+from etcdtui.polling import attempts, wait_until
+from etcdtui.providers.certs.parse import load
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.progress import report_progress
+from etcdtui.providers.ssh.connection.shell import HostCommand, checked, script
+from etcdtui.providers.ssh.host.detect.probe import Process, parse_probe
+from etcdtui.providers.ssh.host.host import Host
+from etcdtui.suggestions import Command
+
+POLL = 0.25
+REACTION_TIMEOUT = 3.0
+"""Seconds within which a kubelet starts a container, unless it is blocked or backs off."""
+STARTUP_TIME = 8.0
+"""Like `REACTION_TIMEOUT`, counted from the start of the kubelet itself."""
+START_TIMEOUT = 330.0
+"""Seconds to wait for a running kubelet. This outlasts its longest back-off, and most image pulls."""
+GRACE_PERIOD = 5.0
+"""Seconds between SIGTERM and SIGKILL. An API server would wait a minute for its watchers."""
+BACK_OFF_TTL = 600.0
+"""Seconds after which the kubelet forgets that it has restarted a container."""
+_COMM_LENGTH = 15
+
+LIST_PROCESSES = r"""
+for p in $(grep -lxF "$1" /proc/[0-9]*/comm); do
+    p=${p%/comm}
+    echo "proc ${p#/proc/}"
+    grep -aE '^(Name|State|Uid):|^[0-9]+:[[:print:]]*$' $p/status $p/cgroup /proc/1/cgroup
+    grep -azH '' $p/cmdline | tr '\000-\037' '\n '
+done
+shift
+"""
+"""Prints processes in the format of the probe. Consumes the first argument: their names, one per line."""
+# The first line of a container's log starts with the time.
+_RUNS = r"""
+for name; do for log in /var/log/pods/*_"$name"-*_????????????????????????????????/"$name"/*.log; do
+    if read -r at _ < "$log"; then printf 'run %s %s %s\n' "$name" "${log##*/}" "$at"; fi
+done; done
+"""
+_UNIT = r"""
+systemctl show -pLoadState -pActiveState -pSubState -pMainPID -pExecMainStartTimestampMonotonic kubelet
+read -r up _ < /proc/uptime; echo "Uptime=$up"; echo "Now=$(date +%s)"
+config=/var/lib/kubelet/config.yaml conf=/etc/kubernetes/kubelet.conf
+pid=$(systemctl show -pMainPID kubelet | cut -d= -f2)
+if [ -r $config ] && grep -q ^/ /proc/swaps && ! grep -q '^ *failSwapOn: *false' $config &&
+    ! grep -qa -e --fail-swap-on=false "/proc/$pid/cmdline"; then
+    echo Swap=on
+fi
+{ sed -n 's/^ *client-certificate-data: *//p' $conf | base64 -d
+  cat -- "$(sed -n 's/^ *client-certificate: *//p' $conf)"; } |
+    sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p'
+"""
+_LAST_ERROR = r"""
+journalctl --no-pager -q -o cat -u kubelet --since="-$2s" | grep -E "$1" | tail -n 1 |
+    sed 's/^[EF][0-9][^]]*\] //'
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class Unit:
+    """The state of ``kubelet.service``. Distributions such as RKE2 run the kubelet without that unit."""
+
+    exists: bool
+    is_running: bool
+    has_failed: bool
+    pid: int
+    now: float
+    """The time on the host's clock."""
+    age: float
+    """Seconds since the kubelet started."""
+    obstacle: str
+    """The reason why a running kubelet would not start again, or an empty string."""
+
+    @property
+    def is_new(self) -> bool:
+        return self.is_running and 0 <= self.age < STARTUP_TIME
+
+    @property
+    def reaction_time(self) -> float:
+        return max(REACTION_TIMEOUT, STARTUP_TIME - self.age) if self.is_new else REACTION_TIMEOUT
+
+    @property
+    def can_restart(self) -> bool:
+        return self.exists and not (self.is_running and self.obstacle)
+
+
+def read_unit(host: Host) -> Unit:
+    result = host.shell.run_privileged(["sh", "-c", _UNIT])
+    values = {name: value for name, _, value in (line.partition("=") for line in result.text.splitlines())}
+
+    def number(name: str) -> float:
+        text = values.get(name, "")
+        return float(text) if text.replace(".", "", 1).isdecimal() else 0.0
+
+    obstacle = "swap is enabled" if "Swap" in values else ""
+    if any(cert.not_valid_after_utc.timestamp() < number("Now") for cert in load(result.out)[:1]):
+        obstacle = "its client certificate has expired"
+    return Unit(
+        exists=values.get("LoadState") == "loaded",
+        is_running=values.get("ActiveState") == "active",
+        has_failed=values.get("SubState") in ("auto-restart", "failed"),
+        pid=int(number("MainPID")),
+        now=number("Now"),
+        age=number("Uptime") - number("ExecMainStartTimestampMonotonic") / 1e6,
+        obstacle=obstacle,
+    )
+
+
+def require_working(host: Host) -> Unit:
+    """Return the kubelet's unit. Raises NodeError if the kubelet fails to start."""
+    unit = read_unit(host)
+    if unit.has_failed:
+        reason = unit.obstacle or _last_error(host, "command failed|^F[0-9]|^Error") or "it exits at startup"
+        raise NodeError(
+            f"{host.name}: the kubelet is not running, so static pods cannot start: {reason}",
+            f"repair the kubelet first; see {Command('diagnose')} and `journalctl -u kubelet`",
+        )
+    return unit
+
+
+def _last_error(host: Host, pattern: str, seconds: float = 60) -> str:
+    argv = ["sh", "-c", _LAST_ERROR, "sh", pattern, str(int(seconds))]
+    return sanitize(host.shell.run_privileged(argv).text.strip(), 300)
+
+
+def restart_command(host: Host) -> HostCommand:
+    return HostCommand(host.shell, ["systemctl", "restart", "kubelet"], timeout=100)
+
+
+def restart_kubelet(host: Host) -> bool:
+    """Restart the kubelet. Return False, and leave it alone, if it has no unit or would not start again."""
+    if not read_unit(host).can_restart:
+        return False
+    checked(restart_command(host).call(), f"{host.name}: systemctl restart kubelet")
+    return True
+
+
+def require_restart(host: Host) -> None:
+    """Like `restart_kubelet`, but raise NodeError if the kubelet is left alone."""
+    if not restart_kubelet(host):
+        reason = read_unit(host).obstacle or "there is no kubelet.service"
+        raise NodeError(f"{host.name}: the kubelet was not restarted, because {reason}")
+
+
+class Run(NamedTuple):
+    """A container that has written a log. It may have exited."""
+
+    program: str
+    is_restart: bool
+    started: float
+
+
+@dataclass(frozen=True, slots=True)
+class Pods:
+    """The containers of some static pods, each named after its binary."""
+
+    processes: tuple[Process, ...]
+    runs: frozenset[Run]
+
+    def is_running(self, program: str) -> bool:
+        return any(process.comm == program[:_COMM_LENGTH] for process in self.processes)
+
+    def has_run_since(self, before: Pods, program: str) -> bool:
+        return any(run.program == program for run in self.runs - before.runs)
+
+    def will_back_off(self, unit: Unit, *programs: str) -> bool:
+        """Return whether the kubelet has restarted one of the containers recently. This only saves a wait."""
+        since = unit.now - min(unit.age, BACK_OFF_TTL)
+        return any(run.program in programs and run.is_restart and run.started > since for run in self.runs)
+
+    @property
+    def pids(self) -> set[int]:
+        return {process.pid for process in self.processes}
+
+
+def read_pods(host: Host, programs: Sequence[str]) -> Pods:
+    names = "\n".join(program[:_COMM_LENGTH] for program in programs)
+    text = host.shell.run_privileged(script(LIST_PROCESSES + _RUNS, names, *programs)).text
+    return Pods(
+        tuple(process for process in parse_probe(text).processes if process.in_pod),
+        frozenset(_runs(text)),
+    )
+
+
+def _runs(text: str) -> Iterator[Run]:
+    for program, restarts, started in re.findall(r"^run (\S+) (\d+)\.log (\S+)$", text, re.MULTILINE):
+        with contextlib.suppress(ValueError):
+            yield Run(program, restarts != "0", datetime.fromisoformat(started).timestamp())
+
+
+def send_signal(host: Host, name: str, pids: Iterable[int]) -> None:
+    """Signal processes that may have exited already."""
+    if targets := [str(pid) for pid in pids]:
+        host.shell.sudo(["sh", "-c", 'kill "$@"', "sh", f"-{name}", *targets])
+
+
+def await_start(
+    host: Host,
+    programs: Sequence[str],
+    has_started: Callable[[], bool],
+    *,
+    delay: float,
+    unblock: Callable[[], object] = lambda: None,
+) -> str:
+    """Wait until the kubelet has started containers, and return a note if it had to be restarted for that.
+
+    Args:
+        delay: seconds to wait before the kubelet is restarted.
+        unblock: runs before that restart.
+
+    Raises NodeError if the kubelet fails, or does not start the containers.
+    """
+    what = ", ".join(programs)
+    waiting = f"waiting for the kubelet of {host.name} to start {what}"
+
+    def check() -> bool:
+        report_progress(waiting)
+        return has_started()
+
+    if delay and wait_until(check, delay, POLL):
+        return ""
+    unblock()
+    restarted = restart_kubelet(host)
+    if restarted:
+        waiting = f"restarted the kubelet of {host.name}; waiting for it to start {what}"
+    elif obstacle := read_unit(host).obstacle:
+        waiting += f", for up to 5 minutes. The kubelet is not restarted, because {obstacle}"
+    prefix, began = waiting, time.monotonic()
+    for _ in attempts(START_TIMEOUT, 0):
+        if wait_until(check, STARTUP_TIME, POLL):
+            return " after a restart of the kubelet" if restarted else ""
+        require_working(host)
+        about = f"(Error syncing pod|manifest file).*/({'|'.join(programs)})[-.]"
+        error = _last_error(host, about, time.monotonic() - began)
+        waiting = f"{prefix}: {error}" if error else prefix
+    raise NodeError(f"timed out after {START_TIMEOUT:g} s: {waiting}", "see `journalctl -u kubelet`")
+
+
+def plan_restart_pods(host: Host, programs: Sequence[str]) -> Operation:
+    """Restart the containers of static pods. They may have exited again when the operation ends."""
+    summary = (
+        f"send SIGTERM to {', '.join(programs)}, and SIGKILL after {GRACE_PERIOD:g} s; "
+        "restart the kubelet if it delays the start"
+    )
+    return host.shell.operation(summary, partial(_restart_pods, host, programs))
+
+
+def _restart_pods(host: Host, programs: Sequence[str]) -> str:
+    unit, before = require_working(host), read_pods(host, programs)
+    is_prompt = all(map(before.is_running, programs)) and not before.will_back_off(unit, *programs)
+
+    def old() -> set[int]:
+        return read_pods(host, programs).pids & before.pids
+
+    for name in ("TERM", "KILL"):
+        send_signal(host, name, old())
+        if wait_until(lambda: not old(), GRACE_PERIOD, POLL):
+            note = _await_pods(host, programs, before, unit.reaction_time if is_prompt else 0)
+            return f"{host.name}: restarted {', '.join(programs)}{note}"
+    raise NodeError(f"{host.name}: {', '.join(programs)} did not exit after SIGKILL", "check its disk")
+
+
+def start_pods(host: Host, programs: Sequence[str]) -> str:
+    """End the back-off of the static pods that are not running. They may exit again at once."""
+    unit = read_unit(host)
+    note = _await_pods(host, programs, read_pods(host, programs), unit.reaction_time if unit.is_new else POLL)
+    return f"{host.name}: started {', '.join(programs)}{note}"
+
+
+def _await_pods(host: Host, programs: Sequence[str], before: Pods, delay: float) -> str:
+    def has_started() -> bool:
+        now = read_pods(host, programs)
+        return all(now.is_running(program) or now.has_run_since(before, program) for program in programs)
+
+    return await_start(host, programs, has_started, delay=delay)

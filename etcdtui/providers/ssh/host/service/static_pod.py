@@ -1,0 +1,211 @@
+"""Starts, stops and restarts the static pod of etcd.
+
+Moving the manifest is not enough, because the kubelet depends on the API server, which depends on this etcd.
+See docs/decisions/0015-static-pods.md.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import re
+from collections.abc import Callable
+from urllib.parse import urlsplit
+
+from etcdtui.errors import NodeError
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.state.advertised import parse_ip
+from etcdtui.model.text import sanitize
+from etcdtui.polling import wait_until
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.ssh.connection.shell import HostCommand, script
+from etcdtui.providers.ssh.host.detect.detection import member_process
+from etcdtui.providers.ssh.host.detect.probe import Process, stopped_manifest
+from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
+from etcdtui.providers.ssh.host.kubeadm.control_plane import API_SERVER, ControlPlane, uses_etcd
+from etcdtui.providers.ssh.host.service import kubelet
+from etcdtui.providers.ssh.host.service.log import Log
+from etcdtui.suggestions import Command
+
+POLL = 0.05
+FAILURE_WINDOW = 1.5
+"""Seconds to watch a newly started etcd for an immediate failure."""
+TEARDOWN_TIMEOUT = 2.0
+"""Seconds within which the kubelet removes the rest of a pod after etcd has exited."""
+
+_MOVE = """
+from=$1 to=$2
+if [ -e "$from" ] && [ -e "$to" ]; then echo "both $from and $to exist: one of them must go" >&2; exit 1; fi
+if [ -e "$to" ]; then echo already; exit 0; fi
+if [ ! -e "$from" ]; then echo "neither $from nor $to exists" >&2; exit 1; fi
+# A relative symlink must lead to the same file from its new directory, which is one level up or down.
+if link=$(readlink -- "$from") && [ "$link" = "${link#/}" ]; then
+    here=${from%/*} there=${to%/*}
+    if [ "${here%/*}" = "$there" ]; then link=${here##*/}/$link
+    else case $link in "${there##*/}"/*) link=${link#*/};; *) link=../$link;; esac; fi
+    ln -s -- "$link" "$to" && rm -- "$from"
+else mv -n -- "$from" "$to"; fi && [ -e "$to" ] && [ ! -e "$from" ]
+"""
+# After SIGTERM, etcd accepts no new requests, but waits 7 s for the API server's watches, which never finish.
+# So close the client connections once pending requests are answered. Not every kernel supports that.
+_TERMINATE = r"""
+pid=$1; shift
+kill -TERM "$pid" && kill -CONT "$pid" || exit 0
+sleep 0.1
+for filter; do ss -K -t state established "$filter"; done >/dev/null 2>&1
+:
+"""
+_STOPPING = "send SIGTERM to etcd and close its client connections"
+_UNBLOCKING = f"kill {API_SERVER} if it blocks the kubelet; restart the kubelet if it delays the start"
+
+
+def socket_filters(listen_urls: str) -> list[str]:
+    """Return the filters for ``ss`` that select the connections to these URLs."""
+    filters = []
+    for url in listen_urls.split(","):
+        with contextlib.suppress(ValueError):
+            parts = urlsplit(url)
+            address = parse_ip("127.0.0.1" if parts.hostname == "localhost" else parts.hostname or "")
+            if address is not None and parts.port and "%" not in url:
+                source = f"[{address}]" if address.version == 6 else str(address)
+                filters.append(
+                    f"sport = :{parts.port}" + ("" if address.is_unspecified else f" and src {source}")
+                )
+    return filters
+
+
+class StaticPod:
+    """Controls etcd's static pod on one host. Methods raise ProviderError."""
+
+    def __init__(self, host: Host, log: Log) -> None:
+        self._host, self._log = host, log
+        self._manifest, self._aside = host.etcd.manifest, stopped_manifest(host.etcd.manifest)
+        self._listen_urls = host.etcd.settings.get("listen-client-urls", "")
+        self._move_in = HostCommand(host.shell, script(_MOVE, self._aside, self._manifest))
+        self._move_out = HostCommand(host.shell, script(_MOVE, self._manifest, self._aside))
+
+    def plan_start(self, perform: Callable[[], str]) -> Operation:
+        summary = f"move {self._aside} to {self._manifest}; {_UNBLOCKING}"
+        return self._host.shell.operation(summary, perform, self._move_in)
+
+    def plan_stop(self, perform: Callable[[], str]) -> Operation:
+        summary = (
+            f"move {self._manifest} to {self._aside}; {_STOPPING}; restart the kubelet if it keeps the pod"
+        )
+        return self._host.shell.operation(summary, perform, self._move_out)
+
+    def plan_restart(self, perform: Callable[[], str]) -> Operation:
+        return self._host.shell.operation(f"{_STOPPING}; {_UNBLOCKING}", perform)
+
+    def start(self) -> str:
+        host = self._host
+        unit, before = kubelet.read_unit(host), kubelet.read_pods(host, ("etcd", API_SERVER))
+        servers = [p.pid for p in before.processes if p.comm == API_SERVER and self._is_only_etcd_of(p)]
+        # An API server that a new kubelet has just started has never served it, and does not block it.
+        blocking = [pid for pid in servers if not (unit.is_new and pid > unit.pid)]
+        is_down = bool(blocking) or not (unit.is_new or before.is_running(API_SERVER))
+        delay = 0 if is_down and before.will_back_off(unit, API_SERVER) else unit.reaction_time
+        kubelet.send_signal(host, "KILL", blocking)
+        self._move_in.run()
+        host.note_manifest("present")
+        return f"{host.name}: started{self._await_etcd(before, delay)}"
+
+    def restart(self, timeout: float) -> str:
+        """Restart only the container. The pod stays the same, so the kubelet does not need the API server."""
+        host = self._host
+        host.shell.unlock()
+        if host.probe(full=True).manifest != "present":
+            raise NodeError(
+                f"{host.name}: {self._manifest} is missing, so etcd would not start again", "put it back"
+            )
+        wal = host.etcd.wal_dir or f"{host.etcd.data_dir}/member/wal"
+        if host.etcd.data_dir.startswith("/") and host.shell.sudo(["test", "-d", wal]).code:
+            problem = f"{host.name}: {sanitize(wal, 200)} is missing, so etcd would start without its data"
+            raise NodeError(
+                problem, "save a snapshot if it still responds, then run", command=Command("diagnose")
+            )
+        unit = kubelet.require_working(host)
+        before, process = kubelet.read_pods(host, ("etcd",)), self._process()
+        if process is not None:
+            self._terminate(process, timeout)
+        delay = 0 if process is None or before.will_back_off(unit, "etcd") else unit.reaction_time
+        return f"{host.name}: restarted{self._await_etcd(before, delay)}"
+
+    def stop(self, timeout: float) -> str:
+        """Stop etcd, and make sure that the kubelet does not start it again."""
+        host, note = self._host, ""
+        host.shell.unlock()
+        has_manifest, process = host.probe(full=True).manifest not in ("absent", "aside"), self._process()
+        if not has_manifest and process is None:
+            return f"{host.name}: not running"
+        if has_manifest:
+            self._move_out.run()
+            host.note_manifest("aside")
+        if process is not None:
+            self._terminate(process, timeout)
+        # The kubelet may have ignored the removal, or may be blocked in the middle of starting the container.
+        if process is None or not wait_until(lambda: self._is_pod_gone(process), TEARDOWN_TIMEOUT, POLL):
+            if kubelet.read_unit(host).is_running and kubelet.restart_kubelet(host):
+                note = "; restarted the kubelet, so that it drops the pod"
+            # The runtime completes a start that the kubelet has already requested.
+            wait_until(self._process, 1.0, POLL)
+        if self._process() is not None:
+            # Only a full probe can tell this etcd from the pod of another cluster that has just started.
+            host.probe(full=True)
+            if (late := self._process()) is not None:
+                self._terminate(late, timeout)
+        return f"{host.name}: stopped" + (f" (pid {process.pid})" if process else "") + note
+
+    def _process(self) -> Process | None:
+        host = self._host
+        return member_process(host.probe(FULL_PROBE_TIMEOUT), host.configured, host.etcd)
+
+    def _has_exited(self, process: Process) -> bool:
+        return (current := self._process()) is None or current.pid != process.pid
+
+    def _terminate(self, process: Process, timeout: float) -> None:
+        host = self._host
+        HostCommand(
+            host.shell, script(_TERMINATE, str(process.pid), *socket_filters(self._listen_urls))
+        ).run()
+        if not wait_until(lambda: self._has_exited(process), timeout, POLL):
+            raise NodeError(
+                f"{host.name}: pid {process.pid} is still running after {timeout:g} s", "wait, or kill it"
+            )
+
+    def _is_pod_gone(self, process: Process) -> bool:
+        """Return whether no process is left in the pod of a process, not even the sandbox."""
+        pod = re.search(r"pod[0-9a-f]{32}", process.cgroup)
+        search = ["sh", "-c", 'grep -qsF "$1" /proc/[0-9]*/cgroup', "sh"]
+        return pod is None or self._host.shell.sudo([*search, pod[0]]).code != 0
+
+    def _is_only_etcd_of(self, api_server: Process) -> bool:
+        """Return whether an API server has no other etcd, and so cannot work while this one is stopped."""
+        urls = [*self._listen_urls.split(","), *self._host.etcd.client_urls]
+        servers = parse_flags(api_server.argv).get("etcd-servers", "").split(",")
+        return all(uses_etcd({"etcd-servers": server}, urls) for server in servers)
+
+    def _unblock(self) -> None:
+        """Kill an API server that has lost etcd, so that the kubelet's requests fail instead of hanging."""
+        host = self._host
+        for server in kubelet.read_pods(host, (API_SERVER,)).processes:
+            if self._is_only_etcd_of(server) or any(
+                dependent.run == str(server.pid) and dependent.is_disconnected
+                for dependent in ControlPlane(host, host.etcd.client_urls).dependents()
+            ):
+                kubelet.send_signal(host, "KILL", [server.pid])
+
+    def _await_etcd(self, before: kubelet.Pods, delay: float) -> str:
+        """Wait for a new etcd process. Raises NodeError with etcd's last error if it exits right away."""
+        host = self._host
+
+        def has_started() -> bool:
+            return bool(self._process()) or kubelet.read_pods(host, ("etcd",)).has_run_since(before, "etcd")
+
+        note = kubelet.await_start(host, ("etcd",), has_started, delay=delay, unblock=self._unblock)
+        process = self._process()
+        if process is None or wait_until(lambda: self._has_exited(process), FAILURE_WINDOW, kubelet.POLL):
+            reason = self._log.last_error()
+            raise NodeError(
+                f"{host.name}: etcd exited right after starting" + (f": {reason}" if reason else "")
+            )
+        return f" (pid {process.pid}){note}"

@@ -1,0 +1,1 @@
+"""Reads, tries and changes the settings of a host's etcd."""

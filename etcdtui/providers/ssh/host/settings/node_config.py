@@ -1,0 +1,229 @@
+"""Reads the settings and TLS files with which a host would start etcd now. Private keys stay on the host."""
+
+from __future__ import annotations
+
+import contextlib
+import posixpath
+import re
+from dataclasses import replace
+
+from etcdtui.errors import NodeError
+from etcdtui.model.observed.facts import Flaw
+from etcdtui.model.settings.arguments import of_argv
+from etcdtui.model.settings.effective import Launch, listen_addresses, resolve
+from etcdtui.model.settings.environment import of_environment, parse_environment_file
+from etcdtui.model.settings.setting import Setting, describe
+from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.model.text import sanitize
+from etcdtui.providers.settings.node_config import NodeConfig, flag_problems, missing_address, tls_paths
+from etcdtui.providers.ssh.connection.shell import SAFELY, checked
+from etcdtui.providers.ssh.host.detect import detection as detect
+from etcdtui.providers.ssh.host.detect.detection import ServiceManager
+from etcdtui.providers.ssh.host.detect.manifest import command_in, read_pod
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process, stopped_manifest
+from etcdtui.providers.ssh.host.detect.shell_command import is_server
+from etcdtui.providers.ssh.host.detect.unit import environment_files, start_of, working_directory
+from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, parse_pki
+from etcdtui.providers.ssh.host.settings.sources import closest_address
+from etcdtui.providers.ssh.host.tls.content import TLS_CONTENT, tls_file
+
+# Arguments: etcd's pid (may be empty), its working directory, then pairs of a kind and a value. The output
+# has a section for each pair, which starts with the line "@ STATUS". etcd's flags come on standard input.
+_INSPECT = r"""
+pid=$1 cwd=$2; shift 2
+root=''; [ -z "$pid" ] || [ ! -d "/proc/$pid/root/." ] || root=/proc/$pid/root
+field() { awk -v name="$1:" -v at="$2" '$1 == name { print $at }' "/proc/$pid/status"; }
+denied() { # whether the account of the running etcd fails `test $1 $2`
+    [ "$me" = 0 ] && [ -n "$root" ] && [ "$2" -ef "$root$2" ] && command -v setpriv >/dev/null || return 1
+    [ "$(field CapEff 2)" = 0000000000000000 ] || return 1
+    groups=$(awk '$1 == "Groups:" { for (i = 2; i <= NF; i++) printf ",%s", $i }' "/proc/$pid/status")
+    as="setpriv --reuid=$(field Uid 3) --regid=$(field Gid 3) --groups=$(field Gid 3)$groups --"
+    $as true 2>/dev/null && ! $as test "$1" "$2"
+}
+absent() { # distinguishes a missing file from one that this account may not see
+    at=$1; while [ ! -e "$at" ] && [ ! -L "$at" ]; do at=$(dirname "$at"); done
+    if [ -d "$at" ] && [ -x "$at" ]; then echo '@ missing'; else echo '@ hidden'; fi
+}
+shared() { # prints the mode and the path if accounts other than root, the owner and etcd can write to it
+    set -- "$1" $(stat -c '%a %g %u' -- "$1")
+    if [ $((0$2 & 2)) = 0 ]; then
+        [ $((0$2 & 16)) != 0 ] && [ -n "$root" ] || return 0
+        case $3 in 0 | "$(field Gid 3)" | "$(id -g "$4" 2>/dev/null)") return 0;; esac
+    fi
+    printf '%s %s' "$2" "$1" | tr '\n' '?'; echo
+}
+while [ $# -gt 1 ]; do
+    kind=$1 value=$2; shift 2
+    case $kind in
+    address)
+        if grep -qs 1 /proc/sys/net/ipv[46]/ip_nonlocal_bind; then echo '@ ok'
+        elif ! own=$(PATH=$PATH:/sbin ip -o addr show to "$value" 2>/dev/null); then echo '@ hidden'
+        elif [ -n "$own" ]; then echo '@ ok'; else echo '@ missing'; fi
+        continue;;
+    kubeadm) echo '@ ok'; (kubeadm_files "$value") </dev/null; continue;;
+    binary)
+        if [ ! -e "$value" ]; then absent "$value"; continue; fi
+        echo '@ ok'
+        (set --; while IFS= read -r word; do set -- "$@" "$word"; done; safely "$value" --version "$@") 2>&1 |
+            head -n 3 | tr -d @
+        continue;;
+    esac
+    case $value in
+    /*) ;;
+    *) if [ -n "$cwd" ]; then value=$cwd/$value; else echo '@ hidden'; continue; fi;;
+    esac
+    if [ "$kind" = mode ]; then
+        echo '@ ok'
+        file=$(readlink -f -- "$value") && [ -f "$file" ] || continue
+        shared "$file"
+        [ -k "${file%/*}/" ] || shared "${file%/*}/"
+        continue
+    fi
+    file=$root$value
+    if [ ! -e "$file" ]; then absent "$file"
+    elif [ "$kind" = data ]; then if denied -w "$value"; then echo '@ denied'; else echo '@ ok'; fi
+    elif [ ! -f "$file" ] || [ ! -r "$file" ]; then echo '@ hidden'
+    elif denied -r "$value"; then echo '@ denied'
+    else tls_content "$kind" "$file"; fi
+done
+"""
+
+
+def read_config(host: Host) -> NodeConfig:
+    """Read the configuration without prompting. Raises ProviderError if the settings cannot be read."""
+    probe, service = host.probe(full=True), host.etcd
+    is_unit = service.manager is ServiceManager.SYSTEMD
+    process, cwd = _process_and_directory(host, probe)
+    texts: dict[str, str] = {}
+    launch = read_launch(host, probe, texts)
+    settings, argv = launch.effective(), launch.argv
+    if not launch.is_complete:
+        # A script, a supervisor or a container runtime starts etcd: only the result can be observed.
+        observed = (Setting(name, value, "running process") for name, value in service.settings.items())
+        settings = resolve(observed, is_complete=False)
+    is_contained = service.contained or service.manager is ServiceManager.STATIC_POD
+    paths = tls_paths(settings)
+    items = [(FILE_KINDS[name], path) for name, path in paths.items()]
+    # A static pod that listens on a fixed address uses the host's network.
+    addresses = {} if is_contained and not service.manifest else listen_addresses(settings)
+    items += [("address", address) for address in addresses]
+    if argv and argv[0].startswith("/"):
+        items.append(("binary", argv[0]))
+    # Without a process, the paths of a container cannot be resolved on the host.
+    paths_are_known = not is_contained or (process is not None and host.shell.has_passwordless_root())
+    if (
+        paths_are_known
+        and not service.contained
+        and process is not None
+        and (data_dir := settings.get("data-dir"))
+    ):
+        items.append(("data", posixpath.join(data_dir, "member")))
+    unit_files = f"{probe.unit.get('FragmentPath', '')} {probe.unit.get('DropInPaths', '')}".split()
+    sources = [*texts, *(unit_files if is_unit else ()), *paths.values()]
+    items += [("mode", path) for path in dict.fromkeys(sources) if path]
+    if ca := paths.get("trusted-ca-file"):
+        items.append(("kubeadm", ca))
+    if not items:
+        return NodeConfig(settings)
+    arguments = [str(process.pid) if process else "", cwd, *(word for item in items for word in item)]
+    flags = "".join(f"{word}\n" for word in argv[1:]).encode()
+    result = host.shell.run_privileged(
+        ["sh", "-c", SAFELY + TLS_CONTENT + KUBEADM_FILES + _INSPECT, "sh", *arguments], stdin=flags
+    )
+    sections = [text.partition("\n") for text in f"\n{checked(result, host.name).text}".split("\n@ ")[1:]]
+    if len(sections) != len(items):
+        raise NodeError(f"{host.name}: unexpected output while reading etcd's files")
+    files = {
+        name: tls_file(path, status, text, paths_are_known)
+        for (name, path), (status, _, text) in zip(paths.items(), sections, strict=False)
+    }
+    problems, flaws = list(settings.problems), dict(settings.flaws)
+    writable: dict[str, str] = {}
+    for (kind, value), (status, _, text) in zip(items, sections, strict=True):
+        if kind == "address" and status == "missing":
+            problems.append(missing_address(value, addresses[value]))
+            flaws[problems[-1]] = Flaw.LOST_ADDRESS
+            settings = replace(settings, moved=settings.moved or _moved(host, value))
+        elif kind == "binary" and status == "missing":
+            problems.append(f"the binary {sanitize(value, 200)} does not exist")
+        elif kind == "binary":
+            problems += flag_problems(text, service.unit or "command line")
+        elif kind == "mode":
+            writable |= {path: mode for mode, path in re.findall(r"^(\d+) (.+)", text, re.MULTILINE)}
+        elif kind == "data" and status in ("missing", "denied"):
+            reason = "has no member data" if status == "missing" else "is not writable for etcd's account"
+            problems.append(f"{describe(settings.values['data-dir'])} {reason}")
+    is_verified = any(kind == "binary" for kind, _ in items) and all(
+        status != "hidden" for status, *_ in sections
+    )
+    settings = replace(
+        settings, problems=tuple(problems), flaws=flaws, is_verified=is_verified, writable=writable
+    )
+    return NodeConfig(settings, files, parse_pki(sections[-1][2]) if ca else None)
+
+
+def _moved(host: Host, old: str) -> tuple[str, ...]:
+    """Return a lost address with the host's most similar or only address. Empty if that is ambiguous."""
+    present = [address for address in host_addresses(host) if (":" in address) == (":" in old)]
+    new = closest_address(old, present) or (present[0] if len(present) == 1 else "")
+    return (old, new) if new else ()
+
+
+def host_addresses(host: Host) -> tuple[str, ...]:
+    """Return the host's IP addresses, without loopback and link-local ones."""
+    script = "PATH=$PATH:/sbin; ip -o addr show scope global | awk '{ print $4 }' | grep . || hostname -I"
+    return tuple(word.partition("/")[0] for word in host.shell.run(["sh", "-c", script]).text.split())
+
+
+def _process_and_directory(host: Host, probe: ProbeResult) -> tuple[Process | None, str]:
+    process = detect.running_process(probe, host.configured, host.etcd)
+    cwd = working_directory(probe.unit) if host.etcd.manager is ServiceManager.SYSTEMD else host.etcd.cwd
+    return process, cwd or (process.cwd if process else "")
+
+
+def read_launch(host: Host, probe: ProbeResult, texts: dict[str, str]) -> Launch:
+    """Read the sources of the settings for the next start. Raises ProviderError.
+
+    Args:
+        texts: receives the configuration files by path, with their text if it was read.
+    """
+    service, (process, cwd) = host.etcd, _process_and_directory(host, probe)
+    if service.manager is ServiceManager.UNKNOWN:
+        raise NodeError(f"{host.name}: {service.why or 'etcd was not detected'}")
+
+    def read(path: str) -> str:
+        """Return the text of a file, or an empty string if it does not exist."""
+        if path not in texts:
+            result = host.shell.run_privileged(["cat", "--", path])
+            if result.code and "No such file" not in result.err:
+                raise NodeError(f"{host.name}: {sanitize(result.last_error, 200)}")
+            texts[path] = result.text
+        return texts[path]
+
+    argv, where = service.argv, "command line"
+    variables = of_environment(service.env, "process environment")
+    is_exact = service.manager is ServiceManager.PROCESS and not service.contained
+    problems: list[str] = []
+    if service.manager is ServiceManager.SYSTEMD:
+        start, where = start_of(probe.unit, read), service.unit
+        argv, variables = start.argv if is_server(start.program) else argv, of_environment(start.env, where)
+        is_exact = is_server(start.program) and not start.wrapped and not service.contained
+        for path in environment_files(probe.unit):
+            variables += of_environment(parse_environment_file(read(path)), path)
+            is_required = f"{path} (ignore_errors=no)" in probe.unit.get("EnvironmentFiles", "")
+            if is_required and not read(path) and host.shell.run_privileged(["test", "-e", path]).code:
+                problems.append(f"the environment file {sanitize(path, 200)} of {where} does not exist")
+    elif service.manager is ServiceManager.STATIC_POD and service.manifest:
+        argv, env, _ = command_in(read_pod(service.manifest, read))
+        where = stopped_manifest(service.manifest) if probe.manifest == "aside" else service.manifest
+        variables = of_environment(env, where)
+    given, text = (*variables, *of_argv(argv, where)), ""
+    if path := resolve(given).get("config-file"):
+        path = posixpath.join(cwd or "/", path)
+        with contextlib.nullcontext() if is_exact else contextlib.suppress(NodeError):
+            if process and process.contained and not read(path):
+                path = f"/proc/{process.pid}/root{path}"
+            text = read(path)
+    is_complete = is_exact or (bool(service.manifest) and len(argv) > 1 and not path)
+    return Launch(given, argv if is_exact else (), path, text, is_complete, tuple(problems))

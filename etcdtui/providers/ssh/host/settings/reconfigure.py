@@ -1,0 +1,193 @@
+"""Changes etcd's settings on a host with a backup, and reads the settings of the running process."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.settings.config_file import changed_file
+from etcdtui.model.settings.effective import read_settings
+from etcdtui.model.settings.environment import parse_environment_file, parse_variables
+from etcdtui.model.settings.setting import Changes, variable_of
+from etcdtui.model.settings.values import file_values
+from etcdtui.model.text import sanitize
+from etcdtui.providers.settings.node_files import FileEdit, require_reviewed
+from etcdtui.providers.ssh.host.detect import detection as detect
+from etcdtui.providers.ssh.host.detect.detection import ServiceManager
+from etcdtui.providers.ssh.host.detect.manifest import command_in
+from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
+from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.files import Files
+from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
+from etcdtui.providers.ssh.host.settings import sources as settings
+from etcdtui.providers.ssh.host.settings.pod_probes import describe_moved_probes, with_moved_probes
+
+COMMAND_LINE = "command line"
+"""Takes the place of a path for a process that was started manually."""
+_MANAGED = re.compile(r"^\s*[#;].*?\b(ansible|puppet|chef|salt(?:stack)?)\b", re.IGNORECASE | re.MULTILINE)
+
+
+class Reconfiguration:
+    def __init__(self, files: Files) -> None:
+        self._files, self._host = files, files.host
+
+    def preview(self, changes: Changes) -> tuple[FileEdit, ...]:
+        """Return the edits for a change. Raises NodeError or GuardRefused if they cannot be made."""
+        edits = _edits(self._host, settings.read(self._host), changes)
+        if paths := [edit.path for edit in edits if edit.path != COMMAND_LINE]:
+            self._files.check([_real_path(self._host, path) for path in paths] + paths)
+        return edits
+
+    def apply(self, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
+        """See `ManagesNodes.apply_settings`."""
+        source = settings.read(self._host)
+        edits = _edits(self._host, source, changes)
+        require_reviewed(self._host.name, edits, paths)
+        if any(edit.needs_stop for edit in edits):
+            self._host.require_stopped("reconfigured")
+        if edits and edits[0].path == COMMAND_LINE:
+            if not self._host.kept(f"before-{backup_id}"):
+                self._host.record()
+                self._host.keep(f"before-{backup_id}", self._host.kept())
+            settings.change_settings(self._files, source, changes)
+            return "saved the new command line"
+        result = self._files.replace(
+            {_real_path(self._host, edit.path): edit.after.encode() for edit in edits}, backup_id
+        )
+        self._reload()
+        return result
+
+    def revert(self, paths: Sequence[str], backup_id: str) -> str:
+        """See `ManagesNodes.revert_settings`."""
+        if COMMAND_LINE not in paths:
+            result = self._files.restore([_real_path(self._host, path) for path in paths], backup_id)
+            self._reload()
+            return result
+        if record := self._host.kept(f"before-{backup_id}"):
+            self._host.keep("", record)
+            self._host.refresh(
+                replace(self._host.etcd, argv=tuple(record["argv"]), env=record.get("env", {}))
+            )
+        return "restored the command line"
+
+    def _reload(self) -> None:
+        if self._host.etcd.manager is ServiceManager.SYSTEMD:
+            self._files.run(["systemctl", "daemon-reload"])
+        self._host.refresh(self._host.etcd)
+
+    def running(self) -> Mapping[str, str] | None:
+        """Return the settings from the command line and environment of etcd, and from the file they name."""
+        process = detect.running_process(self._host.probe(full=True), self._host.configured, self._host.etcd)
+        # The environment of another account's process is only visible to root, as is its working directory.
+        if process is None or not process.cwd:
+            return None
+        return read_settings(process.argv, process.env, self._host.text, process.cwd)
+
+    def resolve(self, name: str) -> tuple[str, ...]:
+        """Return the IP addresses of a DNS name, as the host resolves it."""
+        lines = self._host.shell.run(["getent", "ahosts", name]).text.splitlines()
+        return tuple(dict.fromkeys(line.split()[0] for line in lines if line.strip()))
+
+
+def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileEdit, ...]:
+    _require_editable(host, source)
+    if source.config_file:
+        if not source.config_text:
+            raise NodeError(f"{host.name}: {sanitize(source.config_file)} is missing, empty or not readable")
+        try:
+            after = changed_file(source.config_text, file_values(changes, source.settings))
+        except ValueError as error:
+            raise NodeError(f"{host.name}: {source.config_file}: {error}", "fix the file") from None
+        edits = [FileEdit(source.config_file, source.config_text, after)]
+        if source.manager is ServiceManager.STATIC_POD:
+            edits.append(_manifest_edit(host, source, source.manifest_text, changes))
+    elif source.manager is ServiceManager.STATIC_POD:
+        _require_plain_flags(host, source, changes)
+        (after,) = settings.changed(source, changes).values()
+        edits = [_manifest_edit(host, source, after, changes)]
+    elif source.manager is ServiceManager.SYSTEMD:
+        # A drop-in cannot remove a variable of the unit, but etcd ignores an empty one.
+        in_unit = parse_variables(source.environment)
+        changes = {
+            name: "" if value is None and name in in_unit else value for name, value in changes.items()
+        }
+        try:
+            texts = settings.changed(source, changes)
+        except NodeError as error:
+            raise NodeError(f"{host.name}: {error.message}", error.hint) from None
+        edits = [FileEdit(path, host.text(path), text) for path, text in texts.items()]
+    elif source.manager is ServiceManager.SUPERVISED or host.configured.command:
+        where = "the profile" if host.configured.command else "its supervisor"
+        raise NodeError(f"{host.name}: its command line is set in {where}", "change it there")
+    else:
+        before, argv = settings.command_of(source, {}), settings.command_of(source, changes)
+        edits = [FileEdit(COMMAND_LINE, "\n".join(before), "\n".join(argv), needs_stop=True)]
+    return tuple(edit for edit in edits if edit.before != edit.after)
+
+
+def _manifest_edit(host: Host, source: settings.Source, text: str, changes: Changes) -> FileEdit:
+    """Return the edit that writes `text` with updated probes. Raises GuardRefused if they would fail."""
+    try:
+        text = with_moved_probes(text, source.settings, changes)
+    except ValueError as error:
+        raise GuardRefused(
+            sanitize(f"{host.name}: {source.manifest}: {error}"),
+            "keep an http URL in listen-metrics-urls, such as http://127.0.0.1:2381",
+        ) from None
+    return FileEdit(source.manifest, source.manifest_text, text, needs_stop=True)
+
+
+def _require_editable(host: Host, source: settings.Source) -> None:
+    """Raise GuardRefused if another tool has the settings, and say where the change belongs."""
+    service = host.etcd
+    reason, hint = service.refusal(Action.CONFIGURE)
+    is_in_unit = service.supervisor is None and service.contained
+    if is_in_unit and not source.config_file and not service.refusal(Action.STOP)[0]:
+        # Kubespray's unit passes its environment file to the container.
+        names = (parse_environment_file(text).get("ETCD_NAME") for text in source.files.values())
+        reason = "" if service.member_name in names else reason
+    if reason:
+        raise GuardRefused(f"{host.name}: {sanitize(reason)}", sanitize(hint, 300))
+
+
+def _require_plain_flags(host: Host, source: settings.Source, changes: Changes) -> None:
+    variables = parse_variables(command_in(source.manifest_text).env)
+    if held := sorted(changes.keys() & variables.keys()):
+        reason = f"sets {variable_of(held[0])} as a variable"
+    elif re.search(r"""^\s*- ["']?-\w*c["']?\s*$|, *["']?-c["']?,""", source.manifest_text, re.MULTILINE):
+        reason = "starts etcd in a script"
+    else:
+        return
+    raise NodeError(
+        f"{host.name}: {source.manifest} {reason}, which etcdtui does not edit", "edit it manually"
+    )
+
+
+def _real_path(host: Host, path: str) -> str:
+    """Return where a file is while etcd is stopped. This keeps backups out of the kubelet's directory."""
+    return stopped_manifest(path) if path == host.etcd.manifest else path
+
+
+def remarks(edits: Sequence[FileEdit]) -> tuple[Note, ...]:
+    """Name the moved probes, the tools that may overwrite the edits, and where the change belongs."""
+    notes = []
+    for edit in edits:
+        if edit.path == COMMAND_LINE:
+            notes.append("etcd was started manually: update the command or script that you start it with")
+        elif "kubeadm" in edit.before or (edit.needs_stop and "tier: control-plane" in edit.before):
+            notes.append(
+                "`kubeadm upgrade` rewrites the manifest: also set etcd.local.extraArgs in the "
+                "ClusterConfiguration (kubectl -n kube-system edit configmap kubeadm-config)"
+            )
+        elif edit.path == KUBESPRAY_ENVIRONMENT:
+            notes.append(
+                f"Kubespray (Ansible) rewrites {edit.path}: also set its etcd_* variables or etcd_extra_vars "
+                "in the inventory"
+            )
+        elif tool := _MANAGED.search(edit.before):
+            notes.append(f"{tool[1].capitalize()} manages {edit.path}: also change its template or variables")
+    probes = (line for edit in edits for line in describe_moved_probes(edit.before, edit.after))
+    return (*map(effect, probes), *map(warning, notes))

@@ -1,0 +1,112 @@
+"""Locates the TLS files on a host, and signs with a CA key there. Private keys stay on the host."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Iterable
+
+from etcdtui.config.remote import HostTls
+from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.model.text import sanitize
+from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
+from etcdtui.providers.certs.neighbors import Neighbor
+from etcdtui.providers.certs.parse import load
+from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.host.detect.supervision import KOPS_ROLL
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.join.new_host_files import kubespray_host
+from etcdtui.providers.ssh.host.settings.node_config import read_config
+from etcdtui.providers.ssh.host.tls.content import TLS_CONTENT
+
+KUBEADM = "/etc/kubernetes/pki/etcd"
+_OWNERS = {
+    "k3s": "on each server run `systemctl stop k3s && k3s certificate rotate --service etcd && "
+    "systemctl start k3s`; for the CA, `k3s certificate rotate-ca`",
+    "RKE2": "on each server run `systemctl stop rke2-server && rke2 certificate rotate --service etcd && "
+    "systemctl start rke2-server`; for the CA, `rke2 certificate rotate-ca`",
+    "k0s": "on one controller at a time, run `k0s stop && k0s start`, which reissues them but keeps the CA; "
+    "k0s has no command for the CA: see docs.k0sproject.io/stable/troubleshooting/certificate-authorities",
+    "OpenShift": "its etcd operator rotates them: see `oc get secrets -n openshift-etcd`",
+    "kOps": f"its etcd-manager renews them when it starts: run {KOPS_ROLL}, with --cloudonly if the API is "
+    "down; for the CA, see `kops create keypair` in kops.sigs.k8s.io/operations/rotate-secrets",
+}
+_KUBESPRAY_FILE = re.compile(r"/(member|admin|node)-[^/]+\.pem$")
+_KUBEADM_NAMES = {
+    f"{KUBEADM}/server.crt": "etcd-server",
+    f"{KUBEADM}/peer.crt": "etcd-peer",
+    f"{KUBEADM}/healthcheck-client.crt": "etcd-healthcheck-client",
+    "/etc/kubernetes/pki/apiserver-etcd-client.crt": "apiserver-etcd-client",
+}
+# Arguments: files and directories. Prints "@ PATH" for each file, its certificates, "%" and its public key.
+_SURVEY = r"""
+command -v kubeadm >/dev/null && echo kubeadm
+for given; do for file in "$given" "$given"/*; do
+    case $file in *.before-* | *.undone-* | *[!\ -~]*) continue;; esac
+    [ -f "$file" ] && [ -r "$file" ] && [ "$(wc -c < "$file")" -lt 1000000 ] || continue
+    printf '\n@ %s\n' "$file"
+    certificates "$file"
+    printf %%
+    ! grep -q 'PRIVATE KEY' "$file" || public_key "$file"
+done; done
+exit 0
+"""
+
+
+def read_layout(host: EtcdHost, client: HostTls, neighbors: Iterable[Neighbor] = ()) -> TlsLayout:
+    """See `HasTlsFiles.tls_layout`. `client` has the paths of the client files on the host."""
+    if (supervisor := host.etcd.supervisor) is not None and supervisor.name in _OWNERS:
+        raise GuardRefused(
+            f"{host.name}: {supervisor.name} manages these certificates", _OWNERS[supervisor.name]
+        )
+    host.shell.unlock()
+    config, neighbors = read_config(host), tuple(neighbors)
+    paths = {name: posixpath.join(host.etcd.cwd, path) for name, path in own_paths(config).items()}
+    clients = [(client.cert, client.key)] if client.cert and client.key else []
+    is_kubeadm = paths.get("cert-file") == f"{KUBEADM}/server.crt"
+    if is_kubeadm:
+        clients += [(path, path.removesuffix("crt") + "key") for path in _KUBEADM_NAMES if "client" in path]
+    used = [*paths.values(), *(path for pair in clients for path in pair), *filter(None, [client.ca])]
+    used += (path for neighbor in neighbors for path in neighbor.paths.values())
+    tools, files = survey(host, [*used, *filter(None, map(posixpath.dirname, paths.values()))])
+    for name, path in paths.items():
+        # `config` has the files as etcd sees them, which in a container may be other ones.
+        seen = config.files[name]
+        if path not in files or (
+            FILE_KINDS[name] != "key" and seen.pem and load(seen.pem) != load(files[path][0])
+        ):
+            reason = seen.error or seen.unchecked or "is only inside etcd's container"
+            raise NodeError(f"{host.name}: {name} {sanitize(path, 200)}: {reason}", "nothing was changed")
+    certs = [path for path in files if _KUBESPRAY_FILE.search(path)] if kubespray_host(paths) else []
+    pairs = ((path, f"{path.removesuffix('.pem')}-key.pem") for path in certs)
+    return TlsLayout(
+        config,
+        paths,
+        files,
+        tuple(pair for pair in dict.fromkeys(clients) if set(pair) <= files.keys()),
+        (client.ca,) if client.ca in files else (),
+        kubeadm=_KUBEADM_NAMES if is_kubeadm and "kubeadm" in tools else None,
+        neighbors=neighbors,
+        replicated=tuple(pair for pair in pairs if pair[1] in files),
+    )
+
+
+def survey(host: EtcdHost, places: Iterable[str]) -> tuple[str, dict[str, PublicFile]]:
+    """Return the installed certificate tools, and the public content of these files and directories."""
+    argv = ["sh", "-c", TLS_CONTENT + _SURVEY, "sh", *dict.fromkeys(places)]
+    tools, *sections = checked(host.shell.run_privileged(argv, timeout=30.0), host.name).text.split("\n@ ")
+    files = {}
+    for section in sections:
+        path, _, content = section.partition("\n")
+        certificates, _, public_key = content.partition("%")
+        files[path] = PublicFile(certificates.encode(), public_key.encode())
+    return tools, files
+
+
+def sign(host: EtcdHost, key_path: str, data: bytes) -> bytes:
+    """See `HasTlsFiles.sign_with`."""
+    host.shell.unlock()
+    argv = ["openssl", "dgst", "-sha256", "-passin", "pass:", "-sign", key_path]
+    what = f"{host.name}: cannot sign with {sanitize(key_path, 200)}"
+    return checked(host.shell.run_privileged(argv, stdin=data), what).out

@@ -1,0 +1,1 @@
+"""Background work of a session: history, metrics, alerts, and scheduled backups and defragmentation."""

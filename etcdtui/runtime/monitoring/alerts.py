@@ -1,0 +1,363 @@
+"""Notifies a command or a webhook when a critical finding appears or is resolved.
+
+Each target has its own thread, retries and delivery record, so a failing target does not delay the other.
+The record is a file that all etcdtui processes of this user share, so that they send each alert only once.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import fcntl
+import json
+import os
+import re
+import signal
+import subprocess
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import partial
+from http.client import HTTPException
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+from urllib.request import HTTPRedirectHandler, Request, build_opener
+
+from etcdtui import paths
+from etcdtui.config.profiles import OnFinding
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.findings import findings
+from etcdtui.model.findings.base import names
+from etcdtui.model.findings.rules import ranked
+from etcdtui.model.health import Finding
+from etcdtui.model.state.events import Severity
+from etcdtui.model.text import sanitize
+from etcdtui.model.untrusted import read_json
+from etcdtui.runtime.open_cluster import OpenCluster
+from etcdtui.shared_threads import spawn
+
+EVENT_KIND = "alert"
+"""The `Event.kind` of the events about deliveries."""
+_COMMAND_TIMEOUT, _WEBHOOK_TIMEOUT, _CLOSE_TIMEOUT = 60.0, 10.0, 5.0
+_EXIT_POLL_INTERVAL = 0.5
+_RETRY_INTERVALS = (5.0, 30.0, 120.0, 300.0)
+"""Seconds between delivery attempts. The last interval repeats until the delivery succeeds."""
+_FAILURE_TTL = 86_400.0
+"""Seconds after the last attempt for which a failed delivery is still reported."""
+_MAX_QUEUED = 4
+"""Undelivered alerts per finding. Older ones are dropped if a finding flaps while a target is down."""
+_FORMAT = 1
+_TARGETS = ("command", "url")
+
+Payload = dict[str, str]
+
+
+class Alerts:
+    """Watches one cluster for critical findings."""
+
+    def __init__(self, session: OpenCluster, settings: OnFinding) -> None:
+        self._session = session
+        self._last_errors: dict[str, str] = {}
+        senders = {"command": partial(_run_command, settings.command), "url": partial(_post, settings.url)}
+        self._targets = [
+            _Target(name, session.profile, senders[name], self._on_attempt) for name in _configured(settings)
+        ]
+        self._unsubscribe = session.subscribe(self._on_poll)
+
+    def close(self) -> None:
+        """Stop watching. Waits a few seconds for alerts that were not attempted yet."""
+        self._unsubscribe()
+        deadline = time.monotonic() + _CLOSE_TIMEOUT
+        for thread in [target.stop() for target in self._targets]:
+            thread.join(max(0.0, deadline - time.monotonic()))
+
+    def _on_poll(self, state: ClusterState) -> None:
+        if not self._session.can_judge(state) or state.paused:
+            return
+        # Only root causes are sent, not the findings that follow from them.
+        active = {
+            f"{finding.check} {finding.row}".strip(): _describe(finding, state)
+            for finding in ranked(findings(state))
+            if finding.severity is Severity.CRITICAL and not finding.follows
+        }
+        for target in self._targets:
+            target.update(active, state)
+
+    def _on_attempt(self, target: str, error: str) -> None:
+        """Add an event when the result differs from the target's previous attempt."""
+        previous, self._last_errors[target] = self._last_errors.get(target, ""), error
+        if error != previous:
+            text = f"alert not delivered, retrying: {error}" if error else "alerts are delivered again"
+            self._session.note(
+                Severity.WARNING if error else Severity.OK, f"on_finding.{target}: {text}", EVENT_KIND
+            )
+
+
+def _configured(settings: OnFinding) -> list[str]:
+    return [name for name in _TARGETS if getattr(settings, name)]
+
+
+def _describe(finding: Finding, state: ClusterState) -> str:
+    """Return the message of a finding, with the names of the affected members if it lacks them."""
+    message = sanitize(finding.message, 350)
+    if finding.row:
+        label, rows = "member", [row for row in state.rows if row.key == finding.row]
+    else:
+        label, rows = "not responding:", [row for row in state.rows if not row.reading.answered]
+    if all(row.name in finding.members for row in rows):
+        return message
+    return sanitize(f"{message} ({label} {names(rows)})", 500)
+
+
+def _payload(profile: str, key: str, message: str, is_active: bool, wall_time: float) -> Payload:
+    cluster = sanitize(profile, 100)
+    return {
+        "text": f"{cluster}: {message}" if is_active else f"{cluster}: resolved: {message}",
+        "cluster": cluster,
+        "finding": key,
+        "state": "appeared" if is_active else "ended",
+        "severity": Severity.CRITICAL.value,
+        "message": message,
+        "time": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(wall_time)),
+    }
+
+
+# -- the delivery record -------------------------------------------------------------------
+
+
+def record_file(profile: str) -> Path:
+    return paths.of_profile("findings", profile, ".json")
+
+
+@dataclass
+class _Record:
+    """The content of `record_file`."""
+
+    delivered: dict[str, dict[str, str]] = field(default_factory=dict)
+    """For each target, the messages of the unresolved findings that it has received, by finding."""
+    failures: dict[str, tuple[float, str]] = field(default_factory=dict)
+    """For each failing target, the Unix time and the error of its last attempt."""
+
+    @classmethod
+    def read(cls, profile: str) -> _Record:
+        """Read the file. If it is missing, damaged or too new, the record is empty and alerts are resent."""
+        with contextlib.suppress(OSError, ValueError, AttributeError, KeyError, TypeError):
+            stored: Any = read_json(record_file(profile).read_bytes())
+            if "format" not in stored:
+                stored = {"format": _FORMAT, "told": stored}
+            if stored["format"] == _FORMAT:
+                # Earlier versions wrote only `told`, for all targets together.
+                targets = stored.get("targets") or dict.fromkeys(_TARGETS, stored["told"])
+                return cls(
+                    {
+                        name: {str(key): sanitize(str(text), 500) for key, text in messages.items()}
+                        for name, messages in targets.items()
+                    },
+                    {name: (float(at), str(why)) for name, (at, why) in stored.get("failures", {}).items()},
+                )
+        return cls()
+
+    def write(self, profile: str) -> None:
+        told = {key: text for messages in self.delivered.values() for key, text in messages.items()}
+        stored = {"format": _FORMAT, "told": told, "targets": self.delivered, "failures": self.failures}
+        paths.replace_file(record_file(profile), json.dumps(stored))
+
+
+def failed_deliveries(profile: str, settings: OnFinding) -> tuple[str, ...]:
+    """Return one line for each configured target whose last delivery failed, in any process."""
+    return tuple(
+        f"on_finding.{name}: {sanitize(error, 300)}"
+        for name, (failed_at, error) in sorted(_Record.read(profile).failures.items())
+        if name in _configured(settings) and time.time() - failed_at < _FAILURE_TTL
+    )
+
+
+@contextlib.contextmanager
+def _locked(profile: str, suffix: str) -> Iterator[None]:
+    """Hold a lock that all processes share. If it cannot be created, go on without it: alerts matter more."""
+    file = record_file(profile).with_suffix(suffix)
+    with contextlib.ExitStack() as stack:
+        with contextlib.suppress(OSError):
+            file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+            descriptor = os.open(file, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
+            stack.callback(os.close, descriptor)
+            fcntl.flock(descriptor, fcntl.LOCK_EX)
+        yield
+
+
+# -- delivering ----------------------------------------------------------------------------
+
+
+@dataclass(eq=False)
+class _Alert:
+    payload: Payload
+    attempts: int = 0
+    due: float = 0.0
+    """Monotonic time of the next attempt."""
+
+
+class _Target:
+    """Delivers alerts to one command or URL. The alerts of one finding keep their order.
+
+    Args:
+        send: makes one attempt; returns the error, or an empty string on success.
+        on_attempt: called with the target's name and the result of `send`.
+    """
+
+    def __init__(
+        self, name: str, profile: str, send: Callable[[Payload], str], on_attempt: Callable[[str, str], None]
+    ) -> None:
+        self._name, self._profile, self._send, self._on_attempt = name, profile, send, on_attempt
+        self._delivered = _Record.read(profile).delivered.get(name, {})
+        """This target's part of the record, for when the file cannot be written."""
+        self._is_record_stale = False
+        # Starting from the record, a restarted process reports findings that were resolved meanwhile.
+        self._active = dict(self._delivered)
+        self._changed_at: dict[str, float] = {}
+        self._queues: dict[str, deque[_Alert]] = {}
+        self._wakeup = threading.Condition()
+        self._is_stopping = False
+        self._thread = spawn(self._run, f"alerts-{name}")
+
+    def update(self, active: Mapping[str, str], state: ClusterState) -> None:
+        """Queue an alert for each change that has lasted for one poll interval. Does no I/O."""
+        now = state.taken_at
+        self._changed_at = {
+            key: self._changed_at.get(key, now) for key in active.keys() ^ self._active.keys()
+        }
+        for key, since in list(self._changed_at.items()):
+            if since == now or now - since < state.refresh:
+                continue
+            del self._changed_at[key]
+            if key in active:
+                message = self._active[key] = active[key]
+            else:
+                message = self._active.pop(key)
+            alert = _Alert(_payload(self._profile, key, message, key in active, state.wall_time))
+            with self._wakeup:
+                self._queues.setdefault(key, deque(maxlen=_MAX_QUEUED)).append(alert)
+                self._wakeup.notify()
+
+    def stop(self) -> threading.Thread:
+        """Let the thread exit once no alert is due; return it."""
+        with self._wakeup:
+            self._is_stopping = True
+            self._wakeup.notify()
+        return self._thread
+
+    def _run(self) -> None:
+        while alert := self._next_due():
+            error = self._deliver(alert.payload)
+            with self._wakeup:
+                queue = self._queues[alert.payload["finding"]]
+                if error:
+                    interval = _RETRY_INTERVALS[min(alert.attempts, len(_RETRY_INTERVALS) - 1)]
+                    alert.attempts, alert.due = alert.attempts + 1, time.monotonic() + interval
+                elif alert in queue:
+                    queue.remove(alert)
+            self._on_attempt(self._name, error)
+
+    def _next_due(self) -> _Alert | None:
+        with self._wakeup:
+            while True:
+                heads = (queue[0] for queue in self._queues.values() if queue)
+                alert = min(heads, key=lambda alert: alert.due, default=None)
+                delay = None if alert is None else alert.due - time.monotonic()
+                if delay is not None and delay <= 0:
+                    return alert
+                if self._is_stopping:
+                    return None
+                self._wakeup.wait(delay)
+
+    def _deliver(self, payload: Payload) -> str:
+        """Send an alert unless another process has sent it, then record the result. Return the error."""
+        name, profile, key = self._name, self._profile, payload["finding"]
+        is_active = payload["state"] == "appeared"
+        with _locked(profile, f".{name}.lock"):
+            if not self._is_record_stale:
+                self._delivered = _Record.read(profile).delivered.get(name, {})
+            if (key in self._delivered) == is_active:
+                return ""
+            error = self._send({name: _disarm_mentions(value) for name, value in payload.items()})
+            if not error and is_active:
+                self._delivered[key] = payload["message"]
+            elif not error:
+                del self._delivered[key]
+            with _locked(profile, ".lock"):
+                record = _Record.read(profile)
+                record.delivered[name] = self._delivered
+                record.failures.pop(name, None)
+                if error:
+                    record.failures[name] = time.time(), error
+                try:
+                    record.write(profile)
+                    self._is_record_stale = False
+                except OSError:
+                    self._is_record_stale = True
+            return error
+
+
+def _disarm_mentions(text: str) -> str:
+    """Keep a member's name from notifying a chat room or hiding a link, as in ``<!channel>`` or ``@all``."""
+    text = re.sub(r"<(?=[!@#]|\w+:)", "&lt;", text)
+    return re.sub(r"@(?=(?:all|channel|everyone|here)\b)", "@\N{ZERO WIDTH SPACE}", text, flags=re.IGNORECASE)
+
+
+def _run_command(command: Sequence[str], payload: Payload) -> str:
+    """Run the command and return the error, if any.
+
+    The payload is untrusted, so it goes to stdin and the environment, never into an argument.
+    """
+    environment = os.environ | {f"ETCDTUI_{name.upper()}": value for name, value in payload.items()}
+    try:
+        process = subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
+            env=environment, start_new_session=True,
+        )  # fmt: skip
+    except (OSError, ValueError) as error:
+        return f"cannot run {command[0]}: {getattr(error, 'strerror', error)}"
+    deadline = time.monotonic() + _COMMAND_TIMEOUT
+    request: bytes | None = json.dumps(payload).encode()
+    with process:
+        while True:
+            try:
+                stderr = process.communicate(request, timeout=_EXIT_POLL_INTERVAL)[1]
+                break
+            except subprocess.TimeoutExpired as pending:
+                request, stderr = None, pending.stderr or b""
+            # A background child, as sendmail leaves one, keeps stderr open after the command has exited.
+            if process.poll() is not None:
+                break
+            if time.monotonic() >= deadline:
+                with contextlib.suppress(OSError):
+                    os.killpg(process.pid, signal.SIGKILL)
+                return f"{command[0]} did not finish within {_COMMAND_TIMEOUT:g} s"
+    if not process.returncode:
+        return ""
+    last_line = sanitize(stderr.decode(errors="replace").strip().rpartition("\n")[2], 200)
+    return f"{command[0]} exited with code {process.returncode}" + (f": {last_line}" if last_line else "")
+
+
+def _post(url: str, payload: Payload) -> str:
+    """Post the payload and return the error, if any. The error omits the URL's path, which may be a token."""
+
+    class NoRedirect(HTTPRedirectHandler):
+        """Refuses redirects: urllib would follow them with a GET and drop the payload."""
+
+        def redirect_request(self, *_: Any) -> None:
+            return None
+
+    headers = {"Content-Type": "application/json"}
+    try:
+        host = urlsplit(url).hostname
+        request = Request(url, json.dumps(payload).encode(), headers)  # noqa: S310  # http or https
+        with build_opener(NoRedirect).open(request, timeout=_WEBHOOK_TIMEOUT):
+            return ""
+    except OSError as error:
+        status = getattr(error, "code", None)
+        reason = f"HTTP {status}" if status else sanitize(str(getattr(error, "reason", error)), 200)
+        return f"{host}: {reason}"
+    except (HTTPException, ValueError) as error:
+        return f"invalid URL or response ({type(error).__name__})"

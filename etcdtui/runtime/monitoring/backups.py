@@ -1,0 +1,222 @@
+"""Saves the scheduled snapshots of a profile, and tracks the age of the last snapshot."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import math
+import threading
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from etcdtui import paths
+from etcdtui.config.profiles import Snapshots
+from etcdtui.errors import EtcdtuiError, GuardRefused
+from etcdtui.model.cluster import BackupState
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.quorum import quorum_status
+from etcdtui.model.text import sanitize
+from etcdtui.model.untrusted import read_json
+from etcdtui.ops.backups import save_snapshot
+from etcdtui.ops.backups.claims import Claim
+from etcdtui.ops.backups.snapshots import directory_for
+from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.runtime.open_cluster import OpenCluster
+from etcdtui.shared_threads import spawn
+from etcdtui.suggestions import Command
+
+_LIST_INTERVAL = 600.0
+"""Seconds between two listings of the store, which show what other machines have saved."""
+_STARTUP_INTERVAL = 1.0
+"""Seconds between two checks until the store is open."""
+_CHECK_INTERVAL = 30.0
+_RETRY_INTERVAL = 300.0
+"""Seconds until a failed snapshot is retried."""
+_STATE_FORMAT = 1
+
+
+def state_file(profile: str) -> Path:
+    """Return the file in which the recorder stores the time of the last snapshot and the last error."""
+    return paths.of_profile("snapshots", profile, ".json")
+
+
+def last_state(profile: str, every: float) -> BackupState | None:
+    """Return the content of `state_file`; None if it is missing or invalid."""
+    try:
+        data = read_json(state_file(profile).read_bytes())
+        saved_at, error = data["saved_at"], str(data["trouble"])
+        if data["format"] != _STATE_FORMAT or not isinstance(saved_at, float | int | None):
+            return None
+        if saved_at is not None and saved_at > time.time() + 60:
+            # The clock was ahead when the file was written.
+            saved_at = None
+        return BackupState(every, saved_at, sanitize(error, 300))
+    except (OSError, ValueError, KeyError, TypeError):
+        return None
+
+
+class _Stopped(EtcdtuiError):
+    """The recorder was stopped during a save."""
+
+
+class Backups:
+    """Saves or watches the scheduled snapshots of one cluster, in its own thread.
+
+    Args:
+        log: the recorder's output, called with one line per event. None in a console, which never saves.
+    """
+
+    def __init__(
+        self, session: OpenCluster, settings: Snapshots, log: Callable[[str], None] | None = None
+    ) -> None:
+        self._session, self._settings, self._log = session, settings, log
+        self._stop = threading.Event()
+        self._store: SnapshotStore | None = None
+        self._claim: Claim | None = None
+        self._error = self._waiting_for = ""
+        # These times are monotonic.
+        self._first_seen: dict[str, float] = {}
+        self._saved_at = self._listed_at = self._failed_at = -math.inf
+        self._thread = spawn(self._run, "snapshots")
+
+    def close(self) -> None:
+        """Stop the thread. A save in progress is discarded."""
+        self._stop.set()
+        self._thread.join(5)
+
+    def _run(self) -> None:
+        while not self._stop.wait(self._interval()):
+            try:
+                state = self._session.state()
+                if state.cluster_id is not None and state.answers:
+                    self._check(f"{state.cluster_id:x}")
+            except _Stopped:
+                return
+            except EtcdtuiError as error:
+                self._record_failure(str(error))
+            except BaseException as error:  # noqa: BLE001  # a Rust panic in obstore is not an Exception
+                # If this thread exited, the recorder would keep running without saving anything.
+                self._record_failure(f"unexpected error: {type(error).__name__}: {sanitize(str(error), 200)}")
+
+    def _interval(self) -> float:
+        if self._store is None:
+            return _STARTUP_INTERVAL
+        longest = self._claim.ttl / 4 if self._claim is not None and self._waiting_for else _CHECK_INTERVAL
+        return min(longest, self._settings.every / 20)
+
+    def _is_overdue(self) -> bool:
+        return time.monotonic() - self._saved_at >= self._settings.every
+
+    def _check(self, cluster_id: str) -> None:
+        """List the store if necessary, and save a snapshot if one is due. Raises EtcdtuiError."""
+        now = time.monotonic()
+        may_save = self._log is not None and now - self._failed_at >= min(
+            _RETRY_INTERVAL, self._settings.every
+        )
+        if (may_save and self._is_overdue()) or now - self._listed_at >= _LIST_INTERVAL:
+            store = self._list(cluster_id)
+            if not self._is_overdue():
+                # Another recorder has saved one, or the storage works again.
+                self._error = self._waiting_for = ""
+            elif may_save:
+                self._save_if_claimed(store, cluster_id)
+            self._publish()
+        elif self._log is None:
+            self._publish()
+
+    def _list(self, cluster_id: str) -> SnapshotStore:
+        """Update the time of the last snapshot from a listing; return the store. Raises EtcdtuiError."""
+        self._listed_at = time.monotonic()
+        if self._store is None:
+            self._store = SnapshotStore.at(self._settings.to or directory_for(self._session.profile))
+        latest = -math.inf
+        # A recorder must keep saving in a directory that also has snapshots of other users.
+        for saved in self._store.listing(skip_denied=self._log is not None and self._store.is_local).saved:
+            if saved.origin.cluster_id == cluster_id:
+                now, age = time.monotonic(), time.time() - saved.origin.time
+                first_seen = self._first_seen.setdefault(saved.path.name, now)
+                # A time in the future comes from a different clock, so use the time when it was first listed.
+                latest = max(latest, now - age if age >= 0 else first_seen)
+        self._saved_at = latest
+        return self._store
+
+    def _save_if_claimed(self, store: SnapshotStore, cluster_id: str) -> None:
+        """Save a snapshot, unless another recorder is saving one. Raises EtcdtuiError."""
+        name = f"{cluster_id}.saving"
+        if self._claim is None or self._claim.name != name:
+            self._claim = Claim(store.storage, name)
+        with self._claim.held() as acquired:
+            if not acquired:
+                holder = self._claim.holder or "another host"
+                if holder != self._waiting_for:
+                    takeover = f"taking over if its heartbeat stops for {self._claim.ttl:g} s"
+                    self._report(
+                        Severity.OK, f"waiting for the snapshot of the recorder on {holder}; {takeover}"
+                    )
+                self._waiting_for = holder
+                return
+            self._waiting_for = ""
+            # Another recorder may have finished since the last listing.
+            self._list(cluster_id)
+            if self._is_overdue():
+                self._save(store)
+                self._list(cluster_id)
+
+    def _save(self, store: SnapshotStore) -> None:
+        state = self._session.settled(fresh=True)
+        if not (quorum := quorum_status(state)).has_quorum:
+            raise GuardRefused(f"{quorum.sentence()}; recent writes may be missing")
+        if loss := self._session.check_data(state).data_loss:
+            raise GuardRefused(loss.sentence(), f"see {Command('diagnose')}")
+        row = save_snapshot.source(state)
+        saved = save_snapshot.save(
+            self._session.reader(row.endpoint), state, row, store, self._raise_if_stopped,
+            cluster=self._session.profile, recipient=self._settings.recipient,
+        )  # fmt: skip
+        self._error, self._saved_at = "", time.monotonic()
+        self._report(Severity.OK, f"snapshot saved: {saved.sentence()}")
+        if warning := save_snapshot.v2_warning(self._session.reader(row.endpoint), row):
+            self._report(Severity.WARNING, warning)
+        try:
+            store.prune(saved.name, saved.origin.cluster_id, self._settings.keep, 0, 0)
+        except EtcdtuiError as error:
+            self._report(Severity.WARNING, f"older snapshots were not deleted: {error}")
+
+    def _raise_if_stopped(self, _size: int) -> None:
+        if self._stop.is_set():
+            raise _Stopped("the recorder is stopping")
+
+    def _record_failure(self, error: str) -> None:
+        """Report a new error. A console stays silent, because it may just lack the storage credentials."""
+        self._store, self._claim, self._failed_at = None, None, time.monotonic()
+        if self._log is None:
+            return
+        if error != self._error:
+            self._report(Severity.WARNING, f"no snapshot was saved: {error}")
+        self._error = error
+        self._publish()
+
+    def _report(self, severity: Severity, text: str) -> None:
+        self._session.note(severity, text)
+        if self._log is not None:
+            # A closed or full output must not stop the backups.
+            with contextlib.suppress(OSError):
+                self._log(sanitize(text))
+
+    def _publish(self) -> None:
+        """Pass the backup state to the session, and through `state_file` to other local consoles."""
+        age, profile = time.monotonic() - self._saved_at, self._session.profile
+        saved_at = time.time() - age if math.isfinite(age) else None
+        # Another recorder on this machine may have saved a newer snapshot.
+        stored = last_state(profile, self._settings.every)
+        if stored is not None and stored.saved_at is not None:
+            saved_at = max(stored.saved_at, saved_at or 0.0)
+        if self._log is None:
+            # Only the recorder knows whether the last attempt failed.
+            self._error = stored.trouble if stored is not None else ""
+        else:
+            file = state_file(profile)
+            state = {"format": _STATE_FORMAT, "saved_at": saved_at, "trouble": self._error}
+            paths.save_record(file, json.dumps(state), durable=True)
+        self._session.know_backups(BackupState(self._settings.every, saved_at, sanitize(self._error, 300)))

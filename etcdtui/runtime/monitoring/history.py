@@ -1,0 +1,285 @@
+"""Records a day of cluster states, events and metrics in an SQLite file that consoles share.
+
+A state is stored when it differs visibly from the previous one, and otherwise every
+`UNCHANGED_RECORD_INTERVAL` seconds. Several consoles may write to the file. Duplicates are skipped.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import os
+import queue
+import sqlite3
+import threading
+import zlib
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Any, TypeVar
+
+import msgspec
+
+from etcdtui import paths
+from etcdtui.errors import ProviderError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.state.events import Event, Severity
+from etcdtui.model.text import plural
+from etcdtui.model.views.charts import CHARTS, Values
+from etcdtui.runtime.worker import Worker
+
+T = TypeVar("T")
+
+HISTORY_RETENTION_PERIOD = 86_400.0
+"""Retention in seconds. Older records are deleted only after this much newer history has been recorded."""
+UNCHANGED_RECORD_INTERVAL = 10.0
+"""Interval in seconds between stored states while nothing changes."""
+METRICS_SLOT_SECONDS = 5
+"""Time resolution of the stored metrics in seconds."""
+MAX_QUEUED_WRITES = 100
+"""Maximum number of queued writes. Further records are dropped."""
+_PRUNE_INTERVAL = 600.0
+"""Interval in seconds between deletions of expired records."""
+
+FORMAT = 1
+"""File format, stored as SQLite's ``user_version``. Files from early releases have 0 and are compatible."""
+_COLUMNS = ", ".join(chart.key for chart in CHARTS)
+_SCHEMA = f"""
+PRAGMA journal_mode = WAL;
+PRAGMA synchronous = NORMAL;
+CREATE TABLE IF NOT EXISTS snapshots (at REAL PRIMARY KEY, changed INTEGER, data BLOB);
+CREATE TABLE IF NOT EXISTS events (at REAL, text TEXT, data BLOB, PRIMARY KEY (at, text)) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS measures (slot INTEGER, member TEXT, {_COLUMNS}, PRIMARY KEY (member, slot))
+WITHOUT ROWID;
+"""
+_NEW_MEASURES = (
+    f"INSERT OR IGNORE INTO measures (slot, member, {_COLUMNS})"  # noqa: S608
+    f" VALUES ({', '.join('?' * (len(CHARTS) + 2))})"
+)
+_RECORDED = (
+    "SELECT DISTINCT CAST(at / ? AS INTEGER) AS part FROM snapshots WHERE at <= ?"
+    " ORDER BY part DESC LIMIT 1 OFFSET ?"
+)
+_HIGHEST = (
+    f"SELECT slot / ? - ? AS part, {', '.join(f'max({c.key})' for c in CHARTS)}"  # noqa: S608
+    " FROM measures WHERE member = ? AND slot >= ? AND slot <= ? GROUP BY part"
+)
+
+
+def history_file(name: str) -> Path:
+    return paths.of_profile("history", name, ".sqlite")
+
+
+class History:
+    """The last day of one cluster's history. Thread-safe. A disk error stops only the recording.
+
+    Args:
+        file: the database file. It is created, with its directory, if needed.
+        failed: called once with the reason if recording stops.
+
+    Raises OSError if the file cannot be opened or was written by a newer etcdtui.
+    """
+
+    def __init__(self, file: Path, failed: Callable[[str], None]) -> None:
+        self.file = file
+        self._failed = failed
+        self.trouble = ""
+        """The reason why recording has stopped. Empty while recording works."""
+        self._unreadable: set[int] = set()
+        """Hashes of the records that could not be decoded."""
+        self._work: queue.Queue[Callable[[], None] | None] = queue.Queue(MAX_QUEUED_WRITES)
+        self._lock = threading.Lock()
+        self._visible_state: Hashable = None
+        self._pruned_at = -math.inf
+        try:
+            file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
+            os.close(os.open(file, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600))
+            self._db = sqlite3.connect(file, timeout=2, check_same_thread=False, isolation_level=None)
+            self._open()
+        except sqlite3.Error as error:
+            raise OSError(f"{file}: {error}") from None
+        self._closed = threading.Event()
+        # Write in a separate worker, so that a hanging disk does not block polling.
+        self._writer = Worker(self._write, self._give_up)
+
+    def _open(self) -> None:
+        """Create any missing tables, and add columns for charts that are newer than the file."""
+        (version,) = self._db.execute("PRAGMA user_version").fetchone()
+        if version > FORMAT:
+            self._db.close()
+            raise OSError(f"{self.file}: written by a newer etcdtui (format {version})")
+        self._db.executescript(_SCHEMA)
+        columns = {name for _, name, *_ in self._db.execute("PRAGMA table_info(measures)")}
+        for chart in CHARTS:
+            if chart.key not in columns:
+                self._db.execute(f"ALTER TABLE measures ADD COLUMN {chart.key}")
+        if version < FORMAT:
+            self._db.execute(f"PRAGMA user_version = {FORMAT}")
+
+    def close(self) -> None:
+        """Flush queued writes for up to one second, and close the file."""
+        self._enqueue(None)
+        self._closed.wait(1)
+
+    # -- writing ---------------------------------------------------------------------------
+
+    def record(self, state: ClusterState) -> None:
+        """Queue a state and its metrics. They are stored only if they add new information."""
+        if state.rows:
+            self._enqueue(lambda: self._record(state))
+
+    def note(self, event: Event) -> None:
+        """Queue an event. It is skipped if another console has already recorded it."""
+        self._enqueue(lambda: self._note(event))
+
+    def _enqueue(self, work: Callable[[], None] | None) -> None:
+        with contextlib.suppress(queue.Full):
+            if work is None or not self.trouble:
+                self._work.put_nowait(work)
+                self._writer.wake(again=True)
+
+    def _write(self) -> None:
+        """Run the queued writes. A None in the queue closes the file."""
+        with contextlib.suppress(queue.Empty):
+            while (work := self._work.get_nowait()) is not None:
+                try:
+                    with self._lock:
+                        work()
+                except sqlite3.Error as error:
+                    # If another console holds the database lock on a slow disk, just drop this record.
+                    if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
+                        self._give_up(f"{self.file}: {error}")
+                self._work.task_done()
+            with self._lock:
+                self._db.close()
+            self._closed.set()
+
+    def _give_up(self, trouble: str) -> None:
+        if not self.trouble:
+            self.trouble = trouble
+            self._failed(trouble)
+
+    def _record(self, state: ClusterState) -> None:
+        at, looks = state.wall_time, _visible_state(state)
+        last = self._one("SELECT max(at) FROM snapshots WHERE at <= ?", at)
+        changed = looks != self._visible_state
+        if changed or last is None or at - last >= UNCHANGED_RECORD_INTERVAL:
+            data = zlib.compress(msgspec.json.encode(replace(state, history=())), 1)
+            self._db.execute("INSERT OR IGNORE INTO snapshots VALUES (?, ?, ?)", (at, changed, data))
+            # Update this only after the insert. If the database was busy, the next state must record the
+            # change.
+            self._visible_state = looks
+        rows = [
+            (int(at // METRICS_SLOT_SECONDS), row.key, *(chart.value(measures) for chart in CHARTS))
+            for row in state.rows
+            if (measures := state.measures.get(row.endpoint)) is not None
+            and state.taken_at - measures.at < 2 * METRICS_SLOT_SECONDS
+        ]
+        self._db.executemany(_NEW_MEASURES, rows)
+        if state.taken_at - self._pruned_at > _PRUNE_INTERVAL:
+            self._pruned_at = state.taken_at
+            self._prune(at)
+
+    def _note(self, event: Event) -> None:
+        near = (event.text, event.wall_time - METRICS_SLOT_SECONDS, event.wall_time + METRICS_SLOT_SECONDS)
+        if not self._one("SELECT count(*) FROM events WHERE text = ? AND at BETWEEN ? AND ?", *near):
+            values = (event.wall_time, event.text, msgspec.json.encode(event))
+            self._db.execute("INSERT OR IGNORE INTO events VALUES (?, ?, ?)", values)
+
+    def _prune(self, now: float) -> None:
+        """Delete expired records.
+
+        Age is also measured in recorded time, because the clock may have jumped ahead.
+        """
+        if (
+            part := self._one(
+                _RECORDED,
+                UNCHANGED_RECORD_INTERVAL,
+                now,
+                int(HISTORY_RETENTION_PERIOD / UNCHANGED_RECORD_INTERVAL),
+            )
+        ) is None:
+            return
+        oldest = min(now - HISTORY_RETENTION_PERIOD, part * UNCHANGED_RECORD_INTERVAL)
+        self._db.execute("DELETE FROM snapshots WHERE at < ?", (oldest,))
+        self._db.execute("DELETE FROM events WHERE at < ?", (oldest,))
+        self._db.execute("DELETE FROM measures WHERE slot < ?", (oldest // METRICS_SLOT_SECONDS,))
+
+    # -- reading ---------------------------------------------------------------------------
+
+    def moment(self, at: float) -> ClusterState | None:
+        """Return the last state at or before this time, or None if there is none."""
+        query = "SELECT data FROM snapshots WHERE at <= ? ORDER BY at DESC LIMIT 1"
+        return next((self._decoded(data, ClusterState) for (data,) in self._read(query, at)), None)
+
+    def changes(self, since: float, until: float) -> Iterator[ClusterState]:
+        """Yield the first state in a time range, and each later one that differs from its predecessor."""
+        query = "SELECT data FROM snapshots WHERE at >= ? AND at <= ? AND (changed OR at = ?) ORDER BY at"
+        ((first,),) = self._read("SELECT min(at) FROM snapshots WHERE at >= ?", since)
+        rows = self._read(query, since, until, first)
+        decoded = (self._decoded(data, ClusterState) for (data,) in rows)
+        yield from (state for state in decoded if state is not None)
+
+    def events(self, until: float, since: float = 0.0) -> tuple[Event, ...]:
+        """Return the events in a time range, oldest first.
+
+        If records are unreadable, a warning event is appended.
+        """
+        query = "SELECT data FROM events WHERE at > ? AND at <= ? ORDER BY at"
+        decoded = (self._decoded(data, Event) for (data,) in self._read(query, since, until))
+        readable = tuple(event for event in decoded if event is not None)
+        if not self._unreadable:
+            return readable
+        text = f"{plural(len(self._unreadable), 'record')} of the history cannot be read"
+        return (*readable, Event(until, "history", Severity.WARNING, text))
+
+    def charts(self, member: str, until: float, seconds: float, count: int) -> dict[str, Values]:
+        """Return a member's metrics by `Chart.key`, as the maximum in each bucket of the time range.
+
+        Args:
+            member: the member's `EndpointRow.key`.
+            count: the number of equal-sized buckets.
+        """
+        # Align buckets to fixed boundaries, so that a chart scrolls only when a new bucket begins.
+        step = max(1, math.ceil(seconds / METRICS_SLOT_SECONDS / count))
+        first = int(until // METRICS_SLOT_SECONDS) // step - count + 1
+        rows = self._read(_HIGHEST, step, first, member, first * step, until // METRICS_SLOT_SECONDS)
+        parts: list[Sequence[float | None]] = [(None,) * len(CHARTS)] * count
+        for part, *values in rows:
+            parts[part] = values
+        return {chart.key: [values[n] for values in parts] for n, chart in enumerate(CHARTS)}
+
+    def _decoded(self, data: bytes, kind: type[T]) -> T | None:
+        """Decode a stored record. An unreadable record is counted, and None is returned."""
+        try:
+            return msgspec.json.decode(zlib.decompress(data) if kind is ClusterState else data, type=kind)
+        except (msgspec.ValidationError, msgspec.DecodeError, zlib.error):
+            self._unreadable.add(hash(data))
+            return None
+
+    def _read(self, query: str, *values: object) -> list[Any]:
+        """Run a query and return its rows.
+
+        Raises ProviderError on a disk error or if the history is closed.
+        """
+        try:
+            with self._lock:
+                return self._db.execute(query, values).fetchall()
+        except sqlite3.Error as error:
+            raise ProviderError(f"{self.file}: {error}") from None
+
+    def size(self) -> int:
+        return sum(path.stat().st_size for path in self.file.parent.glob(f"{self.file.name}*"))
+
+    def _one(self, query: str, *values: object) -> float | None:
+        row = self._db.execute(query, values).fetchone()
+        return row[0] if row else None
+
+
+def _visible_state(state: ClusterState) -> Hashable:
+    """Return the parts of a state that an operator would notice if they changed."""
+    rows = tuple(
+        (row.key, row.state, row.reading.reason, row.node and (row.node.run_state, row.node.pid))
+        for row in state.rows
+    )
+    return rows, state.leadership, state.members, state.alarms, state.provider_error

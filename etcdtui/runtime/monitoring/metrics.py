@@ -1,0 +1,81 @@
+"""Scrapes the metrics of the endpoints and retains the scrapes that are needed to compute rates."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping
+from dataclasses import replace
+from email.utils import parsedate_to_datetime
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.api import EtcdReader
+from etcdtui.model.monitoring.measures import Measures
+from etcdtui.model.monitoring.metrics import Scrape, keep, measure, parse
+
+RETRY_INTERVAL = 60.0
+"""Seconds until a failed scrape is retried."""
+
+
+class MetricsReader:
+    """Scrapes metrics and stores the measures of all endpoints. Each endpoint's worker calls `read`.
+
+    Args:
+        every: seconds between two scrapes of an endpoint.
+    """
+
+    def __init__(self, every: float) -> None:
+        self.every = every
+        self._scrapes: dict[str, tuple[Scrape, ...]] = {}
+        self._measures: dict[str, Measures] = {}
+        self._due: dict[str, float] = {}
+        self.errors: dict[str, str] = {}
+        """The error of the last scrape, by endpoint."""
+
+    def measures(self) -> Mapping[str, Measures]:
+        return dict(self._measures)
+
+    def read(self, url: str, reader: EtcdReader, timeout: float) -> None:
+        """Scrape an endpoint if it is due. A failure is recorded in `errors`."""
+        now, asked = time.monotonic(), time.time()
+        if now < self._due.get(url, 0):
+            return
+        try:
+            published = reader.metrics(timeout)
+            answered = time.time()
+            scrape = parse(published.metrics, now)
+        except (EtcdtuiError, ValueError) as error:
+            self._due[url], self.errors[url] = now + RETRY_INTERVAL, str(error)
+            return
+        if scrape.families:
+            self.errors.pop(url, None)
+        else:
+            self.errors[url] = "/metrics has no etcd metrics"
+        # A tick may come a little early.
+        self._due[url] = now + 0.9 * self.every
+        self._scrapes[url] = scrapes = keep(self._scrapes.get(url, ()), scrape)
+        before, measures = self._measures.get(url), measure(scrapes)
+        clock = _clock(published.date, asked, answered, before.clock if before is not None else None)
+        uptime = asked + clock[0] - measures.started if clock and measures.started else None
+        self._measures[url] = replace(measures, clock=clock, uptime=uptime)
+
+
+def _clock(
+    date: str, asked: float, answered: float, before: tuple[float, float] | None
+) -> tuple[float, float] | None:
+    """Return bounds for how far a member's clock is ahead of ours, or None without a valid Date header.
+
+    The header has a resolution of one second. Scrapes hit different fractions of a second, so intersecting
+    their bounds narrows the result.
+
+    Args:
+        before: the bounds from earlier scrapes.
+    """
+    try:
+        server_time = parsedate_to_datetime(date).timestamp()
+    except ValueError:
+        return None
+    least, most = server_time - answered, server_time + 1 - asked
+    if before is not None and max(least, before[0]) <= min(most, before[1]):
+        return max(least, before[0]), min(most, before[1])
+    # This is the first scrape, or one of the clocks was adjusted.
+    return least, most

@@ -1,0 +1,1 @@
+"""Polls the endpoints and the provider, and publishes the cluster state."""

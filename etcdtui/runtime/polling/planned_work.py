@@ -1,0 +1,273 @@
+"""Distinguishes outages that a running plan causes from real failures.
+
+The plans are read from their files, so a recorder or another console on this machine also knows about them.
+"""
+
+from __future__ import annotations
+
+import math
+import threading
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, NamedTuple
+
+from etcdtui.model.cluster import Activity, ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.state.events import Event, Severity
+from etcdtui.model.state.quorum import is_healthy_voter, is_responding, voters_agree
+
+if TYPE_CHECKING:
+    from etcdtui.ops.engine.plan import Step
+    from etcdtui.ops.engine.records.store import StoredPlan
+
+ELECTION_TIMEOUT = 5.0
+"""Seconds that enough responding voters may need to elect a leader before that counts as a failure."""
+LAUNCH_TIMEOUT = 30.0
+"""Seconds that the nodes of a local cluster may need to respond after the console has started them."""
+POLL_LAG_GRACE = 3.0
+"""Seconds for which polls may still show the state from before a step."""
+
+_LAUNCH = ("", 0)
+"""The `Cause.id` of the console's start of a local cluster."""
+
+
+class Cause(NamedTuple):
+    """The latest step that has stopped, started or added a member."""
+
+    id: tuple[str, int]
+    """The ID of the plan and the index of the step."""
+    activity: Activity
+    starts: bool = False
+    """Whether the step starts a process, which must then stay up."""
+    restarts: bool = False
+    """Whether the step first stops the running process."""
+    done: bool = False
+
+
+@dataclass
+class _Progress:
+    """What the polls have shown of a node since its `Cause` began."""
+
+    since: float
+    failed_before: bool
+    done_since: float | None = None
+    went_down: bool = False
+    ran: bool = False
+    answered: bool = False
+    over: bool = False
+    """Whether the member has become healthy or has failed. The step explains nothing after that."""
+
+
+class PlannedWork:
+    """Marks the rows whose state is caused by a plan. Thread-safe.
+
+    Args:
+        directory: the directory of the stored plans.
+    """
+
+    def __init__(self, directory: Path) -> None:
+        self._directory = directory
+        self._lock = threading.Lock()
+        self._files: list[tuple[str, int, int]] = []
+        self._stored: tuple[StoredPlan, ...] = ()
+        self._progress: dict[tuple[tuple[str, int], str], _Progress] = {}
+        self._planned_exits: set[str] = set()
+        """Nodes whose state was `failed` in the previous poll because a plan had stopped them."""
+        self._election_since: float | None = None
+        self._last_seen: dict[str, tuple[StoredPlan, float]] = {}
+        """By ID: the plans that were running recently, and when."""
+        self._last_active: dict[str, float] = {}
+        """By node: the Unix time of the last poll in which it had an activity."""
+        self._launching = False
+        self._launch_deadline = 0.0
+
+    def expect_launch(self) -> Callable[[], None]:
+        """Treat all nodes as starting. Return a function to call once their processes were started."""
+
+        def launched() -> None:
+            self._launching, self._launch_deadline = False, time.monotonic() + LAUNCH_TIMEOUT
+
+        self._launching = True
+        return launched
+
+    def mark(self, state: ClusterState) -> ClusterState:
+        """Return the cluster state with the activities of the running plans."""
+        return self.explain(state, [entry for entry in self._running() if _is_for(entry, state)])
+
+    def explain(self, state: ClusterState, plans: Sequence[StoredPlan]) -> ClusterState:
+        """Return the cluster state with the activities of these plans."""
+        with self._lock:
+            now = state.taken_at
+            self._last_seen |= {plan.id: (plan, now) for plan in plans}
+            self._last_seen = {
+                key: seen for key, seen in self._last_seen.items() if now - seen[1] < POLL_LAG_GRACE
+            }
+            launched = self._launching or time.monotonic() < self._launch_deadline
+            if not self._last_seen and not launched:
+                self._progress, self._planned_exits, self._election_since = {}, set(), None
+                return state
+            rows = []
+            for row in state.rows:
+                causes = [_cause(plan, row) for plan in plans]
+                # Another process may finish its plan before this one has seen the member respond.
+                causes += [c for plan, _ in self._last_seen.values() if (c := _cause(plan, row)) and c.starts]
+                if launched:
+                    causes.append(Cause(_LAUNCH, Activity.STARTING, starts=True, done=not self._launching))
+                cause = next(filter(None, causes), None)
+                rows.append(replace(row, activity=self._activity(cause, row, state) if cause else None))
+            active = any(row.activity for row in rows)
+            self._last_active |= {_subject(row): state.wall_time for row in rows if row.activity}
+            if state.members_known and not active:
+                self._launch_deadline = 0.0
+            self._planned_exits = {
+                _subject(r) for r in rows if r.activity and _run_state(r) is RunState.FAILED
+            }
+            marked = _with_rows(state, rows, stopped=self._planned_exits)
+            active = active or any(map(_changes_nodes, plans))
+            return replace(marked, as_planned=self._no_other_failure(marked) and active)
+
+    def lower_severity(self, event: Event) -> Event:
+        """Return a provider's event, as information if it is a routine warning that a plan has caused."""
+        if event.wall_time <= self._last_active.get(event.routine_for, -math.inf) + POLL_LAG_GRACE:
+            return replace(event, severity=Severity.OK)
+        return event
+
+    def _activity(self, cause: Cause, row: EndpointRow, state: ClusterState) -> Activity | None:
+        """Return the activity of a row, or None if its step does not explain its state."""
+        if not cause.starts:
+            return cause.activity
+        key, run_state = (cause.id, _subject(row)), _run_state(row)
+        now, failed_before = state.taken_at, key[1] in self._planned_exits or cause.id == _LAUNCH
+        seen = self._progress.setdefault(key, _Progress(now, failed_before))
+        if cause.done and seen.done_since is None:
+            seen.done_since = now
+        responds = is_responding(row)
+        seen.went_down |= not responds
+        seen.failed_before &= run_state is RunState.FAILED and now - seen.since < POLL_LAG_GRACE
+        # Until then, an answer may come from the process that the step replaces.
+        is_new = seen.went_down or cause.done or not cause.restarts
+        is_current = (row.reading.read_at or 0) >= seen.since
+        if run_state is RunState.FAILED:
+            failed = not seen.failed_before
+        elif run_state is RunState.STOPPED:
+            overdue = seen.done_since is not None and now - seen.done_since >= POLL_LAG_GRACE
+            failed = overdue or (seen.ran and not cause.restarts)
+        else:
+            failed = run_state is RunState.FROZEN or (seen.answered and row.state is State.DOWN)
+        seen.ran |= run_state.has_process and is_current
+        seen.answered |= responds and is_new and is_current
+        is_learner = cause.activity is Activity.STARTING and row.state is State.LEARNER
+        healthy = is_new and (is_learner or is_healthy_voter(state, row))
+        seen.over |= failed or (healthy and is_current)
+        return None if seen.over or healthy else cause.activity
+
+    def _no_other_failure(self, state: ClusterState) -> bool:
+        """Return whether the activities explain all members that do not respond, and a missing leader."""
+        if voters_agree(state):
+            self._election_since = None
+        elif self._election_since is None:
+            self._election_since = state.taken_at
+        elif state.taken_at - self._election_since > ELECTION_TIMEOUT:
+            return False
+        rows = [row for row in state.rows if row.member is not None or not state.members_known]
+        return all(row.activity or row.reading.answered for row in rows)
+
+    def _running(self) -> list[StoredPlan]:
+        """Return the running plans of all clusters. Their files are parsed only when they change."""
+        try:
+            stats = ((path.name, path.stat()) for path in self._directory.glob("*.json"))
+            files = [(name, stat.st_ino, stat.st_mtime_ns) for name, stat in stats]
+        except OSError:
+            # A plan has just finished.
+            files = []
+        if files != self._files:
+            # Imported here, because most consoles never see a plan.
+            from etcdtui.ops.engine.records.store import PlanStore
+
+            self._stored, self._files = PlanStore(self._directory).entries(), files
+        return [entry for entry in self._stored if entry.running]
+
+
+def _with_rows(state: ClusterState, rows: Sequence[EndpointRow], stopped: set[str]) -> ClusterState:
+    """Replace the rows, and show some nodes as stopped. The etcd of a removed member exits with an error."""
+
+    def shown(node: Node) -> Node:
+        return replace(node, run_state=RunState.STOPPED, detail="") if node.name in stopped else node
+
+    rows = [replace(row, node=shown(row.node)) if row.node is not None else row for row in rows]
+    return replace(state, rows=tuple(rows), nodes=tuple(map(shown, state.nodes)))
+
+
+def _is_for(entry: StoredPlan, state: ClusterState) -> bool:
+    plan = entry.plan
+    if plan.place and state.place:
+        return plan.place == state.place
+    if plan.cluster_id is None or state.cluster_id is None:
+        return plan.cluster_name == state.name
+    return state.cluster_id in (plan.cluster_id, plan.founds)
+
+
+def _subject(row: EndpointRow) -> str:
+    """Return a name for a row that stays the same when its member is replaced."""
+    return row.node.name if row.node is not None else row.key
+
+
+def _run_state(row: EndpointRow) -> RunState:
+    return row.node.run_state if row.node is not None else RunState.UNKNOWN
+
+
+def _begun(entry: StoredPlan) -> Iterator[tuple[Step, Cause]]:
+    """Yield the steps that stop, start or add a member and have begun, each with its own effect."""
+    from etcdtui.ops.arguments.base import Trait
+    from etcdtui.ops.arguments.members import NodeDecommissioned, SetSize
+    from etcdtui.ops.arguments.nodes import KillNode
+
+    for index, (step, state) in enumerate(zip(entry.plan.steps, entry.states, strict=True)):
+        # A kill simulates a crash, which should look like one.
+        if state.mark not in ("begun", "done") or step.is_a(KillNode):
+            continue
+        if step.has(Trait.STOPS | Trait.NEEDS_MEMBER_DATA) or step.awaits(NodeDecommissioned):
+            yield step, Cause((entry.id, index), Activity.STOPPING)
+        elif step.has(Trait.STARTS | Trait.RESTARTS | Trait.JOINS):
+            activity = Activity.JOINING if step.has(Trait.JOINS) else Activity.STARTING
+            starts = step.has(Trait.STARTS | Trait.RESTARTS) or step.is_a(SetSize)
+            yield (
+                step,
+                Cause((entry.id, index), activity, starts, step.has(Trait.RESTARTS), state.mark == "done"),
+            )
+
+
+def _is_bootstrap(entry: StoredPlan) -> bool:
+    return entry.plan.action == "bootstrap" and not entry.plan.undoes
+
+
+def _changes_nodes(entry: StoredPlan) -> bool:
+    return _is_bootstrap(entry) or any(_begun(entry))
+
+
+def _cause(entry: StoredPlan, row: EndpointRow) -> Cause | None:
+    """Return the latest step of a plan that affects a row."""
+    if _is_bootstrap(entry) and not is_responding(row) and _run_state(row) is not RunState.FAILED:
+        return Cause((entry.id, 0), Activity.STARTING)
+    latest: Cause | None = None
+    for step, cause in _begun(entry):
+        if _applies(step, row):
+            keeps_joining = (
+                latest and latest.activity is Activity.JOINING and cause.activity is Activity.STARTING
+            )
+            latest = cause._replace(activity=Activity.JOINING) if keeps_joining else cause
+    return latest
+
+
+def _applies(step: Step, row: EndpointRow) -> bool:
+    from etcdtui.ops.arguments.base import Trait
+
+    if step.has(Trait.ALL_NODES) or (row.node is not None and row.node.is_named(step.node)):
+        return True
+    if row.member_id is not None and row.member_id == step.member:
+        return True
+    # A member that was just added has no name, and its node may not exist yet.
+    return row.member is not None and not set(row.member.peer_urls).isdisjoint(
+        step.args.get("peer_urls") or ()
+    )

@@ -1,0 +1,1 @@
+"""Turns values into styled lines and cells."""

@@ -1,0 +1,525 @@
+"""Renders the cluster state as table cells and text lines, and fits table columns to the screen."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from rich.cells import cell_len
+
+from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS, ClusterState, EndpointRow, EndpointStatus, State
+from etcdtui.model.releases.versions import minor_version
+from etcdtui.model.state.events import Severity
+from etcdtui.model.state.quorum import (
+    QuorumStatus,
+    after_losing,
+    is_healthy_voter,
+    is_unknown,
+    loss_sentence,
+    quorum_status,
+    too_few_run,
+    waits_for_peers,
+)
+from etcdtui.model.text import coarse_rtt, duration, plural, sanitize, si_bytes
+from etcdtui.model.views.tables import (
+    MEMBER_TITLES,
+    NODE_COLUMN,
+    Cell,
+    Column,
+    ColumnLayout,
+    Sheet,
+    errors_text,
+    member_cells,
+    not_in_use,
+    status_columns,
+)
+from etcdtui.ui.rendering.headline import INTERRUPTED, Headline, headline
+from etcdtui.ui.rendering.spans import (
+    Line,
+    Span,
+    cut_words,
+    fitted,
+    joined,
+    spread,
+    width_of,
+    without_middle,
+    wrapped,
+)
+
+STATE_STYLES = {
+    State.LEADER: "leader",
+    State.FOLLOWER: "ok",
+    State.LEARNER: "learner",
+    State.NO_LEADER: "warn",
+    State.DOWN: "bad",
+    State.UNKNOWN: "warn",
+    State.NOT_PERMITTED: "warn",
+}
+DOT = Span(" · ", "dim")
+SIGN = {
+    Severity.CRITICAL: ("✖", "bad"),
+    Severity.WARNING: ("▲", "warn"),
+    Severity.OK: ("✔", "ok"),
+    Severity.ADVICE: ("i", "dim"),
+    Severity.NOT_CHECKED: ("?", "dim"),
+}
+PLAIN_DETAILS = frozenset({"endpoint", "id", "version", "raft_term", "raft_index"})
+"""Columns that the detail lines show as title and value if the table hides them."""
+MIN_BACKLOG = 100
+"""Fewer unapplied raft entries than this are normal under load, so the detail lines omit them."""
+_VERBS = {INTERRUPTED: "resume", "snapshot-save": "save a snapshot", "settings-set": "change settings"}
+"""Labels for the remedies whose ID does not read as a verb."""
+MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(
+    ColumnLayout(title.lower().replace(" ", "_"), title, 9, rank=rank)
+    for title, rank in zip(MEMBER_TITLES, (0, 0, 0, 0, 0, 1, 2), strict=True)
+)
+
+
+def _status_tone(state: ClusterState, row: EndpointRow, key: str, text: str) -> str:
+    if row.activity is not None and key != "name":
+        return "learner" if key == "state" else "dim"
+    if key == "state":
+        return STATE_STYLES[row.state]
+    if key == "errors":
+        return "bad" if row.state is State.DOWN or row.reading.answered else "warn"
+    if key == "age":
+        return "warn"
+    if key == "name":
+        return "strong"
+    if key == NODE_COLUMN.key and row.node is not None and row.node.run_state.cannot_answer:
+        return "warn"
+    if not row.reading.answered or key in ("id", "endpoint") or text in ("false", "-"):
+        return "dim"
+    status = row.reading.status
+    if key == "raft_term" and status is not None and status.raft_term != state.raft_term:
+        return "warn"
+    return ""
+
+
+def status_sheet(state: ClusterState) -> tuple[tuple[Column, ...], Sheet]:
+    columns = status_columns(state)
+    rows = []
+    for row in state.rows:
+        texts = [(c.key, "" if row.activity and c.key == "errors" else c.text(state, row)) for c in columns]
+        rows.append((row.key, tuple(Cell(t, _status_tone(state, row, k, t)) for k, t in texts)))
+    return columns, Sheet(tuple(c.key for c in columns), tuple(rows))
+
+
+def member_sheet(state: ClusterState) -> Sheet:
+    styles = ("dim", "", "strong", "", "", "dim", "")
+    rows = []
+    # The endpoint table has a row for every member. Use its order.
+    for member in (row.member for row in state.rows if row.member is not None):
+        cells = [Cell(t, style) for t, style in zip(member_cells(state, member), styles, strict=True)]
+        if not member.started and not state.as_planned:
+            cells[1] = Cell(cells[1].text, "warn")
+        if member.is_learner:
+            cells[5] = Cell(cells[5].text, "learner")
+        rows.append((member.hex_id, tuple(cells)))
+    return Sheet(tuple(c.key for c in MEMBER_COLUMNS), tuple(rows))
+
+
+def _identity(state: ClusterState) -> Line:
+    versions = sorted({sanitize(s.version) for s in state.answers})
+    parts: list[Sequence[Span]] = [[Span(f" {sanitize(state.name, 24)} ", "badge")]]
+    if state.cluster_id is not None:
+        parts.append([Span(f"{state.cluster_id:x}", "dim")])
+    if versions:
+        parts.append([Span("etcd " + " + ".join(versions), "warn" if len(versions) > 1 else "")])
+    if state.leader_id is not None:
+        name = sanitize(state.label(state.leader_id), 24)
+        parts.append(
+            [Span(f"{GLYPHS[State.LEADER]} leader {name}", "leader"), Span(f", term {state.raft_term}")]
+        )
+    elif state.answers:
+        parts.append([Span("No leader", "dim" if state.as_planned else "bad")])
+    if state.members_known:
+        learners = sum(m.is_learner for m in state.members)
+        extra = f", {plural(learners, 'learner')}" if learners else ""
+        parts.append([Span(plural(len(state.members), "member") + extra)])
+    first, *rest = parts
+    return (*first, Span(" "), *joined(rest, DOT))
+
+
+def _voter_markers(state: ClusterState, well: str = "ok") -> Line:
+    """Return a status marker for each voter and learner.
+
+    Args:
+        well: the tone used for healthy voters.
+    """
+    markers = []
+    for row in state.voters:
+        if is_healthy_voter(state, row):
+            markers.append(Span("● ", well))
+        elif row.activity is not None:
+            markers.append(Span(f"{ACTIVITY_GLYPH} ", "learner"))
+        elif is_unknown(row):
+            markers.append(Span("? ", "warn"))
+        else:
+            # A hollow marker means that the voter responds but does not follow the current leader.
+            markers.append(Span("○ ", "warn") if row.reading.answered else Span("✖ ", "bad"))
+    markers += [Span("◐ ", "learner") for m in state.members if m.is_learner]
+    return tuple(markers)
+
+
+def _key_hint(key_of: Callable[[str], str], remedy: str = "", row: str = "") -> Line:
+    """Return a remedy's key with its verb, or the health check's key if the remedy has none."""
+    key, verb, action = key_of(remedy), "check", "app.health"
+    if key != key_of(""):
+        verb = _VERBS.get(remedy) or remedy.removesuffix("-node").replace("-", " ")
+        action = "app.unfinished" if remedy == INTERRUPTED else f"app.perform('{remedy}','{row}')"
+    return (DOT, Span(key, "key", action), Span(f": {verb}", "", action)) if key else ()
+
+
+def _unknown_line(state: ClusterState, tail: Line, width: int) -> Line:
+    """Return a line that explains why the quorum status is unknown, or an empty line if it is known."""
+    now, markers = quorum_status(state), _voter_markers(state)
+    if now.confirmed:
+        return ()
+    if state.pending and (not now.known or any(row.is_pending for row in state.voters)):
+        return fitted((*markers, Span(f"Connecting: waiting for {', '.join(state.pending)}", "dim")), width)
+    if now.voters == 0 or not now.known:
+        if not any(r.reading.read_at for r in state.rows):
+            return (Span("Connecting", "dim"),)
+        hint = next((r.reading.hint for r in state.rows if r.reading.hint), "")
+        why = f"Voters unknown: {sanitize(state.members_error) or 'no endpoint is responding'}"
+        if hint and not state.answers:
+            # Show only the hint. The row's detail lines show the error.
+            denied = any(r.state is State.NOT_PERMITTED for r in state.rows)
+            why = f"{'Not permitted' if denied else 'No answer'}: {sanitize(hint)}"
+        line: Line = (*markers, Span(why, "warn"))
+    elif now.is_uncertain:
+        text = f" {now.count_text()} · quorum {now.quorum} · "
+        text += f"status of {plural(now.unknown, 'voter')} unknown"
+        line = (*markers, Span(" Quorum unknown ", "caution"), Span(text, "warn"))
+    else:
+        return ()
+    return (*fitted(line, width - width_of(tail)), *tail)
+
+
+def _tolerance(now: QuorumStatus) -> tuple[Line, ...]:
+    """Return the voter health and failure tolerance in several variants, from longest to shortest."""
+    if now.confirmed:
+        confirmed = Span("Quorum confirmed", "strong")
+        reachable = f"{now.healthy} of {now.voters} voters reachable" if now.known else "behind a gRPC proxy"
+        return (confirmed, Span(f" by a read · {reachable}")), (confirmed,), ()
+    healthy, quorum = now.count_text(), f" · quorum {now.quorum}"
+    if not now.has_quorum:
+        return (Span(healthy + quorum, "bad"),), (Span(healthy, "bad"),), ()
+    if now.failure_tolerance:
+        left = Span(f"failure tolerance: {now.failure_tolerance}", "ok")
+    else:
+        left = Span(" Failure tolerance: 0 ", "caution")
+    return (
+        (Span(f"{healthy}{quorum} · ", "strong"), left),
+        (Span(f"{healthy} · ", "strong"), left),
+        (Span(healthy, "strong"),),
+        (),
+    )
+
+
+MIN_PROBLEM_WIDTH = 34
+"""Width in cells that is reserved for the problem text before less urgent details are added."""
+
+
+def _problem_line(state: ClusterState, worst: Headline, tail: Line, width: int) -> Line:
+    """Return the most severe problem with the key that fixes it, plus other details if they fit."""
+    now, rejected = quorum_status(state), worst.severity is Severity.CRITICAL and not worst.healthy
+    lead: Line = _voter_markers(state, "warn" if rejected else "ok")
+    if not now.has_quorum and (state.answers or too_few_run(state)):
+        lead += (Span(" No quorum ", "alert"), Span(" "))
+    glyph, tone = SIGN[worst.severity]
+    text = f"{glyph} {worst.text}" if worst.healthy else worst.text
+    room = width - width_of(lead) - width_of(tail)
+    if worst.healthy:
+        *longer, short, _ = _tolerance(now)
+        status = next((line for line in longer if width_of(line) + 3 + cell_len(text) <= room), short)
+        lead += (*status, DOT)
+        room -= width_of(status) + 3
+    alarms = [f"{sanitize(a.kind)} {sanitize(state.label(a.member_id), 12)}" for a in state.alarms or ()]
+    facts: list[Line] = [(Span(f" ⚠ Alarm {alarm} ", "alert"),) for alarm in alarms if rejected]
+    facts += [line for line in _tolerance(now) if now.has_quorum and not worst.healthy]
+    needed = min(cell_len(text), MIN_PROBLEM_WIDTH)
+    fact: Line = next((f for f in facts if needed + width_of(f) + 3 <= room), ())
+    text = cut_words(text, room - (width_of(fact) + 3 if fact else 0))
+    return (*lead, Span(text, tone), *tail, *((DOT, *fact) if fact else ()))
+
+
+def _planned_line(state: ClusterState) -> Line:
+    """Return the header's line for a cluster whose members a plan is stopping, starting or adding."""
+    now = quorum_status(state)
+    serves = f"{now.healthy} of {now.voters} voters healthy" if now.has_quorum else "no writes meanwhile"
+    activities = Span(sanitize(state.activities) or "electing a leader", "learner")
+    return (*_voter_markers(state), activities, DOT, Span(serves, "strong"))
+
+
+def _problems(state: ClusterState) -> Line:
+    spans: list[Span] = []
+    if state.alarms is None and state.answers:
+        spans.append(Span("Alarms unknown ", "warn"))
+    if state.provider_error:
+        spans.append(Span(f"nodes: {sanitize(state.provider_error)} ", "warn"))
+    elif state.members_error and state.members_known:
+        spans.append(Span("Member list outdated ", "warn"))
+    return tuple(spans)
+
+
+def header_lines(
+    state: ClusterState,
+    read_only: bool,
+    width: int,
+    outdated: float = 0,
+    key_of: Callable[[str], str] = str,
+    past: str = "",
+    tour: Line | None = None,
+    interrupted: str = "",
+) -> tuple[Line, Line]:
+    """Return the two header lines: the cluster identity, and the quorum status with any problems.
+
+    Args:
+        outdated: age of the state in seconds if the next one is overdue, else 0.
+        key_of: maps an action ID to its key, falling back to the key of the health check.
+        past: label of the displayed point in time, or empty for the live view.
+        tour: suggestions shown while the demo cluster is healthy. None for other clusters.
+        interrupted: see `headline`.
+    """
+    badges = [Span(past, "alert") if past else Span(f" {state.refresh:g}s ", "dim")]
+    if outdated:
+        badges.insert(0, Span(f" Not updated for {duration(outdated)} ", "alert"))
+    if read_only:
+        badges.insert(0, Span(" Read-only ", "badge"))
+    if state.paused:
+        badges[-1:] = [Span(" "), Span(" Paused ", "caution")]
+    first = spread(_identity(state), badges, width)
+    if (worst := headline(state, interrupted, demo=tour is not None)) is not None:
+        hint = _key_hint(key_of, worst.remedy, worst.row)
+        return first, (Span(" "), *_problem_line(state, worst, hint, width - 1))
+    if state.as_planned and (state.activities or not quorum_status(state).has_quorum):
+        return first, fitted((Span(" "), *_planned_line(state)), width)
+    if unknown := _unknown_line(state, _key_hint(key_of), width - 1):
+        return first, (Span(" "), *unknown)
+    markers = _voter_markers(state)
+    longest, *shorter, _ = ((Span(" "), *markers, *line) for line in _tolerance(quorum_status(state)))
+    if tour:
+        return first, fitted((Span(" "), *markers, *_tolerance(quorum_status(state))[-2], DOT, *tour), width)
+    used = width_of(longest)
+    if problems := _problems(state):
+        room = max(width - used - 1, width * 3 // 5)
+        problems = tuple(span._replace(text=without_middle(span.text, room)) for span in problems)
+        fitting = (line for line in (longest, *shorter) if width_of(line) + width_of(problems) < width)
+        return first, spread(next(fitting, shorter[-1]), problems, width)
+    # The provider's note is shown only if it does not shorten the quorum status.
+    notes = (Span(f"{text} ", "dim") for text in _notes(sanitize(state.provider_note, 60)))
+    note = next(((note,) for note in notes if used + width_of((note,)) < width), ())
+    return first, spread(longest, note, width)
+
+
+def _notes(text: str) -> Iterator[str]:
+    """Yield a provider's note, then shorter versions of it."""
+    if text:
+        yield text
+    name, _, rest = text.partition(" ")
+    if "/" in name and rest:
+        yield rest
+        yield rest.partition(",")[0]
+
+
+def _loss(state: ClusterState, row: EndpointRow) -> Span:
+    if row.activity is not None:
+        return Span(f"{sanitize(row.name, 40)} is {row.activity_text} as planned", "learner")
+    text = sanitize(loss_sentence(state, row))
+    if not row.is_voter or not quorum_status(state).known:
+        return Span(text)
+    after = after_losing(state, [row])
+    if not after.has_quorum:
+        return Span(text, "bad")
+    return Span(text, "ok" if after.failure_tolerance else "warn")
+
+
+def _condition(state: ClusterState, row: EndpointRow) -> Line:
+    reading = row.reading
+    sign, style = row.state_text, STATE_STYLES[row.state]
+    if row.activity is not None:
+        return (Span(sign, "learner"),)
+    if reading.answered:
+        errors = errors_text(state, row)
+        error_span = Span(f"errors: {errors}", "bad") if errors else Span("no errors", "dim")
+        return joined(
+            [[Span(sign, style)], [Span(f"RTT {coarse_rtt(reading.shown_rtt)}")], [error_span]], DOT
+        )
+    if reading.answered_at is not None:
+        sign += f" {duration(state.taken_at - reading.answered_at)}"
+    reason = "waits for its peers" if waits_for_peers(state, row) else sanitize(reading.reason)
+    return joined([[Span(sign, style)], [Span(reason)]], DOT)
+
+
+def _node(row: EndpointRow) -> list[Sequence[Span]]:
+    node = row.node
+    if node is None:
+        return [[Span("Node not managed by this profile", "dim")]]
+    bad = node.run_state.cannot_answer and row.activity is None
+    parts: list[Sequence[Span]] = [
+        [Span(f"node {sanitize(node.name)} "), Span(node.run_state.value, "warn" if bad else "")]
+    ]
+    detail = sanitize(node.detail)
+    if node.pid is not None and not detail:
+        parts.append([Span(f"pid {node.pid}")])
+    if detail not in ("", node.run_state.value):
+        parts.append([Span(detail)])
+    return parts
+
+
+def _storage(status: EndpointStatus) -> Iterator[str]:
+    """Describe the database, and any apply backlog or version change."""
+    quota = f" of {si_bytes(status.db_size_quota)}" if status.db_size_quota else ""
+    unused = not_in_use(status) or 0
+    yield f"db {si_bytes(status.db_size)}{quota}" + (f", {unused}% reclaimable" if unused > 0 else "")
+    if status.downgrade_enabled:
+        yield f"downgrade to {sanitize(status.downgrade_target_version or '?')} enabled"
+    if status.storage_version and minor_version(status.storage_version) != minor_version(status.version):
+        yield f"storage version {sanitize(status.storage_version)}"
+    if (
+        status.raft_applied_index
+        and (backlog := status.raft_index - status.raft_applied_index) >= MIN_BACKLOG
+    ):
+        yield f"{backlog} entries not applied yet"
+
+
+def detail_lines(
+    state: ClusterState, row: EndpointRow | None, hidden: Sequence[Column], width: int, height: int
+) -> list[Line]:
+    """Return the detail lines for the selected row: failure impact, state, node and hidden columns."""
+    if row is None:
+        return [(Span(" No row selected", "dim"),)]
+    status = row.reading.answer
+    rest = [[Span(text)] for text in _storage(status)] if status else []
+    for column in hidden:
+        text = column.text(state, row)
+        if column.key in PLAIN_DETAILS and text not in ("", "-"):
+            rest.append([Span(f"{column.title} ", "dim"), Span(text)])
+    known = row.member is not None or row.reading.status is not None
+    first: Line = (_loss(state, row),) if known else (Span(sanitize(row.name, 40), "strong"),)
+    room = width - 4
+    lines = [*wrapped(first, room), *wrapped(_condition(state, row), room)]
+    lines += _packed([*_node(row), *rest], room, height - len(lines))
+    if len(lines) > height:
+        lines[height - 1 :] = [fitted((*lines[height - 1], Span(" "), *lines[height]), room)]
+    return [(Span("   " if number else " ▸ ", "title"), *line) for number, line in enumerate(lines)]
+
+
+def _packed(fields: Sequence[Sequence[Span]], width: int, height: int) -> list[Line]:
+    """Fill up to `height` lines with whole fields. Fields that do not fit are left to the details panel."""
+    lines: list[Line] = []
+    for field in fields:
+        if lines and width_of((*lines[-1], DOT, *field)) <= width:
+            lines[-1] += (DOT, *field)
+        elif len(lines) < height:
+            lines += wrapped(field, width)
+    return lines
+
+
+class Slot(NamedTuple):
+    """A visible column."""
+
+    key: str
+    title: str
+    width: int
+    right: bool = False
+    gap: int = 1
+    """Empty cells after the column."""
+
+
+MAX_WIDTHS: Mapping[str, int] = {
+    "name": 24, "endpoint": 40, "errors": 60, "peer_addrs": 60, "client_addrs": 60
+}  # fmt: skip
+"""Maximum widths of these columns in cells. Other columns are as wide as their values."""
+FIXED_WIDTH_COLUMNS = frozenset(
+    {"raft_index", "raft_applied_index", "raft_term", "db_size", "db_size_in_use", "rtt", "age"}
+)
+"""Columns that always get at least their default width, because their values grow over time."""
+SHRINKABLE_COLUMNS = ("client_addrs", "peer_addrs", "name")
+"""Columns that are truncated if the rank 0 columns do not fit."""
+MIN_WIDTH = 10
+"""Minimum width of a truncated column, in cells."""
+RANKS: Mapping[str, float] = {"node_says": 0.4, "raft_index": 0.5, "errors": 1.5, "raft_applied_index": 2.2}
+"""Rank overrides that fine-tune the order in which columns are added. Lower ranks come first."""
+ERRORS_WIDEN_RANK, ERRORS_WIDTH = 2, 32
+"""The errors column grows to `ERRORS_WIDTH` cells before any column above this rank is added."""
+GAPS = (3, 2)
+"""Preferred gaps between columns, in cells. The gap is 1 if neither fits."""
+
+
+def title_width(title: str, lines: int = 2) -> int:
+    """Return the minimum width at which a title fits into 1 or 2 lines."""
+    words = title.split()
+    if lines == 1:
+        return cell_len(title)
+    options = [
+        max(cell_len(" ".join(words[:i])), cell_len(" ".join(words[i:]))) for i in range(1, len(words))
+    ]
+    return min(options, default=cell_len(title))
+
+
+def title_lines(title: str, width: int) -> list[str]:
+    """Break a title into lines of at most `width` cells."""
+    lines: list[str] = []
+    for word in title.split():
+        if lines and cell_len(f"{lines[-1]} {word}") <= width:
+            lines[-1] += f" {word}"
+        else:
+            lines.append(word)
+    return lines
+
+
+def preferred_width(column: ColumnLayout, texts: Sequence[str], lines: int = 2) -> int:
+    widest = max((cell_len(t) for t in texts), default=0)
+    floor = column.width if column.key in FIXED_WIDTH_COLUMNS else 0
+    return max(title_width(column.title, lines), min(widest, MAX_WIDTHS.get(column.key, widest)), floor)
+
+
+def _slots(columns: Sequence[ColumnLayout], given: Mapping[str, int], room: int | None) -> tuple[Slot, ...]:
+    shown = [c for c in columns if c.key in given]
+    used = sum(given.values())
+    gap = 2 if room is None else next((g for g in GAPS if used + g * (len(shown) - 1) <= room), 1)
+    return tuple(Slot(c.key, c.title, given[c.key], c.right, gap) for c in shown)
+
+
+def fit(
+    columns: Sequence[ColumnLayout], texts: Mapping[str, Sequence[str]], room: int, lines: int = 2
+) -> tuple[Slot, ...]:
+    """Return the columns that fit into `room` cells, in display order.
+
+    Columns are added by rank, and rank 0 is always included. The errors column starts at its minimum width
+    and gets the remaining space. Names and addresses are truncated if the rank 0 columns are too wide.
+
+    Args:
+        lines: maximum number of lines for a column title.
+    """
+    wants = {c.key: preferred_width(c, texts[c.key], lines) for c in columns}
+    given: dict[str, int] = {}
+    left = room + 1
+    for column in sorted(columns, key=lambda c: RANKS.get(c.key, c.rank)):
+        want = wants[column.key]
+        if column.rank > ERRORS_WIDEN_RANK and given.get("errors") == MIN_WIDTH:
+            more = max(0, min(left, ERRORS_WIDTH, wants["errors"]) - MIN_WIDTH)
+            given["errors"] += more
+            left -= more
+        if column.key == "errors":
+            want = min(want, MIN_WIDTH) if any(texts[column.key]) else MIN_WIDTH
+        if want + 1 <= left or column.rank == 0:
+            given[column.key] = want
+            left -= want + 1
+    for key in (k for k in SHRINKABLE_COLUMNS if k in given and left < 0):
+        cut = min(-left, max(0, given[key] - MIN_WIDTH))
+        given[key] -= cut
+        left += cut
+    if "errors" in given and left > 0:
+        given["errors"] += min(left, max(0, wants["errors"] - given["errors"]))
+    return _slots(columns, given, room)
+
+
+def all_column_slots(
+    columns: Sequence[ColumnLayout], texts: Mapping[str, Sequence[str]], lines: int = 2
+) -> tuple[Slot, ...]:
+    """Return all columns at their preferred width, for horizontal scrolling."""
+    return _slots(columns, {c.key: preferred_width(c, texts[c.key], lines) for c in columns}, None)

@@ -1,0 +1,83 @@
+"""The main screen's footer, which lists the keys that apply to the cluster and the selected member."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
+from etcdtui.model.state.quorum import quorum_status
+from etcdtui.model.text import sanitize
+from etcdtui.ui.keymap import KEYS, format_key
+from etcdtui.ui.rendering.headline import Headline
+from etcdtui.ui.rendering.spans import Line, Span, width_of
+
+if TYPE_CHECKING:
+    from etcdtui.ops.engine.action import Action
+
+PINNED_KEYS = ("help", "palette", "quit")
+"""IDs of the keys that are always shown, at the right end."""
+
+
+def useful_keys(state: ClusterState, row: EndpointRow | None) -> list[str]:
+    """Return the IDs of the keys and actions that apply now, most important first.
+
+    Rare and dangerous actions are omitted. Their keys still work and are in the help.
+    """
+    has_quorum = quorum_status(state).has_quorum
+    role = row.state if row else State.UNKNOWN
+    node = row.node.run_state if row and row.node else RunState.UNKNOWN
+    applies = {
+        "health": True,
+        "stop-node": node.has_process,
+        "start-node": node.has_ended,
+        "scale": has_quorum,
+        "promote": has_quorum and role is State.LEARNER,
+        "free-space": any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()),
+        "start-all": any(other.run_state.has_ended for other in state.nodes),
+        "bootstrap": not (state.answers or state.members_known or state.pending),
+        "restart-node": node.has_process,
+        "details": row is not None,
+        "snapshot-save": bool(state.answers),
+        "move-leader": has_quorum and role is State.FOLLOWER,
+        **dict.fromkeys(("add-member", "rolling-restart", "upgrade", "compact", "defrag"), has_quorum),
+        "pause": True,
+        "wide": True,
+    }
+    return [name for name, is_useful in applies.items() if is_useful]
+
+
+def footer_line(
+    keys: Mapping[str, str],
+    actions: Sequence[Action],
+    bound: Mapping[str, str],
+    useful: Sequence[str],
+    width: int,
+    worst: Headline | None = None,
+    labels: Mapping[str, str] | None = None,
+) -> Line:
+    """Return the footer: the key that fixes the worst problem, the useful ones that fit, then help and quit.
+
+    Args:
+        labels: replacements for `Key.footer`, by ID.
+    """
+
+    def entry(key: str, text: str, action: str) -> Line:
+        # The binding has no key if the user assigned its only key to something else.
+        label = format_key(key)
+        return (Span(f" {label}", "key", action), Span(f" {text} ", "", action)) if label else ()
+
+    remedy, row = (worst.remedy, worst.row) if worst else ("", "")
+    entries = {
+        k.id: entry(keys[k.id], (labels or {}).get(k.id, k.footer), k.action) for k in KEYS if k.footer
+    }
+    for action in actions:
+        call = f"app.perform('{action.id}','{row if action.id == remedy else ''}')"
+        entries[action.id] = entry(bound.get(action.id, ""), sanitize(action.title).lower(), call)
+    right: Line = tuple(span for name in PINNED_KEYS for span in entries[name])
+    left: Line = ()
+    room = width - width_of(right)
+    for name in (remedy, *useful):
+        if width_of(part := entries.pop(name, ())) <= room:
+            left, room = left + part, room - width_of(part)
+    return (*left, Span(" " * room), *right)

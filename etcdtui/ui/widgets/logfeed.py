@@ -1,0 +1,118 @@
+"""A bounded, non-blocking buffer of log lines between the reader thread and the screen."""
+
+from __future__ import annotations
+
+import threading
+from collections import Counter, deque
+from typing import TYPE_CHECKING, Protocol, runtime_checkable
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.model.monitoring.log_line import stamp_of
+
+if TYPE_CHECKING:
+    from etcdtui.providers.base import HasLogs
+
+MAX_LOG_LINES = 20_000
+"""Older lines are dropped."""
+TAIL_LINES = 500
+"""The number of existing lines shown when the log is opened."""
+GAP = "-- lines missing: the log grew faster than it was read --"
+MAX_HISTORY_LINES = MAX_LOG_LINES // 2
+"""The number of lines loaded from a given time. Half the buffer, so new lines do not evict them at once."""
+
+
+@runtime_checkable
+class HasPrevious(Protocol):
+    """A log source that also has the log of the previous run, as a container does."""
+
+    def log_previous(self, node: str, lines: int) -> tuple[str, ...]:
+        """Return the last lines of the previous run; empty if there was none."""
+
+
+class LogFeed:
+    """Reads a node's log in a daemon thread until closed.
+
+    Args:
+        moment: the log timestamp to start at, ``YYYY-MM-DD HH:MM:SS``; empty to start at the end.
+        previous: whether to read the log of the previous run, if the source has it.
+    """
+
+    def __init__(self, source: HasLogs, node: str, moment: str = "", *, previous: bool = False) -> None:
+        self._source = source
+        self._node = node
+        self.moment = moment
+        self.has_previous = isinstance(source, HasPrevious)
+        self.previous = previous and self.has_previous
+        self._lines: deque[str] = deque(maxlen=MAX_LOG_LINES)
+        self._lock = threading.Lock()
+        self._closed = False
+        self.error = ""
+        """The reason why the feed stopped; empty while it is running."""
+        threading.Thread(target=self._read, name=f"etcdtui-log-{node}", daemon=True).start()
+
+    def restart(self, moment: str) -> LogFeed:
+        """Close this feed and return a new feed of the same log that starts at the given time."""
+        self.close()
+        return LogFeed(self._source, self._node, moment)
+
+    def other_run(self) -> LogFeed:
+        """Close this feed and return a feed of the other run: previous or current."""
+        self.close()
+        return LogFeed(self._source, self._node, previous=not self.previous)
+
+    def take(self) -> list[str]:
+        """Return the lines received since the last call."""
+        with self._lock:
+            lines, self._lines = self._lines, deque(maxlen=MAX_LOG_LINES)
+        return list(lines)
+
+    def close(self) -> None:
+        """Stop reading; does not block."""
+        self._closed = True
+
+    def _read(self) -> None:
+        try:
+            if self.previous:
+                self._read_previous()
+                return
+            before = self._existing_lines()
+            with self._lock:
+                self._lines.extend(before)
+            self._follow(before)
+            self.error = "end of log"
+        except EtcdtuiError as error:
+            self.error = error.message
+
+    def _read_previous(self) -> None:
+        lines = (
+            self._source.log_previous(self._node, MAX_HISTORY_LINES)
+            if isinstance(self._source, HasPrevious)
+            else ()
+        )
+        with self._lock:
+            self._lines.extend(lines)
+        self.error = "end of previous run" if lines else "no previous run"
+
+    def _existing_lines(self) -> list[str]:
+        if not self.moment:
+            return list(self._source.log_tail(self._node, TAIL_LINES))
+        lines = list(self._source.log_from(self._node, self.moment, MAX_HISTORY_LINES))
+        if len(lines) == MAX_HISTORY_LINES:
+            lines.append(f"-- first {MAX_HISTORY_LINES} lines since {self.moment}; later ones are omitted --")
+        return lines
+
+    def _follow(self, before: list[str]) -> None:
+        """Follow the log without repeating or losing lines."""
+        shown, reached = Counter(before[-TAIL_LINES:]), not self.moment
+        stream = self._source.log_follow(self._node, lambda: self._closed, TAIL_LINES)
+        for number, line in enumerate(stream):
+            reached = reached or number >= TAIL_LINES or stamp_of(line) >= self.moment
+            skip = number < TAIL_LINES and (shown[line] > 0 or not reached)
+            gap = [GAP] if number == 0 and before and not skip else []
+            if skip:
+                shown[line] -= 1
+                continue
+            with self._lock:
+                self._lines.extend([*gap, line])
+            if self._closed:
+                return

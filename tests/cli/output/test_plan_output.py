@@ -1,0 +1,79 @@
+"""The progress and the summary of plans on a terminal."""
+
+import contextlib
+import io
+import re
+import shlex
+from functools import partial
+
+from etcdtui.cli.output.live_output import LivePlan
+from etcdtui.cli.target import TerminalPrompter
+from etcdtui.ops.engine.executors import reporting_to
+from etcdtui.ops.engine.runner import Progress, StepPhase
+from etcdtui.providers.progress import report_progress
+from tests.cli.command import environment
+from tests.cli.incidents import run_in_terminal
+
+
+def screen_of(output):
+    """Return the visible lines, after moving the cursor up and erasing lines as a terminal does."""
+    text = re.sub(r"\x1b\[[\d;]*m|\r", "", output).replace("\n\x1b[1A", "")
+    lines = (line.rpartition("\x1b[2K")[2].rstrip() for line in text.split("\n"))
+    return [line for line in lines if line]
+
+
+class Terminal(io.StringIO):
+    def isatty(self):
+        return True
+
+
+@contextlib.contextmanager
+def live_plan():
+    with (
+        environment({"TERM": "xterm", "COLUMNS": "80"}),
+        contextlib.redirect_stdout(Terminal()) as output,
+        contextlib.closing(LivePlan()) as display,
+    ):
+        yield display, lambda: screen_of(output.getvalue())
+
+
+def test_recovery_shows_one_line_per_step_and_a_command_that_works(demo):
+    demo.env |= {"TERM": "xterm", "COLUMNS": "80", "PYTHONUTF8": "1"}
+    verbose = run_in_terminal(demo, "etcdtui kill n3 demo --yes --verbose")
+    assert "[1/1] guard: reading the cluster" in verbose and "summary: Killed n3." in verbose
+    killed = demo.json("kill", "n2", "demo", "--yes", "--override", "demo", "-o", "json")
+    assert killed["summary"]["cluster"] == "No quorum: 1 of 3 voters responding."
+
+    lines = screen_of(run_in_terminal(demo, "etcdtui recover-quorum demo --node n1 --yes --override demo"))
+    lines = lines[next(at for at, line in enumerate(lines) if "1/9" in line) :]
+    assert [re.match(r"✔ (\d)/9 +\d+\.\ds  \w", line)[1] for line in lines[:9]] == list("123456789")
+    assert re.fullmatch(r"Quorum recovered from n1 at revision \d\.", lines[9])
+    assert "1 voter, failure tolerance 0." in lines
+    assert lines[-1] == "Next: scale back to 3 voters: `etcdtui scale 3 demo`"
+    assert demo(*shlex.split(lines[-1].split("`")[1])[1:], "--dry-run").returncode == 0
+
+
+def test_transfer_is_one_line_with_a_bar_and_literal_text():
+    title = "[red]\x1b[2J" + "long " * 30
+    with live_plan() as (display, screen):
+        report = partial(Progress, 0, 1, StepPhase.RUN, title=title)
+        with reporting_to(lambda text, fraction: display.show(report(text, fraction=fraction))):
+            report_progress("500 MB of about 1.0 GB", 500, 1000)
+        (line,) = screen()
+    assert "[red]\ufffd[2Jlong" in line and "━" * 8 in line and line.endswith("500 MB of about 1.0 GB")
+
+
+def test_automatic_undo_follows_the_failed_step():
+    with live_plan() as (display, screen):
+        display.show(Progress(1, 2, StepPhase.RUN, "", title="copy", plan_title="recover"))
+        display.show(Progress(0, 1, StepPhase.DONE, "", title="start", plan_title="undo: recover"))
+    lines = [re.sub(r" +\d+\.\ds ", "", line) for line in screen()]
+    assert lines == ["✖ 2/2 copy", "undo: recover", "✔ 1/1 start"]
+
+
+def test_running_step_makes_room_for_a_password_prompt(monkeypatch):
+    with live_plan() as (display, screen):
+        display.show(Progress(0, 1, StepPhase.RUN, "", title="stop n1"))
+        assert screen()
+        monkeypatch.setattr("getpass.getpass", lambda _prompt: screen())
+        assert TerminalPrompter().ask_secret("sudo password: ") == []

@@ -1,0 +1,61 @@
+"""The output of `--help`."""
+
+from __future__ import annotations
+
+import argparse
+import shlex
+
+import pytest
+
+from etcdtui.cli import main
+from etcdtui.cli.entrypoint import command_first
+from etcdtui.cli.parsing.help import examples, sections
+from etcdtui.cli.parsing.parser import build_parser
+
+
+@pytest.fixture(scope="module")
+def commands() -> dict[str, argparse.ArgumentParser]:
+    """Return the parser of every command by name."""
+    (subparsers,) = (a for a in build_parser()._actions if isinstance(a, argparse._SubParsersAction))
+    return dict(subparsers.choices)
+
+
+def test_every_command_is_listed_under_a_help_subject(commands: dict[str, argparse.ArgumentParser]) -> None:
+    assert sorted(name for names in sections().values() for name in names) == sorted(commands)
+
+
+def test_every_command_has_examples_that_are_valid(commands: dict[str, argparse.ArgumentParser]) -> None:
+    parser = build_parser()
+    for name, command in commands.items():
+        assert list(examples(command)), name
+        for line in examples(command):
+            assert f"{line} ".startswith(f"etcdtui {name} ")
+            words = shlex.split(line.partition(" > ")[0].partition(" | ")[0])
+            assert parser.parse_args(command_first(words[1:])).command is not None, line
+
+
+def test_help_flag_and_help_command_print_the_same(capsys: pytest.CaptureFixture[str]) -> None:
+    with pytest.raises(SystemExit):
+        main(["scale", "--help"])
+    text = capsys.readouterr().out
+    assert text.startswith("usage: etcdtui scale N [PROFILE] [options]\n")
+    assert text.endswith("examples:\n  etcdtui scale 5 prod\n")
+    with pytest.raises(SystemExit):
+        main(["help", "scale"])
+    assert capsys.readouterr().out == text
+
+
+@pytest.mark.parametrize(
+    ("line", "error"),
+    [
+        ("stauts", "unknown command 'stauts'; did you mean status? (etcdtui --help)"),
+        ("frob", "unknown command 'frob' (etcdtui --help)"),
+        ("snapshot sav", "unknown command 'sav'; did you mean save? (etcdtui snapshot --help)"),
+        ("snapshot save --frob", "unrecognized arguments: --frob (etcdtui snapshot save --help)"),
+    ],
+)
+def test_usage_error_points_to_the_relevant_help(
+    line: str, error: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert main(line.split()) == 2
+    assert capsys.readouterr().err == f"etcdtui: {error}\n"

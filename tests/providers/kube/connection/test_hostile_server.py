@@ -1,0 +1,195 @@
+"""Tests against a fake API server that refuses, redirects or stalls. It is not a real Kubernetes."""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from http.server import BaseHTTPRequestHandler
+from pathlib import Path
+from typing import Any, cast
+
+import pytest
+import yaml
+
+from etcdtui.errors import ProviderError
+from etcdtui.providers.kube.connection.api import Api
+from etcdtui.providers.kube.connection.kubeconfig import open_access
+from etcdtui.providers.kube.connection.websocket import open_websocket
+from etcdtui.providers.kube.statefulset.observe.reader import PodWatch
+from tests.support.https import serving
+from tests.support.pki import make_pki
+from tests.support.timeouts import scaled_timeout
+
+
+@dataclass
+class Server:
+    """The fake server's behavior and the tokens that it received."""
+
+    url: str = ""
+    ca: Path = Path()
+    good: str = "Bearer good"
+    redirects_to: str = ""
+    tokens: list[str] = field(default_factory=list)
+    body: bytes = b"{}"
+    """The response body. It is repeated endlessly unless it is ``{}``."""
+    pause: float = 0
+    together: threading.Barrier = field(default_factory=lambda: threading.Barrier(1))
+    """Refusals are delayed until this barrier's number of requests has arrived."""
+
+    def kubeconfig(self, file: Path, user: dict[str, Any]) -> Path:
+        """Write a kubeconfig that points to this server."""
+        cluster = {"server": self.url, "certificate-authority": str(self.ca)}
+        content = {
+            "clusters": [{"name": "c", "cluster": cluster}],
+            "users": [{"name": "u", "user": user}],
+            "contexts": [{"name": "x", "context": {"cluster": "c", "user": "u"}}],
+            "current-context": "x",
+        }
+        file.write_text(yaml.safe_dump(content))
+        return file
+
+
+@contextlib.contextmanager
+def server(root: Path) -> Iterator[Server]:
+    pki, state = make_pki(root), Server()
+
+    class Handler(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            token = self.headers.get("Authorization", "")
+            state.tokens.append(token)
+            if token != state.good:
+                with contextlib.suppress(threading.BrokenBarrierError):
+                    state.together.wait(scaled_timeout(20))
+            status = 307 if state.redirects_to else 200 if token == state.good else 401
+            self.send_response(status)
+            if state.redirects_to:
+                self.send_header("Location", f"{state.redirects_to}{self.path}")
+            if state.body == b"{}":
+                self.send_header("Content-Length", "2")
+            self.end_headers()
+            with contextlib.suppress(OSError):
+                self.wfile.write(state.body)
+                while state.body != b"{}":
+                    time.sleep(state.pause)
+                    self.wfile.write(state.body)
+
+        def log_message(self, *args: object) -> None:
+            """Suppress request logging."""
+
+    with serving(Handler, pki) as url:
+        state.url, state.ca = url, pki.ca
+        yield state
+
+
+def test_concurrent_refused_requests_share_one_token_renewal(tmp_path: Path) -> None:
+    """A plugin may open a browser, and some tokens can be used only once."""
+    runs = tmp_path / "runs"
+    script = tmp_path / "plugin"
+    script.write_text(
+        f"""#!/bin/sh
+echo run >> {runs}
+if [ "$(grep -c run {runs})" = 1 ]; then token=old; else token=good; fi
+echo '{{"status": {{"token": "'$token'"}}}}'
+"""
+    )
+    script.chmod(0o755)
+    user = {"exec": {"apiVersion": "client.authentication.k8s.io/v1", "command": str(script)}}
+    with server(tmp_path / "pki") as asked:
+        asked.together = threading.Barrier(6)
+        api = Api(open_access("", asked.kubeconfig(tmp_path / "config", user), keys=tmp_path))
+        with ThreadPoolExecutor(6) as pool:
+            answers = list(pool.map(lambda _: api.get("/version", timeout=30), range(6)))
+    assert answers == [{}] * 6
+    assert runs.read_text().split() == ["run", "run"]
+
+
+def test_token_is_never_sent_to_another_server(tmp_path: Path) -> None:
+    """Covers both a redirect and a kubeconfig that has changed in the meantime."""
+    with server(tmp_path / "a") as asked, server(tmp_path / "b") as other:
+        file = asked.kubeconfig(tmp_path / "config", {"token": "good"})
+        access = open_access("", file, keys=tmp_path)
+        asked.redirects_to = other.url
+        with pytest.raises(ProviderError, match="Redirect limit"):
+            open_websocket(access, "/api/v1/namespaces/a/pods/b/portforward", [("ports", "2379")])
+        with pytest.raises(ProviderError):
+            Api(access).get("/version")
+        assert not other.tokens
+        asked.redirects_to, asked.good = "", "Bearer next"
+        other.kubeconfig(file, {"token": "secret-of-the-other"})
+        with pytest.raises(ProviderError, match="not authenticated"):
+            Api(access).get("/version")
+        assert "Bearer secret-of-the-other" not in asked.tokens
+
+
+def test_idle_stream_is_closed_as_soon_as_it_is_unwanted(tmp_path: Path) -> None:
+    """For example the log of a quiet pod, after its panel is closed."""
+    unwanted = threading.Event()
+    with server(tmp_path / "pki") as asked:
+        api = Api(open_access("", asked.kubeconfig(tmp_path / "config", {"token": "good"}), keys=tmp_path))
+        asked.body, asked.pause = b" ", 3000
+        reader = threading.Thread(
+            target=lambda: list(api.lines("/log", None, 3600, unwanted.is_set)), daemon=True
+        )
+        reader.start()
+        reader.join(1)
+        assert reader.is_alive()
+        unwanted.set()
+        reader.join(scaled_timeout(30))
+        assert not reader.is_alive()
+        asked.body = b"{}"
+
+
+def test_renewed_ca_is_reloaded(tmp_path: Path) -> None:
+    with server(tmp_path / "pki") as asked:
+        right, asked.ca = asked.ca, make_pki(tmp_path / "old").ca
+        file = asked.kubeconfig(tmp_path / "config", {"token": "good"})
+        api = Api(open_access("", file, keys=tmp_path))
+        asked.ca = right
+        asked.kubeconfig(file, {"token": "good"})
+        assert api.get("/version") == {}
+
+
+def test_endless_response_is_aborted(tmp_path: Path) -> None:
+    """Covers both a fast response and one that arrives byte by byte."""
+    with server(tmp_path / "pki") as asked:
+        api = Api(open_access("", asked.kubeconfig(tmp_path / "config", {"token": "good"}), keys=tmp_path))
+        asked.body = b" " * (1 << 20)
+        with pytest.raises(ProviderError, match="sent more than 16 MiB"):
+            api.get("/version", timeout=60)
+        asked.body, asked.pause = b" ", 0.02
+        with pytest.raises(ProviderError, match="timed out while reading the response"):
+            api.get("/version", timeout=0.5)
+        asked.body = b"{}"
+
+
+class EndsAtOnce:
+    """A fake API server, or a proxy in front of it, that closes every watch immediately."""
+
+    def __init__(self, event: bytes = b"") -> None:
+        self.lists = self.watches = 0
+        self._event = event
+
+    def get(self, path: str, query: dict[str, str]) -> dict[str, Any]:
+        del path, query
+        self.lists += 1
+        return {"metadata": {"resourceVersion": "1"}, "items": []}
+
+    def lines(self, path: str, query: dict[str, str], timeout: float) -> Iterator[bytes]:
+        del path, query, timeout
+        self.watches += 1
+        return iter([self._event] if self._event else [])
+
+
+@pytest.mark.parametrize("event", [b"", b'{"type": "ERROR", "object": {"code": 410}}'])
+def test_watch_that_closes_immediately_is_reopened_after_a_delay(event: bytes) -> None:
+    api = EndsAtOnce(event)
+    watch = PodWatch(cast(Api, api), "/api/v1/pods", "app=etcd", lambda _name: None)
+    watch.start()
+    time.sleep(1.5)
+    watch.close()
+    assert 1 <= api.watches <= 3
+    assert api.lists <= api.watches + 1

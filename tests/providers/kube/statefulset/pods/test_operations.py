@@ -1,0 +1,88 @@
+"""Compares the requests in a review with the requests that reach a fake API."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+from etcdtui.errors import ProviderError
+from etcdtui.providers.kube.connection.api import ApiRequest
+from etcdtui.providers.kube.provider import KubeProvider
+from etcdtui.providers.operation import Operation
+from tests.providers.kube.sets import SIZE, checked, shape_of
+from tests.providers.kube.statefulset.pods.test_generated_plans import Json, Objects
+from tests.providers.kube.statefulset.pods.test_generated_plans import offline as offline
+
+Planner = Callable[[KubeProvider], Operation]
+IMAGE = "example.org/other/etcd:v3.6.5-r1"
+
+
+class Recorder(Objects):
+    """Records write requests without their preconditions and annotations, and does not apply them."""
+
+    def __init__(self, stopped: int) -> None:
+        super().__init__(shape_of("in-order"), stopped)
+        self.sent: list[str] = []
+
+    def patch(self, path: str, body: Json, query: object = None, kind: str = "") -> None:
+        change = {key: value for key, value in body.items() if key != "metadata"}
+        self.sent.append(str(ApiRequest("PATCH", path, change)))
+
+    def delete(self, path: str, uid: str = "", **options: Any) -> None:
+        assert uid == self.objects[path]["metadata"]["uid"]
+        self.sent.append(str(ApiRequest("DELETE", path, options)))
+
+
+@pytest.mark.parametrize(
+    ("stopped", "plan"),
+    [
+        pytest.param(1, lambda kube: kube.plan_start("etcd-2"), id="start"),
+        pytest.param(0, lambda kube: kube.plan_stop("etcd-2"), id="stop"),
+        pytest.param(0, lambda kube: kube.plan_restart("etcd-1"), id="restart"),
+        pytest.param(0, lambda kube: kube.plan_kill("etcd-1"), id="kill"),
+        pytest.param(SIZE, lambda kube: kube.plan_start_all(), id="start-all"),
+        pytest.param(0, lambda kube: kube.plan_stop_all(), id="stop-all"),
+        pytest.param(0, lambda kube: kube.plan_switch("etcd-1", IMAGE), id="switch"),
+        pytest.param(0, lambda kube: kube.plan_size(SIZE + 1), id="size"),
+        pytest.param(0, lambda kube: kube.plan_decommission("etcd-2"), id="decommission"),
+    ],
+)
+def test_reviewed_requests_are_sent(
+    offline: Any, monkeypatch: pytest.MonkeyPatch, stopped: int, plan: Planner
+) -> None:
+    provider = offline(api := Recorder(stopped))
+    for name in ("wait_until_gone", "wait_for_scale_down", "delete_helpers"):
+        monkeypatch.setattr(provider, name, lambda *_: None)
+    operation = checked(plan(provider))
+    assert api.sent == []
+    operation.run()
+    assert tuple(api.sent) == operation.commands != ()
+
+
+@pytest.mark.parametrize(
+    "plan",
+    [
+        lambda kube: kube.plan_start("etcd-2"),
+        lambda kube: kube.plan_stop("etcd-2"),
+        lambda kube: kube.plan_start_all(),
+        lambda kube: kube.plan_stop_all(),
+        lambda kube: kube.plan_upgrade("etcd-2", IMAGE),
+        lambda kube: kube.plan_halt("etcd-2"),
+        lambda kube: kube.plan_decommission("etcd-2"),
+        lambda kube: kube.plan_discard("etcd-2"),
+        lambda kube: kube.plan_replace_volume("etcd-2", {}),
+    ],
+)
+def test_requests_do_not_depend_on_which_nodes_are_stopped(offline: Any, plan: Planner) -> None:
+    (commands,) = {plan(offline(Recorder(stopped))).commands for stopped in (0, 1, SIZE)}
+    assert commands
+
+
+def test_start_out_of_order_is_refused_when_it_is_planned_and_when_it_runs(offline: Any) -> None:
+    operation = offline(api := Recorder(SIZE)).plan_start("etcd-2")
+    for attempt in (operation.check, operation.run):
+        with pytest.raises(ProviderError, match="starts its pods in order"):
+            attempt()
+    assert api.sent == []

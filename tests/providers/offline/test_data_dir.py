@@ -1,0 +1,101 @@
+"""Inspection of a stopped member's data directory, compared with the member's last status."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from etcdtui.errors import NodeError
+from etcdtui.etcd.rpc import dial
+from etcdtui.providers.endpoints import target
+from etcdtui.providers.offline.data_dir import LocalFiles, ShellFiles, StoredData, download, inspect
+from tests.support.etcd import EtcdCluster, running
+from tests.support.timeouts import scaled_timeout
+from tests.support.tools import OLD_TOO
+
+
+def _held(cluster: EtcdCluster, number: int) -> StoredData:
+    """Stop the member with a signal and compare its data directory with its last status."""
+    proc = cluster.procs[0]
+    api = dial(target(proc.client_url))
+    status = api.status(20)
+    api.close()
+    proc.signal(number)
+    assert proc.process is not None
+    proc.process.wait(scaled_timeout(20))
+    held = inspect("n1", LocalFiles(proc.data_dir))
+    assert held == inspect("n1", ShellFiles(str(proc.data_dir), subprocess.check_output))
+    assert (held.cluster_id, held.member_id) == (status.cluster_id, status.member_id)
+    assert (held.raft_term, held.raft_index) == (status.raft_term, status.raft_index)
+    assert held.revision == status.revision or (held.replayed and held.revision < status.revision)
+    assert held.members == 1
+    # A single member commits every write, but the WAL records the commit only with the next entry.
+    assert status.raft_index - 1 <= held.committed <= status.raft_index
+    proc.start()
+    cluster.wait_healthy()
+    return held
+
+
+@pytest.mark.parametrize("version", OLD_TOO)
+def test_inspected_data_matches_the_last_status(tmp_path: Path, version: str) -> None:
+    with running(tmp_path / "c", 1, version) as cluster:
+        assert _held(cluster, signal.SIGTERM).revision == 1
+        api = dial(target(cluster.urls[0]))
+        # Include values that exceed the read buffer, and runs of zeros that look like the end of the WAL.
+        for size in (10, 100, 1000, 30_000, 700_000, 10):
+            api.put(b"key", b"\0" * size + os.urandom(size), timeout=30)
+        api.close()
+        assert _held(cluster, signal.SIGKILL).raft_index > 8
+        assert "revision 7" in _held(cluster, signal.SIGTERM).sentence()
+
+
+@pytest.mark.long
+def test_wal_with_several_segments_is_read(tmp_path: Path) -> None:
+    with running(tmp_path / "c", 1) as cluster:
+        api = dial(target(cluster.urls[0]))
+        for _ in range(48):
+            api.put(b"key", b"\0" * 700_000 + os.urandom(700_000), timeout=30)
+        api.close()
+        assert len(list((cluster.procs[0].data_dir / "member/wal").glob("*.wal"))) > 1
+        _held(cluster, signal.SIGKILL)
+
+
+def test_empty_and_damaged_data_directories_are_distinguished(tmp_path: Path) -> None:
+    assert inspect("n1", LocalFiles(tmp_path)).empty
+    with running(tmp_path / "c", 1) as cluster:
+        cluster.close()
+        data = cluster.procs[0].data_dir
+    database = (data / "member/snap/db").read_bytes()
+    # Make each page header claim a size of 16 TB.
+    (data / "member/snap/db").write_bytes(database[:8192] + b"\xff" * (len(database) - 8192))
+    with pytest.raises(NodeError, match=r"n1: .*/member is damaged: snap/db is truncated"):
+        inspect("n1", LocalFiles(data))
+    (data / "member/snap/db").write_bytes(b"\0" * 8192)
+    with pytest.raises(NodeError, match=r"n1: .*/member is damaged: the database has no valid meta page"):
+        inspect("n1", LocalFiles(data))
+    (data / "member/snap/db").unlink()
+    with pytest.raises(NodeError, match=r"damaged: there is no snap/db"):
+        inspect("n1", LocalFiles(data))
+    for log in (data / "member/wal").iterdir():
+        log.unlink()
+    assert "written 9999-12-31" in StoredData(str(data), member_id=1, modified=1 << 60).sentence()
+    # Files that etcd creates before it has joined do not count as member data.
+    assert inspect("n1", LocalFiles(data)).sentence() == f"{data} holds no data"
+
+
+def test_download_skips_only_the_zeros_at_the_end(tmp_path):
+    content, received = b"first" + bytes(5 << 20) + b"after a zeroed part" + bytes(20 << 20), []
+    (tmp_path / "member/wal").mkdir(parents=True)
+    (tmp_path / "member/wal/0.wal").write_bytes(content)
+
+    def run(argv):
+        received.append(subprocess.check_output(argv))
+        return received[-1]
+
+    assert download(ShellFiles(str(tmp_path), run), tmp_path / "copy", "*") == 1
+    assert (tmp_path / "copy/wal/0.wal").read_bytes() == content
+    assert sum(map(len, received)) < 9 << 20

@@ -1,0 +1,68 @@
+"""Tests the host lock, which a command behind a real sshd holds until the connection closes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+
+import pytest
+
+from etcdtui.config.remote import SshProfile
+from etcdtui.errors import NodesLocked
+from etcdtui.providers.base import Lockable
+from etcdtui.providers.ssh.host.detect.detection import DetectedService
+from etcdtui.providers.ssh.provider import SshProvider
+from tests.providers.local.support import wait_until
+from tests.providers.ssh.stage import Stage
+from tests.support.sshd import Sshd, keygen, sshds
+
+
+@contextmanager
+def console(root: Path, servers: list[Sshd], key: Path) -> Iterator[SshProvider]:
+    """Yield a provider that knows the members' data directory."""
+    profile = SshProfile(
+        name="lab", hosts=tuple(s.spot for s in servers), identity_file=key, known_hosts=root / "known_hosts"
+    )
+    provider = SshProvider(profile)
+    try:
+        for host in provider.hosts().values():
+            host.etcd = DetectedService(settings={"data-dir": str(root / "etcd")})
+        yield provider
+    finally:
+        provider.close()
+
+
+@pytest.mark.timeout(60)
+def test_host_lock_is_released_with_its_console_and_can_be_taken_over(tmp_path: Path) -> None:
+    key = keygen(tmp_path / "key")
+    with sshds(tmp_path, 2, home=tmp_path) as servers:
+        for server in servers:
+            server.authorize(key)
+        (tmp_path / "known_hosts").write_text("".join(s.known_hosts_line for s in servers))
+        with console(tmp_path, servers, key) as first, console(tmp_path, servers[:1], key) as second:
+            assert second.nodes_locked() is None
+            # Both hosts are the same machine, and the plan must not lock itself out.
+            lock = first.lock_nodes("the first")
+            taken = second.nodes_locked()
+            assert taken is not None and (taken.holder, taken.forcible) == ("the first", True)
+            with pytest.raises(NodesLocked):
+                second.lock_nodes("the second")
+            assert not lock.lost()
+            other = second.lock_nodes("the second", force=True)
+            wait_until(lock.lost, "the first has lost it")
+            assert not other.lost()
+            second.close()
+            wait_until(lambda: first.nodes_locked() is None, "it is gone with its console")
+            first.lock_nodes("the first").release()
+
+
+@pytest.mark.timeout(60)
+def test_hosts_can_be_locked_before_the_bootstrap(stage: Stage) -> None:
+    """Two consoles that bootstrap the same cluster also exclude each other."""
+    with closing(stage.session(stage.boot)) as first, closing(stage.session(stage.boot)) as second:
+        assert isinstance(first.provider, Lockable) and isinstance(second.provider, Lockable)
+        lock = first.provider.lock_nodes("the first")
+        taken = second.provider.nodes_locked()
+        assert taken is not None and taken.holder == "the first"
+        lock.release()

@@ -1,0 +1,281 @@
+"""Each target is notified once when a critical finding appears, and once when it is resolved."""
+
+from __future__ import annotations
+
+import json
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from etcdtui.config.profiles import EndpointsProfile, OnFinding, UiSettings
+from etcdtui.model.cluster import Alarm, ClusterState
+from etcdtui.model.state.events import Severity
+from etcdtui.runtime.diagnosis.sources import SOURCES
+from etcdtui.runtime.fleet import Fleet
+from etcdtui.runtime.monitoring import alerts
+from etcdtui.runtime.monitoring.alerts import Alerts, failed_deliveries, record_file
+from tests.model.build import down, snapshot, up
+from tests.providers.local.support import wait_until
+from tests.support.etcd import free_ports
+from tests.support.timeouts import scaled_timeout
+
+HEALTHY = snapshot([up(1), up(2), up(3)], alarms=())
+FULL = snapshot([up(1), up(2), up(3)], alarms=[Alarm(1, "NOSPACE")])
+
+
+class Watched:
+    """A fake session; it does not prove that a real one wires alerts up."""
+
+    profile = "prod"
+
+    def __init__(self) -> None:
+        self.watchers: list[Callable[[ClusterState], None]] = []
+        self.notes: list[str] = []
+        self.at = 100.0
+
+    def can_judge(self, state: ClusterState) -> bool:
+        return True
+
+    def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
+        self.watchers.append(callback)
+        return lambda: self.watchers.remove(callback)
+
+    def note(self, severity: Severity, text: str) -> None:
+        self.notes.append(text)
+
+    def read(self, shot: ClusterState, times: int = 1) -> None:
+        for _ in range(times):
+            self.at += shot.refresh
+            for watcher in list(self.watchers):
+                watcher(replace(shot, taken_at=self.at))
+
+
+def keeping(file: Path) -> OnFinding:
+    """Return a command that appends each alert to a file."""
+    program = "import sys, os; open(sys.argv[1], 'a').write(sys.stdin.read() + chr(10))"
+    return OnFinding(command=(sys.executable, "-c", program, str(file)))
+
+
+def told(file: Path) -> list[tuple[str, str]]:
+    lines = file.read_text().splitlines() if file.exists() else []
+    return [(alert["state"], alert["message"]) for alert in map(json.loads, lines)]
+
+
+def test_two_watchers_send_each_alert_once(tmp_path: Path) -> None:
+    watched, file = Watched(), tmp_path / "told"
+    both = [Alerts(watched, keeping(file)) for _ in range(2)]
+    watched.read(HEALTHY, 3)
+    watched.read(FULL)
+    watched.read(HEALTHY, 3)  # a single poll is too short for an alert
+    watched.read(FULL, 4)
+    for watcher in both:
+        watcher.close()
+    assert told(file) == [("appeared", "NOSPACE on n1")]
+    # The next recorder sees that it is resolved.
+    again = Alerts(watched, keeping(file))
+    watched.read(HEALTHY, 3)
+    again.close()
+    assert told(file)[1:] == [("ended", "NOSPACE on n1")]
+    assert not watched.notes
+
+
+def test_older_delivery_records_are_read(tmp_path: Path) -> None:
+    before = {"alarms": "NOSPACE on n1"}
+    record = record_file("prod")
+    record.parent.mkdir(parents=True, exist_ok=True)
+    formats: list[Any] = [before, {"format": 1, "told": before}, {"format": 2, "told": [before]}]
+    for number, written in enumerate(formats):
+        record.write_text(json.dumps(written))
+        watched, file = Watched(), tmp_path / str(number)
+        alert = Alerts(watched, keeping(file))
+        watched.read(FULL, 3)
+        alert.close()
+        # A newer format is ignored: a duplicate is better than a lost alert.
+        assert told(file) == ([("appeared", "NOSPACE on n1")] if number == 2 else [])
+    assert json.loads(record.read_text())["format"] == 1
+
+
+def test_cluster_in_the_background_sends_alerts(tmp_path: Path) -> None:
+    (port,) = free_ports(1)
+    file, silent = tmp_path / "told", (f"127.0.0.1:{port}",)
+    fleet = Fleet(
+        [EndpointsProfile(name="gone", endpoints=silent, on_finding=keeping(file))],
+        lambda _: UiSettings(refresh=0.1, timeout=0.2),
+    )
+    try:
+        fleet.start()
+        deadline = time.monotonic() + scaled_timeout(30)
+        while not told(file):
+            assert time.monotonic() < deadline
+            time.sleep(0.02)
+    finally:
+        fleet.close()
+    assert told(file)[0][0] == "appeared"
+
+
+def test_message_is_not_interpreted_by_the_shell(tmp_path: Path) -> None:
+    watched, trap = Watched(), tmp_path / "trap"
+    evil = f"$(touch {trap}) `touch {trap}`; touch {trap}\n"
+    script = f'echo "$ETCDTUI_MESSAGE" > {tmp_path}/said; echo $ETCDTUI_TEXT'
+    alert = Alerts(watched, OnFinding(command=("sh", "-c", script)))
+    watched.read(snapshot([up(1)], alarms=[Alarm(1, evil[:19]), Alarm(1, evil)]), 3)
+    alert.close()
+    assert "$(touch" in (tmp_path / "said").read_text()
+    assert not trap.exists()
+
+
+@pytest.fixture
+def address() -> Iterator[tuple[str, list[dict[str, str]]]]:
+    posted: list[dict[str, str]] = []
+
+    class Hook(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            body = self.rfile.read(int(self.headers["Content-Length"]))
+            if self.path.startswith("/moved"):
+                self.send_response(302)
+                self.send_header("Location", "/secret")
+            elif self.path.startswith("/garbage"):
+                self.wfile.write(b"not HTTP\r\n")
+                return
+            else:
+                posted.append(json.loads(body))
+                self.send_response(500 if len(posted) == 1 and "hook" in self.path else 200)
+            self.end_headers()
+
+        def log_message(self, *_: object) -> None: ...
+
+    server = HTTPServer(("127.0.0.1", 0), Hook)
+    thread = threading.Thread(target=server.serve_forever)
+    thread.start()
+    yield f"http://127.0.0.1:{server.server_port}", posted
+    server.shutdown()
+    thread.join()
+    server.server_close()
+
+
+def test_webhook_is_retried_until_it_accepts(
+    address: tuple[str, list[dict[str, str]]], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(alerts, "_RETRY_INTERVALS", (0.05, 0.05))
+    url, posted = address
+    watched = Watched()
+    alert = Alerts(watched, OnFinding(url=f"{url}/hook/token"))
+    watched.read(FULL, 3)
+    deadline = time.monotonic() + scaled_timeout(20)
+    while len(posted) < 2:
+        assert time.monotonic() < deadline
+        time.sleep(0.01)
+    alert.close()
+    assert posted[0] == posted[1]
+    assert posted[0]["text"] == "prod: NOSPACE on n1"
+    assert watched.notes == [
+        "on_finding.url: alert not delivered, retrying: 127.0.0.1: HTTP 500",
+        "on_finding.url: alerts are delivered again",
+    ]
+    assert not failed_deliveries("prod", OnFinding(url=url))
+
+
+@pytest.mark.parametrize(
+    ("path", "error"),
+    [("moved", "127.0.0.1: HTTP 302"), ("garbage", "invalid URL or response (BadStatusLine)")],
+)
+def test_failures_are_reported_without_the_token(address, path, error):
+    watched = Watched()
+    settings = OnFinding(("/no/such/program",), f"{address[0]}/{path}/token")
+    alert = Alerts(watched, settings)
+    watched.read(FULL, 3)
+    alert.close()
+    assert failed_deliveries("prod", settings) == (
+        "on_finding.command: cannot run /no/such/program: No such file or directory",
+        f"on_finding.url: {error}",
+    )
+    assert len(watched.notes) == 2
+    assert "token" not in "".join(watched.notes)
+    assert not failed_deliveries("prod", OnFinding())
+    assert not address[1]
+
+
+def test_hanging_command_does_not_delay_the_webhook(address, tmp_path):
+    watched, release = Watched(), tmp_path / "release"
+    command = ("sh", "-c", f"until [ -e {release} ]; do sleep 0.05; done")
+    alert = Alerts(watched, OnFinding(command, address[0]))
+    try:
+        watched.read(FULL, 3)
+        watched.read(HEALTHY, 3)
+        wait_until(lambda: len(address[1]) == 2, "both alerts")
+    finally:
+        release.touch()
+        alert.close()
+    assert [(posted["state"], posted["text"]) for posted in address[1]] == [
+        ("appeared", "prod: NOSPACE on n1"),
+        ("ended", "prod: resolved: NOSPACE on n1"),
+    ]
+
+
+def test_after_a_restart_only_the_failed_target_gets_the_alert(address, tmp_path):
+    watched, file = Watched(), tmp_path / "told"
+    for command in (("sh", "-c", "echo no route >&2; exit 7"), keeping(file).command):
+        settings = OnFinding(command, address[0])
+        alert = Alerts(watched, settings)
+        watched.read(FULL, 3)
+        alert.close()
+    assert watched.notes == [
+        "on_finding.command: alert not delivered, retrying: sh exited with code 7: no route"
+    ]
+    assert (told(file), len(address[1])) == ([("appeared", "NOSPACE on n1")], 1)
+    assert not failed_deliveries("prod", settings)
+
+
+def test_unwritable_record_loses_no_alert(tmp_path):
+    watched, file = Watched(), tmp_path / "told"
+    record_file("prod").mkdir(parents=True)
+    alert = Alerts(watched, keeping(file))
+    watched.read(FULL, 3)
+    watched.read(HEALTHY, 3)
+    alert.close()
+    assert [state for state, _ in told(file)] == ["appeared", "ended"]
+
+
+def test_command_that_leaves_a_child_behind_has_succeeded(tmp_path):
+    hold = tmp_path / "hold"
+    hold.touch()
+    try:
+        assert alerts._run_command(("sh", "-c", f"while [ -e {hold} ]; do sleep 0.05; done &"), {}) == ""
+    finally:
+        hold.unlink()
+
+
+def test_command_is_killed_after_its_timeout(monkeypatch):
+    monkeypatch.setattr(alerts, "_COMMAND_TIMEOUT", 0)
+    assert alerts._run_command(("sleep", "600"), {}) == "sleep did not finish within 0 s"
+
+
+def test_text_names_the_members_and_has_no_chat_mentions(address):
+    watched = Watched()
+    alert = Alerts(watched, OnFinding(url=address[0]))
+    rows = [up(1), down(2), down(3)]
+    watched.read(snapshot(rows, alarms=[Alarm(1, "<!channel> @all")]), 3)
+    alert.close()
+    texts = {posted["finding"].split()[0]: posted["text"] for posted in address[1]}
+    assert "n2, n3" in texts["quorum"]
+    assert "&lt;!channel>" in texts["alarms"]
+    assert not [word for word in ("<!", "@all") if word in json.dumps(address[1])]
+
+
+def test_failed_delivery_is_a_finding_in_another_process():
+    watched, settings = Watched(), OnFinding(command=("false",))
+    alert = Alerts(watched, settings)
+    watched.read(FULL, 3)
+    alert.close()
+    (source,) = [source for source in SOURCES if source.check == "alerts"]
+    (finding,) = source.read(SimpleNamespace(profile="prod", on_finding=settings), HEALTHY)
+    assert finding.message == "an alert was not delivered: on_finding.command: false exited with code 1"
+    assert finding.severity is Severity.WARNING

@@ -1,0 +1,337 @@
+"""The key browser on a real cluster: navigation, search, and editing with concurrent writers."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager
+from pathlib import Path
+
+import pytest
+from textual.pilot import Pilot
+
+from etcdtui.etcd.access import Target
+from etcdtui.etcd.api import EtcdWriter
+from etcdtui.etcd.rpc import dial
+from etcdtui.etcd.values import prefix_range
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.paths import state_dir
+from etcdtui.providers.endpoints import EndpointsProvider
+from etcdtui.runtime.session import Session
+from etcdtui.ui.app import EtcdtuiApp
+from tests.etcd.test_newer_fields import text
+from tests.model.views.test_stored_values import POD, metadata, stored
+from tests.support.etcd import EtcdCluster, running
+from tests.ui.pilot import escape_until, screen_text, shows, until
+
+SECRET = stored(b"v1", b"Secret", metadata(b"token") + text(2, text(1, b"password") + text(2, b"hunter2")))
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EtcdCluster]:
+    with running(tmp_path_factory.mktemp("browser"), 1) as started:
+        yield started
+
+
+@pytest.fixture
+def api(cluster: EtcdCluster) -> Iterator[EtcdWriter]:
+    connection = dial(Target(cluster.urls[0], cluster.urls[0].split("://")[1]))
+    connection.delete(b"\0", 5, end=b"\0")
+    for key, value in {
+        b"/app/config": b"port: 80\n", b"/app/hostile\x1b[2J": b"\x1b]0;owned\x07", b"/app/sub/a": b'{"a":1}',
+        b"/registry/namespaces/default": b"", b"/registry/pods/default/web": POD,
+        b"/registry/secrets/default/token": SECRET,
+    }.items():  # fmt: skip
+        connection.put(key, value, 20)
+    yield connection
+    connection.close()
+
+
+@asynccontextmanager
+async def browser(
+    cluster: EtcdCluster,
+    tmp_path: Path,
+    *,
+    read_only: bool = False,
+    size: tuple[int, int] = (100, 30),
+    keys: int = 6,
+) -> AsyncIterator[tuple[EtcdtuiApp, Pilot[int]]]:
+    audit, store = AuditLog(tmp_path / "audit" / "audit.jsonl"), PlanStore(tmp_path / "plans")
+    provider = EndpointsProvider("keys", cluster.urls)
+    session = Session(provider, profile="keys", audit=audit, store=store, read_only=read_only)
+    app = EtcdtuiApp(session)
+    try:
+        async with app.run_test(size=size, notifications=True) as pilot:
+            await shows(app, pilot, "1 of 1 voters healthy")
+            await pilot.press("b")
+            await shows(app, pilot, "/app/", "/registry/", f"{keys} keys")
+            yield app, pilot
+    finally:
+        session.close()
+
+
+async def type_text(pilot: Pilot[int], typed: str) -> None:
+    await pilot.press(
+        *({"/": "slash", " ": "space", ":": "colon"}.get(character, character) for character in typed)
+    )
+
+
+async def find(app: EtcdtuiApp, pilot: Pilot[int], typed: str) -> None:
+    """Open the search field, type the text and press Enter."""
+    await pilot.press("slash")
+    await type_text(pilot, typed)
+    await pilot.press("enter")
+
+
+async def test_navigate_prefixes_and_search_keys(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path) as (app, pilot):
+        await pilot.press("enter")
+        shown = await shows(app, pilot, "config", "sub/", "3 keys")
+        assert "hostile�[2J" in shown
+        await pilot.press("n")
+        await type_text(pilot, "new")
+        await pilot.press("enter")
+        await shows(app, pilot, "/app/new", "Ctrl+S")
+        await pilot.press("escape")
+        await shows(app, pilot, "config", "3 keys")
+        await pilot.press("G", "enter")
+        await shows(app, pilot, "/app/sub/", "1 key")
+        await pilot.press("question_mark")
+        await shows(app, pilot, "who writes", "latest")
+        await pilot.press("escape", "escape")
+        await shows(app, pilot, "config", "3 keys")
+        await pilot.press("escape")
+        await shows(app, pilot, "/registry/", "6 keys")
+        await find(app, pilot, "web")
+        await shows(app, pilot, "registry/pods/default/web", "6 of 6 searched")
+        await pilot.press("enter")
+        await shows(
+            app, pilot, "Pod default/web-1-x", "owner ReplicaSet web-1", "by kubelet", "image: nginx:1"
+        )
+        await pilot.press("slash", *"image")
+        await until(
+            pilot, lambda: "web-1-x" not in screen_text(app).split("Pod default")[1].split("\n", 1)[1]
+        )
+        await pilot.press("escape")
+        await shows(app, pilot, "nodeName: node-1")
+        await pilot.press("escape", "escape")
+        await find(app, pilot, "/registry/po")
+        await shows(app, pilot, "pods/", "1 key")
+        await escape_until(pilot, lambda: app.screen is app.main)
+
+
+async def test_secret_value_is_hidden_until_revealed(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path, read_only=True) as (app, pilot):
+        await find(app, pilot, "token")
+        await shows(app, pilot, "secrets/default/token")
+        await pilot.press("enter")
+        assert "password" not in await shows(app, pilot, "Secret default/token", "hidden")
+        await pilot.press("e", "D")
+        await pilot.press("x")
+        shown = await shows(app, pilot, "password: aHVudGVyMg==")
+        assert "edit" not in shown and "Ctrl+S" not in shown
+
+
+async def test_edit_is_refused_after_a_concurrent_write(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path) as (app, pilot):
+        await find(app, pilot, "/app/config")
+        await shows(app, pilot, "1 key")
+        await pilot.press("enter")
+        await shows(app, pilot, "port: 80", "version 1")
+        await pilot.press("e")
+        await shows(app, pilot, "Ctrl+S")
+        await type_text(pilot, "my ")
+        # Neither Esc nor a concurrent write may discard the edited text.
+        await pilot.press("escape")
+        await shows(app, pilot, "Esc again", "my port: 80")
+        api.put(b"/app/config", b"theirs", 20)
+        await pilot.press("ctrl+s")
+        await shows(app, pilot, "Run (y)", "Kubernetes stores its objects")
+        await pilot.press("y")
+        await shows(app, pilot, "Refused", "was changed since it was read")
+        await pilot.press("escape")
+        await shows(app, pilot, "my port: 80", "Ctrl+S")
+        entry = api.get(b"/app/config", 20)
+        assert entry is not None and entry.value == b"theirs"
+        assert not app.session.interrupted()
+        await pilot.press("escape", "escape")
+        await shows(app, pilot, "theirs", "version 2")
+        await pilot.press("e")
+        await shows(app, pilot, "Ctrl+S")
+        await type_text(pilot, "not ")
+        await pilot.press("ctrl+s")
+        await shows(app, pilot, "Run (y)")
+        await pilot.press("y")
+        await shows(app, pilot, "Done")
+        await shows(app, pilot, "not theirs", "version 3")
+        await pilot.press("left_square_bracket")
+        await shows(app, pilot, "an earlier revision", "version 2")
+        await pilot.press("c")
+        await shows(app, pilot, "changes from revision", "-port: 80", "+theirs")
+        assert "theirs" not in (tmp_path / "audit" / "audit.jsonl").read_text()
+        await pilot.press("D")
+        await shows(app, pilot, "Run (y)", "is deleted")
+        await pilot.press("y")
+        await shows(app, pilot, "Done")
+        await shows(app, pilot, "0 keys")
+        assert api.read_range(*prefix_range(b"/app/config"), 5).count == 0
+
+
+async def test_wide_terminal_shows_values_beside_their_keys(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path, size=(130, 30)) as (app, pilot):
+        await find(app, pilot, "/app/")
+        await shows(app, pilot, "3 keys", "port: 80")
+        await pilot.press("j")
+        await shows(app, pilot, "1b 5d 30 3b")
+        await find(app, pilot, "/registry/secrets/default/")
+        assert "password" not in await shows(app, pilot, "token", "hidden")
+
+
+async def test_closing_screens_before_their_data_arrives_does_not_crash(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path) as (app, pilot):
+        for keys in (
+            "enter enter escape",
+            "enter enter c [ m c escape",
+            "s o escape",
+            "W escape",
+            "w escape",
+            "r o o",
+        ):
+            await pilot.press(*({"[": "left_square_bracket"}.get(key, key) for key in keys.split()))
+        for _ in range(2):
+            await escape_until(pilot, lambda: app.screen is app.main)
+            await pilot.press("b")
+        await pilot.pause(0.5)
+        await shows(app, pilot, "6 keys")
+        assert api.read_range(*prefix_range(b""), 5, count_only=True).count == 6
+
+
+async def test_browser_reloads_at_latest_revision_after_compaction(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path) as (app, pilot):
+        api.put(b"/app/new", b"1", 20)
+        api.compact(api.put(b"/app/newer", b"1", 20), 5)
+        await pilot.press("enter")
+        await shows(app, pilot, "has been compacted: showing the latest", "newer", "5 keys")
+
+
+async def test_keys_load_once_a_member_responds(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    (member,) = cluster.procs
+    member.kill()
+    session = Session(EndpointsProvider("keys", cluster.urls), profile="keys", read_only=True)
+    app = EtcdtuiApp(session)
+    try:
+        async with app.run_test(size=(100, 30)) as pilot:
+            await pilot.press("b")
+            assert "0 keys" not in await shows(app, pilot, "not read yet", "no member answers")
+            member.start()
+            await shows(app, pilot, "/registry/", "6 keys")
+    finally:
+        session.close()
+
+
+async def test_undelete_restores_only_the_marked_keys(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    states = [
+        stored(b"v1", b"Namespace", metadata(b"a") + text(3, text(1, child))) for child in (b"old", b"new")
+    ]
+    api.put(b"/app/object", states[0], 20)
+    before = api.status(20).revision
+    api.compact(before, 20)
+    api.delete(b"/app/", 5, end=b"/app0")
+    api.put(b"/registry/namespaces/default", b"changed", 20)
+    api.put(b"/app/new", b"1", 20)
+    api.put(b"/app/object", states[1], 20)
+    async with browser(cluster, tmp_path, keys=5) as (app, pilot):
+        await pilot.press("u")
+        await shows(
+            app, pilot, "Deleted keys", "/app/config", "/app/sub/a", "3 deleted", "before their deletion"
+        )
+        # Leaving the review with Esc changes nothing and leaves no values on disk.
+        await pilot.press("slash", *"sub/a", "enter", "a")
+        await shows(app, pilot, "1 shown", "1 marked", f" {before + 1} ")
+        assert "/app/config" not in screen_text(app)
+        await pilot.press("escape", "g", "d")
+        await shows(app, pilot, "/app/config", "3 marked")
+        await pilot.press("d", "space", "enter")
+        await shows(app, pilot, "bring back 1 key", "Run (y)")
+        await pilot.press("escape")
+        values = state_dir() / "undelete"
+        await until(pilot, lambda: not list(values.iterdir()))
+        await pilot.press("j", "space")
+        api.put(b"/app/sub/a", b"somebody else's", 20)
+        await pilot.press("enter")
+        await shows(app, pilot, "bring back", "/app/config", "Run (y)")
+        await pilot.press("y")
+        await shows(app, pilot, "Done", "left alone: /app/sub/a")
+        await until(
+            pilot, lambda: "/app/config" not in screen_text(app) and "Deleted keys" in screen_text(app)
+        )
+        assert api.read_range(*prefix_range(b"/app/"), 5, count_only=True).count == 4
+        theirs = api.get(b"/app/sub/a", 20)
+        assert theirs is not None and theirs.value == b"somebody else's"
+        await pilot.press("t", *str(before), "enter")
+        await shows(app, pilot, f"as of revision {before}", "1 deleted", "1 changed", "/app/hostile")
+        await shows(app, pilot, "not listed: 1 changed only in status")
+        await pilot.press("escape")
+        await shows(app, pilot, "/app/", "/registry/", "7 keys")
+
+
+async def test_space_usage_writer_and_watch_screens_show_data(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path) as (app, pilot):
+        await pilot.press("s")
+        await shows(app, pilot, "Space used", "/app/")
+        await pilot.press("escape")
+        await pilot.press("W")
+        await shows(app, pilot, "Who writes", "s left")
+        await until(pilot, lambda: api.put(b"/busy/a", b"1", 20) and "/busy/" in screen_text(app))
+        await pilot.press("escape")
+        await pilot.press("w")
+        await until(pilot, lambda: api.put(b"/app/sub/b", b"1", 20) and "PUT" in screen_text(app))
+        await pilot.press("escape", "escape")
+        await until(pilot, lambda: app.screen is app.main)
+
+
+async def test_ttl_outdated_list_wrapped_value_and_exact_copy(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    value = '{"b":1.10,   "a":"' + "é" * 150 + 'END"}\n'
+    api.put(b"/app/a-json", value.encode(), 20, lease=api.lease_grant(7200, 20))
+    api.put(b"/app/binary", b"\xff\x00", 20)
+    async with browser(cluster, tmp_path, size=(80, 24), keys=8) as (app, pilot):
+        await pilot.press("enter")
+        assert "outdated" not in await shows(app, pilot, "TTL", "1h5")
+        api.put(b"/other", b"", 20)
+        await shows(app, pilot, "outdated, r: reload")
+        await pilot.press("enter")
+        assert (await shows(app, pilot, "END")).count("é") == 150
+        await pilot.press("y")
+        assert app.clipboard == value
+        await pilot.press("Y")
+        assert app.clipboard.startswith('{\n  "b"')
+        await pilot.press("escape", "j", "enter")
+        await shows(app, pilot, "ff 00")
+        await pilot.press("y")
+        await shows(app, pilot, "as base64")
+        assert app.clipboard == "/wA="
+        cluster.procs[0].freeze()
+        try:
+            await shows(app, pilot, "The data may be stale")
+        finally:
+            cluster.procs[0].thaw()
