@@ -108,7 +108,9 @@ def _add_without_node(request: Request, urls: tuple[str, ...], learner: bool) ->
     max_learners = members_steps.max_learners(request)
     if member_by_urls(state.members, urls) is not None:
         raise GuardRefused(refusal(predict_add(state, learner=learner, peer_urls=urls)))
-    name = str(request.options.get("name") or "") or _free_name(state)
+    taken = {member.name for member in state.members}
+    free_name = next(f"n{n}" for n in range(1, len(taken) + 2) if f"n{n}" not in taken)
+    name = str(request.options.get("name") or free_name)
     _check_name(state, name)
     flags = joining_flags(state.members, name, urls)
     instructions = (
@@ -128,11 +130,6 @@ def _add_without_node(request: Request, urls: tuple[str, ...], learner: bool) ->
         dangerous=not learner,
         closing=f"Added {what}",
     )
-
-
-def _free_name(state: ClusterState) -> str:
-    taken = {m.name for m in state.members}
-    return next(name for n in range(1, len(taken) + 2) if (name := f"n{n}") not in taken)
 
 
 def _undo_sentence(learner: bool) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 
-from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
 from etcdtui.model.findings import MEMBER_LAG_WARNING
 from etcdtui.model.state import membership
 from etcdtui.model.state.membership import Prediction
@@ -137,7 +137,6 @@ def after_change(args: MembershipChange, state: ClusterState) -> QuorumStatus:
 
 @guard(QuorumAfterChange)
 def _quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer:
-    """Check that the healthy voters still form a quorum after the change."""
     if problem := quorum_unknown(state):
         return problem
     after, name = after_change(args, state), member_name_in(args, state)
@@ -157,7 +156,6 @@ def _quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer
 
 @guard(VotersAsPlanned)
 def _voters_as_planned(args: VotersAsPlanned, state: ClusterState) -> Answer:
-    """Check that the number of voters matches the plan."""
     if problem := quorum_unknown(state):
         return problem
     now, planned = len(state.voters), args.voters
@@ -200,7 +198,6 @@ def _not_a_voter(args: HoldsNoVote, state: ClusterState) -> Answer:
 
 @verification(MemberListed)
 def _listed(args: MemberListed, state: ClusterState) -> CheckResult:
-    """Check that the member is in the list."""
     member, name = find(args, state.members), member_name_in(args, state)
     if member is None:
         return CheckResult(False, f"{name} is not in the member list yet")
@@ -212,7 +209,6 @@ def _listed(args: MemberListed, state: ClusterState) -> CheckResult:
 
 @verification(MemberGone)
 def _gone(args: MemberGone, state: ClusterState) -> CheckResult:
-    """Check that the member is no longer in the list."""
     name = member_name_in(args, state)
     if state.members_error or find(args, state.members) is not None:
         return CheckResult(False, f"{name} is still in the member list")
@@ -221,7 +217,6 @@ def _gone(args: MemberGone, state: ClusterState) -> CheckResult:
 
 @verification(NodeDecommissioned)
 def _retired(args: NodeDecommissioned, state: ClusterState) -> CheckResult:
-    """Check that the provider no longer lists the node."""
     if state.provider_error or state.node(args.node) is not None:
         return CheckResult(False, f"{sanitize(args.node)} is still in the node list")
     return CheckResult(True, f"{sanitize(args.node)} is no longer in the node list")
@@ -237,17 +232,13 @@ def _find_member(
         text = f"{member_name_in(args, state)} is not a member"
         return None, None, CheckResult(False, text, lost=not state.members_error, stable_for=RESTART_GRACE)
     node = state.node(args.node or "") or (row.node if row else None)
-    return member, row, _node_failure(node)
-
-
-def _node_failure(node: Node | None) -> CheckResult | None:
     if node is None or not node.run_state.cannot_answer:
-        return None
+        return member, row, None
     # With TLS, peers reject a joining pod until DNS resolves its address, so expect a few restarts.
     give_up = (
         node.run_state is not RunState.FAILED or node.restarts is None or node.restarts >= MAX_NODE_RESTARTS
     )
-    return CheckResult(False, describe_node(node), lost=give_up, stable_for=RESTART_GRACE)
+    return member, row, CheckResult(False, describe_node(node), lost=give_up, stable_for=RESTART_GRACE)
 
 
 @verification(LearnerInSync)
@@ -318,7 +309,6 @@ def check_voter(
 
 @verification(HasPeerUrls)
 def _urls_set(args: HasPeerUrls, state: ClusterState) -> CheckResult:
-    """Check that the member has exactly these peer URLs."""
     member = next((m for m in state.members if m.id == args.member), None)
     if member is None:
         return CheckResult(False, f"{args.member:x} is not a member", lost=True, stable_for=RESTART_GRACE)

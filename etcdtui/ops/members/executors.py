@@ -71,7 +71,6 @@ Kubernetes DNS can return a pod's old address for 30 s. etcd counts a new connec
 
 @executor(AddMember)
 def _add(args: AddMember, context: Context) -> str:
-    """Call Cluster.MemberAdd on the leader."""
     state = _stable_state(MembershipChange(**args.ref, change="add", learner=args.learner), context)
     before = {member.id for member in state.members}
     if args.member is not None and args.member not in before:
@@ -109,7 +108,6 @@ def _add(args: AddMember, context: Context) -> str:
 
 @executor(PromoteMember)
 def _promote(args: PromoteMember, context: Context) -> str:
-    """Call Cluster.MemberPromote on the leader."""
     state = context.fresh()
     member = find(args, state.members)
     name = member_name_in(args, state)
@@ -174,7 +172,6 @@ def _remove_member(args: RemoveMember, context: Context) -> str:
 
 @executor(UpdatePeerUrls)
 def _update(args: UpdatePeerUrls, context: Context) -> str:
-    """Call Cluster.MemberUpdate on the leader."""
     state = context.fresh()
     new_urls = sorted(args.peer_urls)
 

@@ -192,12 +192,11 @@ def _plan_replacement(request: Request) -> Plan:
     if traits(provider).has_volumes:
         url = (*member.peer_urls, new_node.peer_url)[0]
         return _replace_with_volume(request, row, replace(new_node, peer_url=url))
-    learner = members_steps.learners(state)
     steps = (
         *members_steps.remove_steps(state, row, member),
         *members_steps.stop_steps(provider, row),
         _archive_step(provider, node, members_steps.member_ref(row, member)),
-        *members_steps.join_steps(provider, new_node, learner=learner),
+        *members_steps.join_steps(provider, new_node, learner=members_steps.learners(state)),
     )
     consequences: list[Note | str] = [
         _replacement_sentence(state, row, member),
@@ -277,13 +276,11 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
         schemes = tuple(url.partition("/")[0] for member in state.members for url in member.peer_urls)
         url = next((url for url in node.peer_urls if url.startswith(schemes)), node.peer_urls[0])
         return _replace_with_volume(request, row, NewNode(node.name, url, node.client_urls[0]))
-    learner = members_steps.learners(state)
+    new_node = NewNode(node.name, node.peer_urls[0], node.client_urls[0])
     steps = (
         *members_steps.stop_steps(provider, row),
         _archive_step(provider, node, OfMember(None, node.peer_urls, node.name)),
-        *members_steps.join_steps(
-            provider, NewNode(node.name, node.peer_urls[0], node.client_urls[0]), learner=learner
-        ),
+        *members_steps.join_steps(provider, new_node, learner=members_steps.learners(state)),
     )
     consequences = (
         f"{name} belongs to no member of this cluster: its data is archived, and a new member is added there",

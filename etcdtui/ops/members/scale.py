@@ -147,14 +147,6 @@ def _reason(state: ClusterState, row: EndpointRow) -> str:
     return f"{row.name} ({'leads' if row.member_id == state.leader_id else 'newest'})"
 
 
-DISCARD_FIELD = Field(
-    name="delete_data",
-    label="Delete the PVCs of removed nodes",
-    kind=Kind.BOOL,
-    help="data left by a removed member prevents a new member from starting on the same volume",
-    offered=lambda provider: traits(provider).has_volumes,
-)
-
 SCALE = Action(
     id="scale",
     title="Scale",
@@ -173,7 +165,13 @@ SCALE = Action(
             required=True,
             default=lambda request: len(request.state.voters) + 2,
         ),
-        DISCARD_FIELD,
+        Field(
+            name="delete_data",
+            label="Delete the PVCs of removed nodes",
+            kind=Kind.BOOL,
+            help="data left by a removed member prevents a new member from starting on the same volume",
+            offered=lambda provider: traits(provider).has_volumes,
+        ),
         CA_KEY_FLAG,
     ),
     group="members",

@@ -44,6 +44,7 @@ from etcdtui.ops.nodes import actions as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.ops.statefulset import members as pods
+from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.providers.base import STOP_TIMEOUT, Provider, StartStop
 from etcdtui.providers.capabilities import ManagesNodes, NewNode, is_managed, managed
 from etcdtui.providers.operation import Operation
@@ -276,7 +277,7 @@ def require_data_steps(provider: Provider, node: str, who: OfMember) -> list[Ste
     if not call:
         return []
     title = f"prevent {sanitize(node)} from starting without its data"
-    if pods.has_member_scripts(provider):
+    if has_member_scripts(provider):
         title = f"remove the join settings of {sanitize(node)}"
     return [Step.of(RequireData(node, who.member, who.peer_urls), title, call)]
 

@@ -10,10 +10,9 @@ size.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 
 from etcdtui.errors import GuardRefused, ProviderError, Refused
-from etcdtui.model.cluster import ClusterState, Node, RunState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import Note
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.membership import member_by_urls
@@ -38,7 +37,7 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, check_voter, find, member_name_in
 from etcdtui.ops.rolling.checks import unhealthy_members
-from etcdtui.ops.statefulset.nodes import has_member_scripts as has_member_scripts
+from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation, joined
@@ -72,12 +71,11 @@ def require_reachable_peers(state: ClusterState) -> None:
 # -- steps ---------------------------------------------------------------------------------
 
 
-def discard_step(provider: Provider, node: Node) -> Step:
-    """Return the step that deletes a node's data after an earlier step of the plan has removed the node."""
-    name = sanitize(node.name)
-    call = orchestrated(provider).plan_discard(node.name)
-    guards = (NoMember(node.name, node.peer_urls),)
-    return Step.of(DiscardData(node.name), f"delete the data of {name}", call, guards=guards)
+def discard_step(provider: Provider, node: str, peer_urls: tuple[str, ...], label: str) -> Step:
+    """Return the step that deletes the data of a removed pod. `label` names the pod in the title."""
+    call = orchestrated(provider).plan_discard(node)
+    guards = (NoMember(node, peer_urls),)
+    return Step.of(DiscardData(node), f"delete the data of {label}", call, guards=guards)
 
 
 def discard_old_steps(provider: Provider, new_node: NewNode) -> list[Step]:
@@ -85,11 +83,7 @@ def discard_old_steps(provider: Provider, new_node: NewNode) -> list[Step]:
     node = new_node.name
     if not isinstance(provider, Orchestrated) or not provider.has_old_data(node):
         return []
-    title, guards = (
-        f"delete the data of the previous {sanitize(node)}",
-        (NoMember(node, (new_node.peer_url,)),),
-    )
-    return [Step.of(DiscardData(node), title, provider.plan_discard(node), guards=guards)]
+    return [discard_step(provider, node, (new_node.peer_url,), f"the previous {sanitize(node)}")]
 
 
 def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
@@ -144,13 +138,11 @@ def _empty(args: ReplaceVolume, context: Context) -> Done:
 
 @guard(JoinIsCertain)
 def _join_is_certain(args: JoinIsCertain, _state: ClusterState) -> Answer:
-    """Refuse unless overridden."""
     return Answer(False, args.reason, True)
 
 
 @guard(NoMember)
 def _no_member(args: NoMember, state: ClusterState) -> Answer:
-    """Check that the node's member is not in the member list."""
     member = member_by_urls(state.members, args.peer_urls)
     if not state.members_known or state.members_error:
         return Answer(False, "the member list is not known")
@@ -165,7 +157,6 @@ def _no_member(args: NoMember, state: ClusterState) -> Answer:
 
 @verification(StaysHealthy)
 def _is_steady(args: StaysHealthy, state: ClusterState) -> CheckResult:
-    """Check that all members are healthy for ``hold`` seconds."""
     if not state.members_known:
         return CheckResult(False, "the member list is not known yet")
     if unhealthy := unhealthy_members(state, set(args.apart)):
@@ -192,16 +183,13 @@ def _joined(args: JoinedByScript, state: ClusterState) -> CheckResult:
     return check_voter(state, row, name, set(), args.hold)
 
 
-@dataclass
 class DisruptionBudget:
     """Builds the steps that update the PodDisruptionBudget, if etcdtui manages it."""
 
-    provider: Provider
-    now: int | None = field(init=False)
-    """``minAvailable`` after the steps planned so far. None if etcdtui does not manage the budget."""
-
-    def __post_init__(self) -> None:
-        self.now = self.provider.min_available() if isinstance(self.provider, Orchestrated) else None
+    def __init__(self, provider: Provider) -> None:
+        self.provider = provider
+        self.now = provider.min_available() if isinstance(provider, Orchestrated) else None
+        """``minAvailable`` after the steps planned so far. None if etcdtui does not manage the budget."""
 
     def around_addition(self, voters: int, steps: Sequence[Step]) -> list[Step]:
         """Wrap the steps that add one voter with budget updates. `voters` is the count before the change."""
@@ -209,10 +197,7 @@ class DisruptionBudget:
         return [*before, *steps, *self._set_to(quorum_of(voters + 1))]
 
     def around_removal(self, voters: int, steps: Sequence[Step]) -> list[Step]:
-        """Wrap the steps that remove one voter with budget updates.
-
-        `voters` is the count before the change.
-        """
+        """Like `around_addition`, for the steps that remove one voter."""
         before = self._set_to(quorum_of(voters - 1) + 1)
         # The last step has no undo. Undo cannot bring the member back, so the old budget would be wrong.
         return [*before, *steps, *self._set_to(quorum_of(voters - 1), back=False)]

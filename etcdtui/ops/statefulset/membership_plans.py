@@ -14,6 +14,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.notes import Note, Notes, effect
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.arguments.bootstrap import ResizeSettings
 from etcdtui.ops.arguments.members import (
     HaltNode,
     HoldsNoVote,
@@ -31,6 +32,7 @@ from etcdtui.ops.arguments.members import (
 from etcdtui.ops.arguments.nodes import DataIsOlder, NodeRunState
 from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
@@ -39,10 +41,9 @@ from etcdtui.ops.nodes import actions as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.statefulset import members as pods
-from etcdtui.ops.statefulset.bootstrap import resized_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.orchestrated import Orchestrated, orchestrated
 from etcdtui.suggestions import Command
 
 JOIN_TIMEOUT = 300.0
@@ -101,7 +102,7 @@ def _grow(request: Request, wanted: int, now: int) -> Scaling:
     if scripted:
         notes = (size_note(wanted), "the pods add themselves as voters")
     notes += (members_steps.ONE_AT_A_TIME, *_size_remarks(budget, wanted))
-    steps += [*resized_steps(provider, wanted), compare_step(joined=True)]
+    steps += [*_resized_steps(provider, wanted), compare_step(joined=True)]
     names = [new_node.name for new_node in new_nodes]
     return Scaling(steps, notes, added=names, dangerous=bool(scripted) or not learner)
 
@@ -131,8 +132,8 @@ def _shrink(
             removal = [members_steps.decommission_step(provider, name, OfMember(None, node.peer_urls, name))]
         steps += budget.around_removal(size + 1, removal)
         if request.options.get("delete_data"):
-            steps.append(pods.discard_step(provider, node))
-    steps += [*budget.sized_for(wanted), *(resized_steps(provider, wanted) if going else ())]
+            steps.append(pods.discard_step(provider, name, node.peer_urls, sanitize(name)))
+    steps += [*budget.sized_for(wanted), *(_resized_steps(provider, wanted) if going else ())]
     deleted = "the PVCs of removed nodes and their data will be deleted"
     notes: Notes = (
         size_note(wanted),
@@ -141,6 +142,18 @@ def _shrink(
         *_size_remarks(budget, wanted),
     )
     return Scaling(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
+
+
+def _resized_steps(provider: Provider, members: int) -> list[Step]:
+    """Return the step that updates the member count in the node settings, if the profile defines them."""
+    call = provider.plan_resize(members) if isinstance(provider, Orchestrated) else None
+    title = f"update the settings to {plural(members, 'member')}"
+    return [Step.of(ResizeSettings(members), title, call)] if call else []
+
+
+@executor(ResizeSettings)
+def _resize(args: ResizeSettings, context: Context) -> Done:
+    return orchestrated(context.provider).plan_resize(args.members) or "the profile has no node settings"
 
 
 def _size_remarks(budget: pods.DisruptionBudget, voters: int) -> tuple[Note | str, ...]:
@@ -250,16 +263,10 @@ def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, vot
         steps = pods.with_halt(provider, members_steps.remove_steps(state, row, row.member))
     else:
         guards = (NoMember(node, (new_node.peer_url,)), OthersHealthy())
-        steps = [
-            Step.of(
-                HaltNode(node),
-                f"halt {sanitize(node)}",
-                orchestrated(provider).plan_halt(node),
-                guards=guards,
-            )
-        ]
+        call = orchestrated(provider).plan_halt(node)
+        steps = [Step.of(HaltNode(node), f"halt {sanitize(node)}", call, guards=guards)]
     steps += _rejoin_steps(request, new_node)
-    steps += resized_steps(provider, len(state.members) + (row.member is None))
+    steps += _resized_steps(provider, len(state.members) + (row.member is None))
     steps[0] = replace(steps[0], guards=(*steps[0].guards, *_volume_guards(request, row, node)))
     return pods.DisruptionBudget(provider).around_addition(voters, steps)
 
