@@ -20,12 +20,12 @@ from etcdtui.model.state.space import (
     summary,
 )
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
-from etcdtui.ops.arguments.maintenance import CanDefragment
+from etcdtui.ops.arguments.maintenance import AlarmGone, CanDefragment
 from etcdtui.ops.backups.actions import plan_save
 from etcdtui.ops.backups.save_snapshot import status_of
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.plan import Check, Plan, Step, with_guard
+from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.safety.disk_space import copy_checks
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
@@ -38,10 +38,7 @@ KEEP = 1000
 
 
 def plan_compact(request: Request) -> Plan:
-    """Plan a compaction.
-
-    The options give a revision, a time span to keep, or a number of revisions to keep.
-    """
+    """Plan to compact to a revision, or to keep a time span or a number of revisions."""
     state, options = request.state, request.options
     now = maintenance_steps.current_revision(state)
     revision, kept = _target(request, now)
@@ -177,9 +174,9 @@ COMPACT = Action(
 
 def plan_defrag(request: Request) -> Plan:
     """Plan to defragment the followers, then transfer leadership and defragment the former leader."""
-    state, options = request.state, request.options
+    state = request.state
     require_member_list(state)
-    rule = DefragRule(_percent(options.get("min_free_percent")), _bytes(options.get("min_free_bytes")))
+    rule = _defrag_rule(request)
     rows = [
         row
         for row in defrag_order(state)
@@ -210,18 +207,14 @@ def _defrag_plan(
     )
 
 
-def _percent(given: object) -> int:
-    share = MIN_FREE_PERCENT if given is None else int(str(given))
+def _defrag_rule(request: Request) -> DefragRule:
+    share = int(request.options.get("min_free_percent", MIN_FREE_PERCENT))
     if not 0 <= share <= 100:
         raise UsageError(f"--min-free-percent {share}: expected 0 to 100")
-    return share
-
-
-def _bytes(given: object) -> int:
-    free = MIN_FREE if given is None else int(str(given))
+    free = int(request.options.get("min_free_bytes", MIN_FREE))
     if free < 0:
         raise UsageError(f"--min-free-bytes {free}: expected 0 or more")
-    return free
+    return DefragRule(share, free)
 
 
 DEFRAG = Action(
@@ -289,13 +282,9 @@ def _raised(request: Request) -> tuple[str, ...]:
 
 def plan_disarm_alarm(request: Request) -> Plan:
     """Plan one step per alarm type. Before CORRUPT is disarmed, the members' data is compared."""
-    state, kinds_raised = request.state, _raised(request)
+    state = request.state
     requested = str(request.options.get("alarm") or ALL)
-    kinds = (
-        kinds_raised
-        if requested == ALL
-        else tuple(kind for kind in kinds_raised if kind == requested.upper())
-    )
+    kinds = [kind for kind in _raised(request) if requested == ALL or kind == requested.upper()]
     if not kinds:
         name = sanitize(state.name)
         if state.alarms is None:
@@ -380,12 +369,13 @@ def plan_free_space(request: Request) -> Plan:
     if not has_alarm:
         # Clients can still fill the quota while the plan runs. If they do not, a full database is no error.
         disarm = replace(disarm, title=f"{disarm.title} if it has been raised", guards=())
+    stays_off = AlarmGone("NOSPACE", ALARM_WATCH_PERIOD)
     steps = (
         *_after_snapshot(request, compact),
         *maintenance_steps.defrag_steps(state, rows, options.get("pause")),
         disarm,
         maintenance_steps.verify_writes_step(request.plan_id),
-        maintenance_steps.alarm_stays_off_step("NOSPACE", ALARM_WATCH_PERIOD),
+        wait_step("check that no member raises NOSPACE again", stays_off, CALL_TIMEOUT),
     )
     consequences = (
         f"the history before revision {now - keep} is deleted; every key keeps its value",

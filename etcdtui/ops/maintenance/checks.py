@@ -32,7 +32,6 @@ FUTURE_REVISION_ERROR = "mvcc: required revision is a future revision"
 
 @guard(RevisionExists)
 def _revision_exists(args: RevisionExists, state: ClusterState) -> Answer:
-    """Check that the cluster has reached a revision."""
     now = max((status.revision for status in state.answers), default=None)
     if now is None:
         return Answer(False, "no member answers, so the revision is unknown")
@@ -83,8 +82,7 @@ def about(space: Space) -> str:
 def _defragmented(args: Defragmented, state: ClusterState) -> CheckResult:
     """Check that the database has shrunk or has little free space, and that the cluster is healthy."""
     row = state.row_of_member(args.member)
-    status = row.reading.status if row is not None and row.reading.answered else None
-    if row is not None and status is not None:
+    if row is not None and (status := row.reading.answer) is not None:
         space = space_of(status)
         little = (
             space.free is None
@@ -99,7 +97,6 @@ def _defragmented(args: Defragmented, state: ClusterState) -> CheckResult:
 
 @verification(SpaceReclaimed)
 def _space_reclaimed(args: SpaceReclaimed, state: ClusterState) -> CheckResult:
-    """Report the reclaimed space."""
     now = {f"{row.member_id or 0:x}": (sanitize(row.name), space.size) for row, space in spaces(state)}
     sizes = [(*now[member], size) for member, size in args.before.items() if member in now]
     total = sum(max(0, before - after) for _, after, before in sizes)
@@ -116,15 +113,10 @@ def _alarm_cause(args: AlarmCauseResolved, state: ClusterState) -> Answer:
     if args.kind != "NOSPACE":
         return Answer(True, "")
     usage = spaces(state, args.quota)
-    full = [
-        (row, space)
-        for row, space in usage
-        if space.quota and space.size * 100 >= space.quota * QUOTA_FULL_PERCENT
-    ]
-    if full:
-        row, space = full[0]
-        text = f"{sanitize(row.name)} uses {si_bytes(space.size)} of its quota of {si_bytes(space.quota)}"
-        return Answer(False, f"{text}: etcd raises the alarm again with the next write", True)
+    for row, space in usage:
+        if space.quota and space.size * 100 >= space.quota * QUOTA_FULL_PERCENT:
+            text = f"{sanitize(row.name)} uses {si_bytes(space.size)} of its quota of {si_bytes(space.quota)}"
+            return Answer(False, f"{text}: etcd raises the alarm again with the next write", True)
     if any(not space.quota for _, space in usage):
         return Answer(True, "the quota is unknown: etcd before 3.6 does not report it")
     return Answer(True, "every database is below its quota")
@@ -132,7 +124,6 @@ def _alarm_cause(args: AlarmCauseResolved, state: ClusterState) -> Answer:
 
 @verification(AlarmGone)
 def _alarm_gone(args: AlarmGone, state: ClusterState) -> CheckResult:
-    """Check that no member reports an alarm of this type."""
     if state.alarms is None:
         return CheckResult(False, "alarms unknown: no member answers")
     left = [sanitize(state.label(a.member_id)) for a in state.alarms if a.kind == args.kind]

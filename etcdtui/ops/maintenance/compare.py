@@ -148,7 +148,8 @@ def _count(args: CountKeys, context: Context) -> str:
     if wanted is not None and set(counts.values()) != {wanted} and args.file:
         # The number comes from the snapshot's record. Earlier versions recorded it at a wrong revision if
         # clients wrote during the save, so the file decides. Counting in the file is slow.
-        wanted = _count_keys_in_file(Path(args.file))
+        with closing(SnapshotFile(Path(args.file))) as file:
+            wanted = file.page(*prefix_range(b""), 0).count
     listed = ", ".join(f"{name} {keys}" for name, keys in counts.items())
     if len(set(counts.values())) > 1 or (wanted is not None and set(counts.values()) != {wanted}):
         raise DataDiffers(
@@ -159,11 +160,6 @@ def _count(args: CountKeys, context: Context) -> str:
     if len(counts) == 1:
         return f"the only member belongs to cluster {args.cluster_id:x} and holds {count}{as_saved}"
     return f"all {len(counts)} members belong to cluster {args.cluster_id:x} and hold {count}{as_saved}"
-
-
-def _count_keys_in_file(path: Path) -> int:
-    with closing(SnapshotFile(path)) as file:
-        return file.page(*prefix_range(b""), 0).count
 
 
 def _keys(api: EtcdReader, revisions: Sequence[int]) -> int | None:

@@ -68,7 +68,6 @@ def running_quota(row: EndpointRow, reader: Callable[[str], EtcdReader] | None) 
 
 @executor(Compact)
 def _compact(args: Compact, context: Context) -> str:
-    """Compact the history."""
     revision, api = args.revision, voter(context)
     try:
         # This read fails only if the store is compacted past this revision, not exactly to it.
@@ -97,9 +96,7 @@ def _compact_others(revision: int, context: Context) -> str:
     compaction to the same revision. So each member gets a different revision. A member that does not respond
     compacts later.
 
-    Returns:
-        A message suffix that lists the members we could not wait for, with the reasons. Empty if there are
-            none.
+    Returns a message suffix with the members that we could not wait for, and the reasons.
     """
     others, late = list(candidates(context.state()))[1:], ""
     timeout = compact_timeout(context.state())
@@ -146,11 +143,8 @@ def still_compacts(state: ClusterState, member: int) -> tuple[int, int] | None:
     """
     used = {row.member_id: space.in_use for row, space in spaces(state) if space.in_use is not None}
     mine, least = used.get(member), min(used.values(), default=0)
-    return (
-        (mine, least)
-        if mine is not None and mine > least * (1 + NEGLIGIBLE_FREE_PERCENT / 100) + NEGLIGIBLE_FREE_BYTES
-        else None
-    )
+    limit = least * (1 + NEGLIGIBLE_FREE_PERCENT / 100) + NEGLIGIBLE_FREE_BYTES
+    return (mine, least) if mine is not None and mine > limit else None
 
 
 def _wait_for_compaction(member: int, context: Context) -> None:
@@ -204,7 +198,6 @@ def _applied(api: EtcdWriter) -> int:
 
 @executor(DisarmAlarm)
 def _disarm(args: DisarmAlarm, context: Context) -> str:
-    """Disarm all active alarms of one type."""
     api, kind = voter(context), args.kind
     raised = [alarm for alarm in api.alarms(CALL_TIMEOUT) if alarm.kind == kind]
     for alarm in raised:
@@ -215,7 +208,6 @@ def _disarm(args: DisarmAlarm, context: Context) -> str:
 
 @executor(VerifyWrites)
 def _verify_writes(args: VerifyWrites, context: Context) -> str:
-    """Write the probe key, read it back and delete it."""
     api, key, value = voter(context), PROBE.encode(), args.value.encode()
     try:
         revision = api.put(key, value, CALL_TIMEOUT)

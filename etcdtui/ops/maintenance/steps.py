@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, warning
-from etcdtui.model.releases.versions import Version, defrag_defects, parse_version
+from etcdtui.model.releases.versions import defrag_defects, parse_version
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.state.space import Space, space_of
 from etcdtui.model.text import sanitize, si_bytes
@@ -35,13 +36,7 @@ from etcdtui.ops.rolling import steps
 SETTLE_TIMEOUT = 60.0
 """Timeout in seconds for the cluster to become healthy after a member is defragmented."""
 
-PAUSE_FIELD = Field(
-    name="pause",
-    label="Minimum healthy time between nodes",
-    kind=Kind.DURATION,
-    help="for the whole cluster",
-    default=steps.MIN_HEALTHY_PERIOD,
-)
+PAUSE_FIELD = replace(steps.PAUSE_FIELD, help="for the whole cluster")
 QUOTA_FIELD = Field(
     name="quota",
     label="Quota in bytes",
@@ -122,11 +117,6 @@ def verify_writes_step(value: str) -> Step:
     return Step.of(VerifyWrites(value), "verify that writes succeed", call)
 
 
-def alarm_stays_off_step(kind: str, stable_for: float) -> Step:
-    """Return the step that waits until no member has raised the alarm for `stable_for` seconds."""
-    return wait_step(f"check that no member raises {kind} again", AlarmGone(kind, stable_for), CALL_TIMEOUT)
-
-
 def _space(row: EndpointRow) -> Space:
     if row.reading.status is None:
         raise UsageError(f"{sanitize(row.name)} does not answer")
@@ -158,7 +148,8 @@ def defrag_consequences(
         consequences.append(
             f"{sanitize(leader.name)} is the leader: leadership is transferred to another voter first"
         )
-    versions = {version for row in rows if (version := _version(row)) is not None}
+    statuses = (row.reading.status for row in rows if row.reading.status is not None)
+    versions = {version for status in statuses if (version := parse_version(status.version)) is not None}
     consequences += [warning(f"etcd {v} {fault}") for v in sorted(versions) for fault in defrag_defects(v)]
     if learners := [sanitize(row.name) for row in state.rows if row.member and row.member.is_learner]:
         consequences.append(f"learners are skipped: {', '.join(learners)}")
@@ -166,10 +157,6 @@ def defrag_consequences(
     if silent:
         consequences.append(f"not responding, skipped: {', '.join(sanitize(row.name) for row in silent)}")
     return tuple(consequences)
-
-
-def _version(row: EndpointRow) -> Version | None:
-    return parse_version(row.reading.status.version) if row.reading.status is not None else None
 
 
 def _reclaimable(space: Space, history_size: int | None) -> str:

@@ -63,10 +63,6 @@ def can_start(provider: Provider) -> bool:
     return isinstance(provider, StartStop) and isinstance(provider, HasNodes)
 
 
-def can_kill(provider: Provider) -> bool:
-    return isinstance(provider, Killable) and isinstance(provider, HasNodes)
-
-
 def member_of(row: EndpointRow | None) -> int | None:
     return row.member_id if row is not None else None
 
@@ -437,7 +433,7 @@ KILL_NODE = Action(
     help="Kill etcd on a node (SIGKILL)",
     examples=("kill n2 prod",),
     scope=Scope.NODE,
-    offered=can_kill,
+    offered=lambda provider: isinstance(provider, Killable) and isinstance(provider, HasNodes),
     plan=plan_kill_node,
 )
 

@@ -55,15 +55,6 @@ from etcdtui.ops.statefulset.rolling import IMAGE_FIELD, can_fetch, given_image,
 from etcdtui.providers.capabilities import HasHosts, HasOfflineTools, has_hosts, is_managed, managed, on_hosts
 from etcdtui.providers.traits import traits
 
-PAUSE_FIELD = Field(
-    name="pause",
-    label="Minimum healthy time between nodes",
-    kind=Kind.DURATION,
-    help="at least 5 s, after which etcd treats a member as connected",
-    default=rolling_steps.MIN_HEALTHY_PERIOD,
-)
-
-
 _NEWEST_MINOR = (3, 7)
 """The newest minor version that this release of etcdtui is tested with."""
 
@@ -114,7 +105,7 @@ def _version_fields(
         ),
         *COMMAND_FIELDS,
         IMAGE_FIELD,
-        PAUSE_FIELD,
+        rolling_steps.PAUSE_FIELD,
     )
 
 
@@ -159,7 +150,7 @@ ROLLING_RESTART = Action(
     scope=Scope.CLUSTER,
     offered=nodes.can_start,
     plan=plan_rolling_restart,
-    fields=(PAUSE_FIELD,),
+    fields=(rolling_steps.PAUSE_FIELD,),
     group="rolling",
 )
 
@@ -174,21 +165,14 @@ def is_stopped(request: Request) -> bool:
 def _upgrade_while_stopped(
     request: Request, version: str, checks: tuple[Step, ...], notes: tuple[Note, ...]
 ) -> Plan:
-    """Plan to switch all stopped nodes to a version and then start them.
-
-    Args:
-        checks: steps to run first.
-    """
+    """Plan to run the steps `checks`, switch all stopped nodes to a version, and then start them."""
     provider, name = managed(request.provider), sanitize(request.state.name)
     installed = {release.version for release in provider.releases()}
     steps = [*checks]
     for node in request.state.nodes:
         before = provider.node_release(node.name)
-        undo = (
-            rolling_steps.switch_step(provider, SwitchVersion(node.name, before))
-            if before in installed
-            else None
-        )
+        back = SwitchVersion(node.name, before)
+        undo = rolling_steps.switch_step(provider, back) if before in installed else None
         steps.append(rolling_steps.switch_step(provider, SwitchVersion(node.name, version), undo))
     for step in plan_start_all(request).steps:
         if step.is_a(StartNode):

@@ -59,7 +59,6 @@ def leads(transfer: Transfer, state: ClusterState) -> bool:
 
 @verification(LeaderMoved)
 def _leader_moved(args: LeaderMoved, state: ClusterState) -> CheckResult:
-    """Check that the target is the leader."""
     leader = state.leader_id
     if leader is None:
         return CheckResult(False, "no leader is known yet")
@@ -105,11 +104,7 @@ def _switched(args: VersionSwitched, state: ClusterState) -> CheckResult:
 
 
 def unhealthy_members(state: ClusterState, exclude: set[int]) -> list[str]:
-    """Return a description of each unhealthy member.
-
-    Args:
-        exclude: IDs of members to ignore.
-    """
+    """Describe each unhealthy member whose ID is not in `exclude`."""
     return [
         f"{sanitize(row.name)} is {row.state}"
         for row in state.rows
@@ -127,7 +122,6 @@ def is_healthy(state: ClusterState, row: EndpointRow) -> bool:
 
 @guard(OthersHealthy)
 def _others_healthy(args: OthersHealthy, state: ClusterState) -> Answer:
-    """Check that all members are healthy."""
     if not state.members_known:
         return Answer(False, "the member list is unknown, so the members' health cannot be checked", True)
     if unhealthy := unhealthy_members(state, set(args.apart)):
@@ -216,7 +210,7 @@ def _all_run(args: AllRunVersion, state: ClusterState) -> CheckResult:
         if member.id in args.apart:
             continue
         row = state.row_of_member(member.id)
-        status = row.reading.status if row is not None and row.reading.answered else None
+        status = row.reading.answer if row is not None else None
         name = sanitize(state.label(member.id))
         if status is None or minor_version(status.version) != minor:
             return CheckResult(False, f"{name} does not answer with etcd {args.version} yet")
@@ -237,11 +231,10 @@ def _ready(args: DowngradeReady, state: ClusterState) -> CheckResult:
     """Check that all members have enabled the downgrade and converted their data."""
     wanted = minor_version(args.version)
     for row in state.rows:
-        status = row.reading.status
         if row.member is None or row.member.id in args.apart:
             continue
         name = sanitize(row.name)
-        if status is None or not row.reading.answered:
+        if (status := row.reading.answer) is None:
             return CheckResult(False, f"{name} does not answer")
         if bool(status.downgrade_enabled) is not args.enabled:
             return CheckResult(
@@ -261,14 +254,12 @@ def _ready(args: DowngradeReady, state: ClusterState) -> CheckResult:
 
 @guard(CanUpgrade)
 def _upgrade_gates(args: CanUpgrade, state: ClusterState) -> Answer:
-    """Check the preconditions of an upgrade."""
     gates = version_gates if args.stopped else upgrade_gates
     return _evaluated(gates(state, _version(args)))
 
 
 @guard(CanDowngrade)
 def _downgrade_gates(args: CanDowngrade, state: ClusterState) -> Answer:
-    """Check the preconditions of a downgrade."""
     return _evaluated(downgrade_gates(state, _version(args)))
 
 

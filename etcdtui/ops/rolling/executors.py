@@ -86,8 +86,7 @@ def _switch(args: SwitchVersion, context: Context) -> StepResult | str:
 
 @executor(InstallVersion)
 def _install(args: InstallVersion, context: Context) -> Operation:
-    provider = on_hosts(context.provider)
-    return provider.plan_install(args.version, args.source, args.sha256)
+    return on_hosts(context.provider).plan_install(args.version, args.source, args.sha256)
 
 
 @executor(RestartWithVersion)
@@ -165,7 +164,6 @@ def _validate(args: ValidateDowngrade, context: Context) -> str:
 
 @executor(EnableDowngrade)
 def _enable(args: EnableDowngrade, context: Context) -> str:
-    """Call Maintenance.Downgrade ENABLE."""
     if target := _enabled_downgrade(context):
         if minor_version(target) == minor_version(args.version):
             return f"the downgrade to {sanitize(target)} is enabled already"

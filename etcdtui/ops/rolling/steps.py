@@ -28,7 +28,7 @@ from etcdtui.ops.arguments.rolling import (
     ValidateDowngrade,
     VersionSwitched,
 )
-from etcdtui.ops.engine.action import require_member_list
+from etcdtui.ops.engine.action import Field, Kind, require_member_list
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step, checks
 from etcdtui.ops.nodes import actions as nodes
@@ -50,6 +50,13 @@ Pair = tuple[EndpointRow, Node]
 """A member and the node it runs on."""
 READY_TIMEOUT = 30.0
 """Timeout in seconds for all members to migrate their data to the older format. etcd checks every 4 s."""
+PAUSE_FIELD = Field(
+    name="pause",
+    label="Minimum healthy time between nodes",
+    kind=Kind.DURATION,
+    help="at least 5 s, after which etcd treats a member as connected",
+    default=MIN_HEALTHY_PERIOD,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,11 +90,8 @@ def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> R
         )
     if not quorum_status(state).has_quorum:
         raise GuardRefused(f"{name}: {quorum_status(state).sentence()}", "start the stopped members first")
-    pairs: list[Pair] = []
-    for member in state.members:
-        row = state.row_of_member(member.id)
-        if row is not None and row.node is not None:
-            pairs.append((row, row.node))
+    rows = (state.row_of_member(member.id) for member in state.members)
+    pairs = [(row, row.node) for row in rows if row is not None and row.node is not None]
     if not pairs:
         raise UsageError(f"{name}: no member runs on a node of this profile", sanitize(state.provider_error))
     here = {row.member_id for row, _ in pairs}
@@ -232,17 +236,11 @@ class _NodeChange:
     def _command_step(self, command: str, version: str) -> Step:
         name, service = self.turn.node.name, startable(self.provider)
         call = installations(self.provider).installation(name).plan_command(command, version)
+        restart = (service.plan_stop(name), service.plan_start(name))
         return Step.of(
             RestartWithVersion(name, version, command=command),
             f"install etcd {sanitize(version)} on {sanitize(name)}",
-            joined(
-                (
-                    call,
-                    "then, unless the command has restarted etcd",
-                    service.plan_stop(name),
-                    service.plan_start(name),
-                )
-            ),
+            joined((call, "then, unless the command has restarted etcd", *restart)),
             guards=self.turn.guards("restarting"),
             verify=self.turn.settled(version),
             verify_timeout=SETTLE_TIMEOUT,
