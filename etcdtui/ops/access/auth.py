@@ -51,33 +51,16 @@ def root_step(secret_id: str) -> Step:
     )
 
 
-def user_step(name: str, secret_id: str, access: str, prefix: str) -> Step:
-    keys = f"keys with prefix {sanitize(prefix)!r}" if prefix else "all keys"
-    return Step.of(
-        CreateUser(name, secret_id, access, prefix),
-        f"create the user {sanitize(name)}",
-        f"Auth.UserAdd({sanitize(name)}, password: not shown), Auth.RoleAdd, Auth.UserGrantRole, "
-        f"Auth.RoleGrantPermission({access}, {keys}); an existing user gets this password",
-        guards=(CanChangeUsers(),),
-    )
-
-
 def enable_step(secret_id: str) -> Step:
     """Return the step that enables authentication and logs in as root."""
     args, call = EnableAuth(secret_id, own=False), "Auth.AuthEnable(); then this console logs in as root"
     return _switch_step(Step.of(args, "enable authentication", call), undo=_DISABLE)
 
 
-def disable_step(secret_id: str) -> Step:
-    """Return the step that disables authentication. Its undo needs the ID of root's password."""
-    enable = Step.of(EnableAuth(secret_id), "enable authentication", "Auth.AuthEnable()")
-    return _switch_step(_DISABLE, undo=enable)
-
-
 _DISABLE = Step.of(DisableAuth(own=False), "disable authentication", "Auth.AuthDisable()")
 
 
-def _switch_step(step: Step, undo: Step | None = None) -> Step:
+def _switch_step(step: Step, undo: Step | None) -> Step:
     guards, healthy = checks(CanChangeUsers()), Check.of(ClusterHealthy())
     return replace(step, guards=guards, verify=healthy, verify_timeout=SETTLE_TIMEOUT, undo=undo, again=True)
 
@@ -89,13 +72,6 @@ def _voters_decide(_args: CanChangeUsers, state: ClusterState) -> Answer:
     if status.has_quorum:
         return Answer(True, status.sentence())
     return Answer(False, f"users cannot be changed without a quorum: {status.sentence()}")
-
-
-def authenticated(context: Context) -> Authenticated:
-    """Return the provider as `Authenticated`. Raises NotOffered if it lacks that capability."""
-    if not isinstance(context.provider, Authenticated):
-        raise NotOffered(f"{context.provider.name}: a {context.provider.kind} provider has no users")
-    return context.provider
 
 
 @executor(CreateRoot)
@@ -145,7 +121,9 @@ def _user(args: CreateUser, context: Context) -> str:
 @executor(EnableAuth)
 def _enable(args: EnableAuth, context: Context) -> StepResult | str:
     """Enable authentication and verify it by logging in as root."""
-    api, provider = voter(context), authenticated(context)
+    api, provider = voter(context), context.provider
+    if not isinstance(provider, Authenticated):
+        raise NotOffered(f"{provider.name}: a {provider.kind} provider has no users")
     before, root = provider.etcd_user(), Credentials(ROOT, executors.get_secret(args.kept))
     was_on = api.auth_is_on(CALL_TIMEOUT)
     if not was_on:
@@ -190,7 +168,6 @@ def _disable_now(_args: DisableAuth, context: Context) -> StepResult | str:
 
 
 def has_users(provider: Provider) -> bool:
-    """Return whether a provider authenticates to etcd."""
     return isinstance(provider, Authenticated)
 
 
@@ -246,7 +223,15 @@ def _first_user(request: Request, name: str) -> Step:
     if access not in ACCESS:
         raise UsageError(f"Access: expected one of {', '.join(ACCESS)}, got {sanitize(access, 40)!r}")
     secret_id = executors.put_secret(str(options["new_password"]))
-    return user_step(name, secret_id, access, str(options.get("prefix") or ""))
+    prefix = str(options.get("prefix") or "")
+    keys = f"keys with prefix {sanitize(prefix)!r}" if prefix else "all keys"
+    return Step.of(
+        CreateUser(name, secret_id, access, prefix),
+        f"create the user {sanitize(name)}",
+        f"Auth.UserAdd({sanitize(name)}, password: not shown), Auth.RoleAdd, Auth.UserGrantRole, "
+        f"Auth.RoleGrantPermission({access}, {keys}); an existing user gets this password",
+        guards=(CanChangeUsers(),),
+    )
 
 
 AUTH_ENABLE = Action(
@@ -291,10 +276,12 @@ def plan_auth_disable(request: Request) -> Plan:
         "every client that can reach etcd will have full access",
         "users, roles and passwords are kept",
     )
-    # Enabling it again needs root's password.
-    steps = (
-        disable_step(executors.put_secret(user.password)) if user and is_root else _switch_step(_DISABLE),
-    )
+    undo = None
+    if user and is_root:
+        # Enabling it again needs root's password.
+        enable = EnableAuth(executors.put_secret(user.password))
+        undo = Step.of(enable, "enable authentication", "Auth.AuthEnable()")
+    steps = (_switch_step(_DISABLE, undo),)
     return make_plan(
         request, AUTH_DISABLE.id, title, steps, consequences, (), dangerous=True, closing=closing
     )

@@ -62,7 +62,6 @@ def new_files(node: str, args: NewFiles, context: Context) -> dict[str, bytes]:
 
 
 def _new_leaves(node: str, args: NewFiles, context: Context) -> dict[str, bytes]:
-    """Return new certificates and keys by path."""
     provider, files = context.provider, dict[str, bytes]()
     for leaf in args.leaves:
         if leaf.original is not None:
@@ -242,7 +241,6 @@ def _new_bundles(node: str, args: NewFiles, context: Context) -> dict[str, bytes
 
 
 def record_round(args: RecordRound, context: Context) -> str:
-    """Store that a round is complete."""
     rotation = Rotation.load(context.provider)
     # The state is missing only if the last step is being repeated.
     if rotation.cas:

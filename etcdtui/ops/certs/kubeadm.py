@@ -109,9 +109,8 @@ def _why_cannot_sign(pki: KubeadmPki, name: str) -> str:
         return f"{path}.crt {fatal[0]}"
     if name not in pki.ca_keys:
         return f"{path}.key is missing (external CA)"
-    return (
-        "" if pki.ca_keys[name] in (b"", public_pem(chain[0]).strip()) else f"{path}.key is another CA's key"
-    )
+    is_own_key = pki.ca_keys[name] in (b"", public_pem(chain[0]).strip())
+    return "" if is_own_key else f"{path}.key is another CA's key"
 
 
 def _renewable(node: str, pki: KubeadmPki, notes: list[Note]) -> dict[str, KubeadmFile]:

@@ -10,7 +10,6 @@ from msgspec import structs
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.notes import Note, effect, task, warning
-from etcdtui.model.state.client_access import ApiClient
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.access.lockout import api_clients
@@ -162,10 +161,8 @@ class _Planner:
             if file.path == key.path and (
                 is_kubespray or (pki and key.path == f"{pki.directory}/{ETCD_CA}.key")
             ):
-                change, title = (
-                    self._bundle_change(file.node),
-                    f"copy the new CA and its key to {sanitize(file.node)}",
-                )
+                change = self._bundle_change(file.node)
+                title = f"copy the new CA and its key to {sanitize(file.node)}"
                 args = structs.replace(change.args, copies=(key,))
                 changes.append(replace(change, title=title, paths=(key.path, *change.paths), args=args))
             else:
@@ -186,9 +183,6 @@ class _Planner:
         notes.append(task(f"restart {manual}{others}, such as Kubernetes API servers, {when}"))
         return restart_steps(self.request.provider, servers)
 
-    def _api_clients(self) -> list[ApiClient]:
-        return api_clients(self.request.provider, self.request.state)
-
     def _replace_leaves(self) -> Plan:
         request, inventory = self.request, self.inventory
         if not request.options.get("clients_have_bundle"):
@@ -197,7 +191,7 @@ class _Planner:
                 f"give them {bundle_file(request.provider)}, restart clients that read it only at "
                 "startup (such as kube-apiserver), then add --clients-have-bundle",
             )
-        for client in () if self.is_offline else self._api_clients():
+        for client in () if self.is_offline else api_clients(request.provider, request.state):
             if client.trusted and not set(self.new.values()) & set(load(client.trusted)):
                 text = f"this would lock out {client.label}: its --etcd-cafile lacks the new CA"
                 raise GuardRefused(text, f"copy {bundle_file(request.provider)} there, and restart it")
@@ -241,7 +235,7 @@ class _Planner:
                 "round 3 of 3 locks out every client that still has a certificate of the old CA",
                 "give them certificates of the new CA, then add --clients-have-certs",
             )
-        for client in self._api_clients():
+        for client in api_clients(self.request.provider, self.request.state):
             if trust_anchor(load(client.certificate)[:1], self.old):
                 text = f"this would lock out {client.label}: its --etcd-certfile is of the old CA"
                 raise GuardRefused(text, "give it a certificate of the new CA")

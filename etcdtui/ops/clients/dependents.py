@@ -106,7 +106,6 @@ def _controlling(provider: Provider) -> ControlsDependents:
 
 @executor(RestartDependents)
 def _restart(args: RestartDependents, context: Context) -> Operation:
-    """Restart the dependents of a node."""
     return _controlling(context.provider).plan_restart_dependents(args.node)
 
 
@@ -203,16 +202,12 @@ def _pod_excuse(state: ClusterState, name: str) -> str:
         return "the cluster has no quorum"
     if row is not None and row.member is not None and row.member.is_learner:
         return "its member is a learner"
-    return (
-        "an alarm is active"
-        if any("alarm:" in error for status in state.answers for error in status.errors)
-        else ""
-    )
+    has_alarm = any("alarm:" in error for status in state.answers for error in status.errors)
+    return "an alarm is active" if has_alarm else ""
 
 
 @executor(WaitForDependents)
 def _wait(args: WaitForDependents, context: Context) -> StepResult:
-    """Wait until dependents are ready."""
     provider, state = context.provider, context.state()
     if not isinstance(provider, HasDependents):
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot check etcd's clients")

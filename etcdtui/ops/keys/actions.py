@@ -101,7 +101,6 @@ def kubernetes_warning(key: bytes) -> str:
 
 @guard(WritesAccepted)
 def _writes_accepted(args: WritesAccepted, state: ClusterState) -> Answer:
-    """Check that the cluster accepts writes."""
     figures = quorum_status(state)
     if not figures.has_quorum:
         return Answer(False, f"keys cannot be changed without a quorum: {figures.sentence()}")

@@ -56,13 +56,6 @@ def read_settings(provider: Provider, node: str) -> MemberSettings:
     return provider.node_config(node).settings
 
 
-def split_words(text: str) -> list[str]:
-    """Split an option into words, as typed in the console or joined by the command line."""
-    if not (words := text.split()):
-        raise UsageError("nothing to change was given")
-    return words
-
-
 # -- running values ------------------------------------------------------------------------
 
 
@@ -166,7 +159,8 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
             )
         if not is_written or _mismatch(provider, row, changes, request.reader):
             edits[node.name] = own
-    profile_steps, profile_notes = _update_profile(provider, changes)
+    typed = values.file_values(changes, getattr(bootstrap_of(provider), "settings", {}))
+    profile_steps, profile_notes = profile_step(provider, {f"settings.{n}": v for n, v in typed.items()})
     alarm_steps, alarm_notes = _after_nospace(request, current, changes)
     if not edits and not profile_steps and not alarm_steps:
         raise AlreadyDone(f"every member runs with {_summary(changes)} already")
@@ -306,10 +300,8 @@ def profile_step(
     """
     if not isinstance(provider, _HasProfile) or bootstrap_of(provider) is None or not changes:
         return (), ()
-    file, text = (
-        provider.profile.config_file,
-        ", ".join(f"{key}: {'(removed)' if value is None else value}" for key, value in changes.items()),
-    )
+    file = provider.profile.config_file
+    text = ", ".join(f"{key}: {'(removed)' if value is None else value}" for key, value in changes.items())
     try:
         if file is None:
             raise UsageError("the profile is not in a configuration file")
@@ -324,14 +316,8 @@ def profile_step(
     return (step,), (effect(f"the profile's `bootstrap` section in {file} is updated too"),)
 
 
-def _update_profile(provider: Provider, changes: Changes) -> tuple[tuple[Step, ...], tuple[Note, ...]]:
-    typed = values.file_values(changes, getattr(bootstrap_of(provider), "settings", {}))
-    return profile_step(provider, {f"settings.{name}": value for name, value in typed.items()})
-
-
 @executor(UpdateProfile)
 def _write_profile(args: UpdateProfile, context: Context) -> str:
-    """Write values into the profile's `bootstrap` section."""
     provider = context.provider
     if not isinstance(provider, _HasProfile) or provider.profile.config_file is None:
         raise UsageError("the profile is not in a configuration file")

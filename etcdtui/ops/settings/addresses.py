@@ -73,7 +73,9 @@ def _hosts(urls: Sequence[str]) -> list[str]:
 def _requested(request: Request) -> dict[str, str]:
     """Return the new addresses by node. Raises UsageError."""
     state, addresses = request.state, dict[str, str]()
-    for word in settings_actions.split_words(request.options["addresses"].replace(",", " ")):
+    if not (words := request.options["addresses"].replace(",", " ").split()):
+        raise UsageError("nothing to change was given")
+    for word in words:
         name, _, address = word.partition("=")
         row = state.find(name)
         node = row.node if row else next((n for n in state.nodes if name in (n.name, n.member_name)), None)

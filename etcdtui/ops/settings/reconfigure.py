@@ -153,9 +153,8 @@ def _reconfigure(args: Reconfigure, context: Context) -> StepResult:
         result = _with_restart(args, context, lambda: _write(args, context, files))
         if args.verifier:
             verify = _VERIFIERS[args.verifier]
-            result = StepResult(_wait_for(lambda: verify(node, args.args, context), args.timeout)).then(
-                result
-            )
+            verified = _wait_for(lambda: verify(node, args.args, context), args.timeout)
+            result = StepResult(verified).then(result)
     except EtcdtuiError as error:
         report_progress(f"rolling back {node}: {error.message}")
         try:
