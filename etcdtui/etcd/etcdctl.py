@@ -17,12 +17,11 @@ from typing import Any, NoReturn
 from etcdtui.errors import DeadlineExceeded, NoToken, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.errors import NO_ANSWER, NOT_LOGGED_IN, explain
-from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch, prefix_end
+from etcdtui.etcd.values import ALARM_KINDS, HashKv, KeyPage, KeyValue, MetricsResponse, Watch, prefix_end
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.untrusted import read_json
 
 CORRUPT = "CORRUPT"
-_ALARM_KINDS = {0: "NONE", 1: "NOSPACE", 2: CORRUPT}
 _RPC = re.compile(r"rpc error: code = (\w+) desc = (.*)", re.DOTALL)
 _CODES = {
     "Unavailable": "UNAVAILABLE",
@@ -42,8 +41,6 @@ _REACHED = "Peer{Addr: '"
 
 @dataclass(frozen=True, slots=True)
 class EtcdctlResult:
-    """The exit code and output of an etcdctl run."""
-
     code: int
     out: str
     err: str
@@ -153,7 +150,7 @@ class CtlEndpoint:
     def alarms(self, timeout: float) -> tuple[Alarm, ...]:
         entries = self._json(["alarm", "list"], timeout).get("alarms") or ()
         return tuple(
-            Alarm(a.get("memberID", 0), _ALARM_KINDS.get(a.get("alarm", 0), "UNKNOWN")) for a in entries
+            Alarm(a.get("memberID", 0), ALARM_KINDS.get(a.get("alarm", 0), "UNKNOWN")) for a in entries
         )
 
     def get(self, key: bytes, timeout: float, *, serializable: bool = False) -> KeyValue | None:
@@ -186,10 +183,8 @@ class CtlEndpoint:
         answer = self._json(["get", *args, *_bounds(start if after is None else after, end)], timeout)
         returned = tuple(_key_value(kv) for kv in answer.get("kvs") or ())
         keys = tuple(kv for kv in returned if kv.key != after)
-        count, revision = (
-            answer.get("count", 0) - len(returned) + len(keys),
-            answer["header"].get("revision", 0),
-        )
+        count = answer.get("count", 0) - len(returned) + len(keys)
+        revision = answer["header"].get("revision", 0)
         if count_only:
             return KeyPage((), count, more=False, revision=revision)
         return KeyPage(keys, count, bool(answer.get("more")), revision)
@@ -219,12 +214,10 @@ class CtlEndpoint:
             raise Refused("metrics cannot be read through etcdctl", self._instead)
         return MetricsResponse(self._published(timeout).encode())
 
-    def v2_keys(self, timeout: float) -> tuple[str, ...]:
-        return tuple(self.v2_values("/", timeout))
-
-    def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
-        del directory, timeout
+    def v2_values(self, *_args: Any, **_options: Any) -> NoReturn:
         raise Refused("v2 keys cannot be listed through etcdctl", self._instead)
+
+    v2_keys = v2_values
 
     def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
         del path, body, timeout

@@ -6,6 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple, Protocol, runtime_checkable
 
+ALARM_KINDS = {0: "NONE", 1: "NOSPACE", 2: "CORRUPT"}
+
 
 class KeyValue(NamedTuple):
     """A key with its value and metadata. A NamedTuple for speed: a million may be created per second."""

@@ -16,7 +16,7 @@ from etcdtui.etcd.rpc import messages
 from etcdtui.etcd.rpc.client import GrpcConnection
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.rpc.watch import Watches, watch_method
-from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch, prefix_range
+from etcdtui.etcd.values import ALARM_KINDS, HashKv, KeyPage, KeyValue, MetricsResponse, Watch, prefix_range
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.text import sanitize, si_bytes
 
@@ -87,13 +87,6 @@ class Endpoint:
         return self._grpc.call(call, CHANGES[call], fields, timeout)
 
     def follow(self, ended: Callable[[], object], **fields: Any) -> Iterator[Any]:
-        """Start a watch and yield its protobuf responses.
-
-        Args:
-            ended: blocks until the watch should stop.
-            fields: the fields of WatchCreateRequest.
-        """
-
         def requests() -> Iterator[Any]:
             yield etcdrpc.WatchRequest(create_request=etcdrpc.WatchCreateRequest(**fields))
             ended()
@@ -130,7 +123,7 @@ class Endpoint:
 
     def alarms(self, timeout: float) -> tuple[Alarm, ...]:
         alarms = self.ask("Alarm", timeout).alarms
-        return tuple(Alarm(a.memberID, messages.ALARMS.get(a.alarm, "UNKNOWN")) for a in alarms)
+        return tuple(Alarm(a.memberID, ALARM_KINDS.get(a.alarm, "UNKNOWN")) for a in alarms)
 
     def get(self, key: bytes, timeout: float, *, serializable: bool = False) -> KeyValue | None:
         keys = self.read_range(key, b"", timeout, serializable=serializable).keys
@@ -212,9 +205,9 @@ class Endpoint:
         return tuple(sorted(self.v2_values("/", timeout)))
 
     def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
-        from etcdtui.etcd.rpc.v2_keys import read_values
+        from etcdtui.etcd.rpc.metrics import read_v2_values
 
-        return read_values(self.target, directory, timeout)
+        return read_v2_values(self.target, directory, timeout)
 
     def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
         from etcdtui.etcd.rpc.metrics import request
@@ -285,7 +278,7 @@ class Endpoint:
         self._grpc.call("MoveLeader", "Maintenance/MoveLeader", {"targetID": target_id}, timeout)
 
     def alarm_disarm(self, alarm: Alarm, timeout: float) -> None:
-        kind = messages.number("alarm", alarm.kind, {name: n for n, name in messages.ALARMS.items()})
+        kind = messages.number("alarm", alarm.kind, {name: n for n, name in ALARM_KINDS.items()})
         fields = {"action": "DEACTIVATE", "memberID": alarm.member_id, "alarm": kind}
         self._grpc.call("Alarm", "Maintenance/Alarm", fields, timeout)
 

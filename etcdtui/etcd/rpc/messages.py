@@ -12,8 +12,6 @@ from etcdtui.model.releases.versions import minor_version
 
 DOWNGRADE_ACTIONS = {"validate": 0, "enable": 1, "cancel": 2}
 """DowngradeRequest.DowngradeAction."""
-ALARMS = {0: "NONE", 1: "NOSPACE", 2: "CORRUPT"}
-"""AlarmType."""
 
 
 def number(what: str, value: str, numbers: dict[str, int]) -> int:

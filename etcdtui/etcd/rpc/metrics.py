@@ -1,7 +1,7 @@
-"""Reads a member's /metrics, and derives its status from them when the Status request is unavailable.
+"""A member's HTTP API: /metrics, the v2 keys and other paths.
 
-With authentication enabled, Status needs a token, and getting a token needs quorum. /metrics needs neither,
-so it still works on a member that has lost its peers.
+The metrics replace Status if needed. With authentication enabled, Status needs a token, and getting a token
+needs quorum. /metrics needs neither, so it still works on a member that has lost its peers.
 """
 
 from __future__ import annotations
@@ -16,11 +16,13 @@ from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
 from typing import Any, cast
 
-from etcdtui.errors import Refused
+from etcdtui.errors import NotPermitted, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.values import MetricsResponse
 from etcdtui.model.cluster import EndpointStatus
+from etcdtui.model.text import sanitize
+from etcdtui.model.untrusted import read_json
 
 _SAMPLE = re.compile(
     rb'^(etcd_(?:server|mvcc|debugging_mvcc)_\w+)(?:\{\w+="([^"]*)"\})? (\S+)$', re.MULTILINE
@@ -130,6 +132,25 @@ def request(target: Target, path: str, body: bytes | None, timeout: float) -> tu
             return response.status, response.read(400).decode(errors="replace").strip()
         except (OSError, HTTPException, ValueError) as error:
             raise Refused(f"{target.url}: no HTTP response: {error}") from None
+
+
+def read_v2_values(target: Target, directory: str, timeout: float) -> dict[str, str]:
+    """List keys with the v2 API, which uses HTTP and JSON. See `EtcdReader.v2_values`."""
+    with contextlib.closing(MetricsConnection(target, f"/v2/keys{directory}?recursive=true")) as connection:
+        try:
+            values, nodes = {}, [read_json(connection.read(timeout).metrics)["node"]]
+            while nodes:
+                node = nodes.pop()
+                nodes += node.get("nodes", ())
+                if not node.get("dir"):
+                    values[str(node["key"])] = str(node.get("value", ""))
+        except (OSError, HTTPException, ValueError, KeyError, TypeError, AttributeError) as error:
+            if connection.status == HTTPStatus.NOT_FOUND:
+                return {}
+            # With the status OK, the list was too long.
+            kind = NotPermitted if connection.status in (HTTPStatus.OK, HTTPStatus.UNAUTHORIZED) else Refused
+            raise kind(f"{target.url} did not list its v2 keys: {sanitize(str(error), 160)}") from None
+    return values
 
 
 class _DeadlineSocket:

@@ -14,7 +14,6 @@ import grpc
 from etcd3 import etcdrpc
 
 from etcdtui.errors import Unreachable
-from etcdtui.etcd.access import Target
 from etcdtui.etcd.errors import explain
 from etcdtui.etcd.rpc.client import Client, GrpcConnection
 from etcdtui.etcd.rpc.messages import key_value
@@ -77,7 +76,8 @@ class StreamedWatch:
         try:
             for answer in self._call:
                 if answer.canceled:
-                    raise _refusal(answer, self._connection.target)
+                    reason = _COMPACTED if answer.compact_revision else answer.cancel_reason
+                    raise explain("UNKNOWN", reason, self._connection.target, 0)
                 events = tuple(map(_event, answer.events))
                 yield KeyEvents(answer.header.revision, events, answer.fragment)
         except grpc.RpcError as exc:
@@ -102,7 +102,3 @@ class StreamedWatch:
 def _event(event: Any) -> KeyEvent:
     previous = key_value(event.prev_kv) if event.HasField("prev_kv") else None
     return KeyEvent(event.type == _DELETE, key_value(event.kv), previous)
-
-
-def _refusal(answer: Any, target: Target) -> Exception:
-    return explain("UNKNOWN", _COMPACTED if answer.compact_revision else answer.cancel_reason, target, 0)

@@ -58,7 +58,6 @@ class Auth:
         return covered >= range_end(key, end)
 
     def set_enabled(self, enabled: bool) -> None:
-        """Turn authentication on or off."""
         self.enabled = enabled
         self._store.put(b"auth", b"authEnabled", bytes((enabled,)))
 

@@ -284,10 +284,8 @@ def _write_page(stream: BinaryIO, kind: int, items: list[tuple[bytes, bytes]], f
         else:
             elements += struct.pack("<IIII", flags, begin, len(key), len(value))
             data += key + value
-    number, overflow = (
-        stream.tell() // _PAGE_SIZE,
-        (_HEADER.size + len(elements) + len(data) - 1) // _PAGE_SIZE,
-    )
+    number = stream.tell() // _PAGE_SIZE
+    overflow = (_HEADER.size + len(elements) + len(data) - 1) // _PAGE_SIZE
     page = _HEADER.pack(number, kind, len(items), overflow) + elements + data
     stream.write(page.ljust((overflow + 1) * _PAGE_SIZE, b"\0"))
     return number

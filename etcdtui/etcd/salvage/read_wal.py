@@ -67,7 +67,6 @@ class Wal:
         """The commit index before the damage that was read last."""
 
     def close(self) -> None:
-        """Close the SQLite file."""
         self._connection.close()
 
     def load(self, files: Sequence[Path]) -> None:

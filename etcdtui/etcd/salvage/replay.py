@@ -67,7 +67,6 @@ class Replay:
         self._store, self._auth, self._sub = store, Auth(store), 0
 
     def apply(self, entry: bytes) -> None:
-        """Apply an entry."""
         try:
             self._apply(*parse_request(entry))
         except INVALID:

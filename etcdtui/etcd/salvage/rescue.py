@@ -153,7 +153,9 @@ class _Rescue:
             self.store = self._new_store()
             self.damage = DatabaseDamage([(0, END)], set(BUCKETS), no_meta_page=True)
         else:
-            self.store, self.damage = self._load(database)
+            self.store, self.damage = load_database(
+                database, self._new_store, lambda after, last: not wal.count_missing(after, last)
+            )
         self.applied = self.store.applied
         self.findings, self.sources = list(self._describe_damage()), list(self._describe_database())
         self.holes: list[str] = []
@@ -176,11 +178,6 @@ class _Rescue:
     def _new_store(self) -> Store:
         return self._stack.enter_context(
             contextlib.closing(Store(self._work / f"{next(self._numbers)}.sqlite"))
-        )
-
-    def _load(self, file: DamagedFile) -> tuple[Store, DatabaseDamage]:
-        return load_database(
-            file, self._new_store, lambda after, last: not self.wal.count_missing(after, last)
         )
 
     def run(self, v2: V2Data | None, raft_snapshot: RaftSnapshot | None) -> Rescued:

@@ -67,7 +67,6 @@ class Store:
         return row[0] if row else None
 
     def get(self, bucket: bytes, key: bytes) -> bytes | None:
-        """Return an item of a bucket."""
         value: bytes | None = self.value("SELECT value FROM items WHERE bucket = ? AND key = ?", bucket, key)
         return value
 

@@ -70,7 +70,6 @@ class Archive:
         self._stream = io.BufferedReader(opener(self._file) if opener else self._file, _CHUNK)
 
     def close(self) -> None:
-        """Close the file."""
         self._stream.close()
         self._file.close()
 

@@ -121,11 +121,7 @@ class Tree:
     inline: bytes = b""
 
     def items(self, *, last: bool = False) -> Iterator[tuple[bytes, bytes, int]]:
-        """Yield key, value and flags in order.
-
-        Args:
-            last: whether to read only the last page.
-        """
+        """Yield key, value and flags in order; with `last`, only from the last page."""
         yield from self._items(self.inline or self._page(self.root), last, set())
 
     def _page(self, number: int) -> bytes:

@@ -112,7 +112,6 @@ class SnapshotFile:
             raise NodeError(f"{self.path}: cannot be read: {error}", "TMPDIR needs space") from None
 
     def close(self) -> None:
-        """Close the file."""
         self._index.close()
         self._stream.close()
 

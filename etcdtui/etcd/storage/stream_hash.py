@@ -70,7 +70,6 @@ class DatabaseHash:
         self._error = ""
 
     def add(self, data: bytes) -> None:
-        """Consume the next chunk."""
         if self._error:
             return
         self._buffer += data
