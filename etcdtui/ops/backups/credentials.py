@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import configparser
 import json
-import os
 import re
 import shlex
 import shutil
@@ -200,8 +199,3 @@ def _azure(environ: Mapping[str, str]) -> Options:
             hint = "set AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN; for a managed identity AZURE_CLIENT_ID"
             raise UsageError("no credentials for Azure found", hint)
     return _with_client(config, environ.get("AZURE_STORAGE_ENDPOINT", ""), "")
-
-
-def options_from_environment(cloud: str) -> Options:
-    """Return the options from the environment of this process. Raises UsageError."""
-    return options(cloud, os.environ)

@@ -69,11 +69,7 @@ def encrypt(blocks: Iterable[bytes], write: Write, key: object) -> None:
 
 
 def decrypt(name: str, blocks: Iterable[bytes], write: Write, keys: list[object]) -> None:
-    """Decrypt a stream. Raises SnapshotError if it is damaged or encrypted for another key.
-
-    Args:
-        name: of the snapshot, for messages.
-    """
+    """Decrypt the named snapshot. Raises SnapshotError if it is damaged or encrypted for another key."""
     _run_pyrage("decrypt_io", name, blocks, write, keys)
 
 

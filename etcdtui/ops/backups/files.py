@@ -11,9 +11,7 @@ import contextlib
 import fcntl
 import json
 import os
-import threading
 from collections.abc import Iterator
-from concurrent.futures import Future
 from dataclasses import asdict, replace
 from pathlib import Path
 
@@ -23,6 +21,7 @@ from etcdtui.ops.arguments.backups import DeleteCachedSnapshot
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.address import is_address, split
 from etcdtui.ops.backups.snapshots import SnapshotError
+from etcdtui.ops.backups.storage import run_in_daemon
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, all_args
@@ -90,17 +89,7 @@ def readable(location: str, identity: Path | None = None) -> Iterator[Path]:
 
 def verified_keys(path: Path, prefix: bytes) -> SnapshotFile:
     """Open a snapshot to read a prefix, and meanwhile verify its checksum. Raises the EtcdtuiError family."""
-    verified = Future[None]()
-
-    def verify() -> None:
-        try:
-            snapshots.check(path)
-            verified.set_result(None)
-        except BaseException as error:  # noqa: BLE001  # raised in the caller's thread
-            verified.set_exception(error)
-
-    # A daemon thread does not delay the exit after Ctrl-C.
-    threading.Thread(target=verify, name="etcdtui-checksum", daemon=True).start()
+    verified = run_in_daemon("checksum", lambda: snapshots.check(path))
     with contextlib.ExitStack() as stack:
         keys = stack.enter_context(contextlib.closing(SnapshotFile(path, prefix)))
         verified.result()

@@ -148,7 +148,6 @@ class Checksum:
         self._digest, self._tail = hashlib.sha256(), b""
 
     def add(self, chunk: bytes | memoryview) -> None:
-        """Consume the next chunk."""
         self.size += len(chunk)
         if len(chunk) < TRAILER:
             chunk, self._tail = self._tail + chunk, b""
@@ -280,12 +279,9 @@ def snapshot_status(path: Path, *, copies: bool = False) -> SnapshotStatus:
     complete = size % _SECTOR == TRAILER
     if not complete and not copies:
         raise SnapshotError(f"{path}: {NO_CHECKSUM}: it cannot be verified", "use a snapshot that etcd saved")
-    try:
+    database = None
+    with os_errors(SnapshotError, path), contextlib.suppress(*DAMAGED):
         database = read_file(path)
-    except DAMAGED:
-        database = None
-    except OSError as error:
-        raise SnapshotError(f"{path}: {error.strerror}") from None
     own_revision = database.revision if database is not None else None
     crc, revision, entries = read_with_etcdutl(path) or (None, own_revision, None)
     return SnapshotStatus(size, digest, crc, revision, entries, complete, database)

@@ -7,10 +7,11 @@ from __future__ import annotations
 
 import contextlib
 import inspect
+import os
 import queue
 import re
-import threading
 from collections.abc import Callable, Generator, Iterator
+from concurrent.futures import Future, wait
 from datetime import timedelta
 from importlib import import_module
 from pathlib import Path
@@ -22,6 +23,7 @@ from etcdtui.ops.backups import credentials, snapshots
 from etcdtui.ops.backups.address import Address, is_address, parse
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.paths import install_command
+from etcdtui.shared_threads import spawn
 
 Write = Callable[[bytes], None]
 """Takes the next chunk of an object."""
@@ -169,7 +171,7 @@ class Bucket:
             hint = install_command("obstore")
             raise UsageError(f"{address}: object storage needs the package obstore", hint) from None
         self._errors = (self._obstore.exceptions.BaseError, OSError, ValueError)
-        self._options = credentials.options_from_environment(address.cloud)
+        self._options = credentials.options(address.cloud, os.environ)
         self._quick, self._transfer = self._client(_QUICK), self._client(_TRANSFER)
 
     def __str__(self) -> str:
@@ -332,43 +334,39 @@ _KNOWN_ERRORS = (
 )  # fmt: skip
 
 
-def _interruptible(function: Callable[..., Any], *args: Any, **options: Any) -> Any:
-    """Call a function in a thread, so that Ctrl+C works while obstore waits for the network."""
-    outcome: list[tuple[Any, BaseException | None]] = []
+def run_in_daemon(name: str, function: Callable[[], Any]) -> Future[Any]:
+    """Call a function in a daemon thread, which does not delay the exit after Ctrl+C."""
+    future = Future[Any]()
 
     def run() -> None:
         try:
-            outcome.append((function(*args, **options), None))
-        except BaseException as error:  # noqa: BLE001  # raised again below
-            outcome.append((None, error))
+            future.set_result(function())
+        except BaseException as error:  # noqa: BLE001  # raised again by `Future.result`
+            future.set_exception(error)
 
-    thread = threading.Thread(target=run, name="etcdtui-storage", daemon=True)
-    thread.start()
-    while thread.is_alive():
-        thread.join(0.5)
-    value, error = outcome[0]
-    if error is not None:
-        raise error
-    return value
+    spawn(run, name)
+    return future
+
+
+def _wait_for(future: Future[Any]) -> Any:
+    while not future.done():
+        wait([future], 0.5)
+    return future.result()
+
+
+def _interruptible(function: Callable[..., Any], *args: Any, **options: Any) -> Any:
+    """Call a function in a thread, so that Ctrl+C works while obstore waits for the network."""
+    return _wait_for(run_in_daemon("storage", lambda: function(*args, **options)))
 
 
 class _UploadThread:
     """Passes written chunks to a thread that uploads them, so that Ctrl+C works during an upload."""
 
     def __init__(self, send: Callable[[Generator[bytes]], None]) -> None:
-        self._send = send
         self._queue: queue.Queue[bytes | None] = queue.Queue(4)
         self._buffer = bytearray()
         self._aborted = False
-        self._error: BaseException | None = None
-        self._thread = threading.Thread(target=self._run, name="etcdtui-upload", daemon=True)
-        self._thread.start()
-
-    def _run(self) -> None:
-        try:
-            self._send(self._blocks())
-        except BaseException as error:  # noqa: BLE001  # raised again in the writing thread
-            self._error = error
+        self._upload = run_in_daemon("upload", lambda: send(self._blocks()))
 
     def _blocks(self) -> Generator[bytes]:
         while (block := self._queue.get()) is not None:
@@ -384,31 +382,27 @@ class _UploadThread:
             self._buffer.clear()
 
     def _enqueue(self, block: bytes | None) -> None:
-        while self._thread.is_alive():
+        while not self._upload.done():
             with contextlib.suppress(queue.Full):
                 self._queue.put(block, timeout=0.5)
                 return
-        if self._error is not None:
-            raise self._error
+        self._upload.result()
 
     def finish(self) -> None:
         """Wait until the upload is complete. Raises its error."""
         if self._buffer:
             self._enqueue(bytes(self._buffer))
         self._enqueue(None)
-        while self._thread.is_alive():
-            self._thread.join(0.5)
-        if self._error is not None:
-            raise self._error
+        _wait_for(self._upload)
 
     def abort(self) -> None:
         """Stop without creating the object, and wait briefly until the uploaded parts are deleted."""
         self._aborted = True
-        while self._thread.is_alive():
+        while not self._upload.done():
             try:
                 self._queue.put_nowait(None)
                 break
             except queue.Full:
                 with contextlib.suppress(queue.Empty):
                     self._queue.get_nowait()
-        self._thread.join(5)
+        wait([self._upload], 5)
