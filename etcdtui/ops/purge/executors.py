@@ -45,7 +45,6 @@ _just_saved = set[str]()
 
 
 def count_keys(count: int) -> str:
-    """Return a number of keys as text."""
     return f"{count:,} key{'' if count == 1 else 's'}"
 
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import dataclass
 
-from etcdtui.errors import NotPermitted, StoreError
+from etcdtui.errors import NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import KeyValue, prefix_range
 from etcdtui.model.kubernetes.keys import CLAIMS, DEFINITIONS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
@@ -18,6 +18,7 @@ from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.keys.actions import to_bytes, to_text
 from etcdtui.ops.purge.filters import Filters
 from etcdtui.ops.purge.layout import Layout
+from etcdtui.ops.undelete.key_map import temporary_file_errors
 from etcdtui.ops.undelete.objects import describe, kind_of
 
 PROTECTED = (NAMESPACES, "minions", VOLUMES, CLAIMS, DEFINITIONS, SERVICES, "ranges", "volumeattachments")
@@ -77,14 +78,11 @@ class Selection:
 
     def read(self) -> Iterator[KeyValue]:
         """Yield the selected keys. The attributes are complete afterwards. Raises GuardRefused."""
-        try:
-            # An empty name opens a temporary file. It holds UIDs and key names, but no values.
-            with closing(sqlite3.connect("")) as database:
-                database.execute("CREATE TABLE selected (uid TEXT PRIMARY KEY) WITHOUT ROWID")
-                database.execute("CREATE TABLE owned (key BLOB, owner TEXT, risk TEXT)")
-                yield from self._select(database)
-        except sqlite3.Error as error:
-            raise StoreError(f"cannot write a temporary file: {error}", "free space, or set TMPDIR") from None
+        # An empty name opens a temporary file. It holds UIDs and key names, but no values.
+        with temporary_file_errors(), closing(sqlite3.connect("")) as database:
+            database.execute("CREATE TABLE selected (uid TEXT PRIMARY KEY) WITHOUT ROWID")
+            database.execute("CREATE TABLE owned (key BLOB, owner TEXT, risk TEXT)")
+            yield from self._select(database)
 
     def _select(self, database: sqlite3.Connection) -> Iterator[KeyValue]:
         owner_roots = set[bytes]()

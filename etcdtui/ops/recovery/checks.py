@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import count_are, plural, sanitize
 from etcdtui.ops.arguments.recovery import (
@@ -65,15 +65,6 @@ def _alone(args: ServesAlone, state: ClusterState) -> CheckResult:
     )
 
 
-def may_return(state: ClusterState) -> tuple[EndpointRow, ...]:
-    """Return the unresponsive voters that could come back, because the provider can reach their nodes."""
-    return tuple(
-        row
-        for row in state.voters
-        if not row.reading.answered and row.node is not None and row.node.run_state is not RunState.UNKNOWN
-    )
-
-
 @guard(QuorumLost)
 def _quorum_gone(args: QuorumLost, state: ClusterState) -> Answer:
     status = quorum_status(state)
@@ -88,7 +79,13 @@ def _quorum_gone(args: QuorumLost, state: ClusterState) -> Answer:
     answering = sum(row.reading.answered for row in state.voters)
     if answering >= status.quorum:
         return Answer(False, f"{answering} of {status.voters} voters answer: wait for their election", True)
-    startable = [r for r in may_return(state) if r.node is None or r.node.name not in args.old]
+    # An unresponsive voter can come back only if the provider can reach its node.
+    startable = [
+        row
+        for row in state.voters
+        if not row.reading.answered and row.node is not None
+        if row.node.run_state is not RunState.UNKNOWN and row.node.name not in args.old
+    ]
     if answering + len(startable) >= quorum_of(status.voters):
         names = ", ".join(sanitize(row.name) for row in startable)
         return Answer(

@@ -19,11 +19,7 @@ _WAL_BYTES = 2 * WAL_SEGMENT_BYTES
 
 
 def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str:
-    """Return a message about the nodes that are known to lack disk space, or "" if there are none.
-
-    Args:
-        size: the snapshot's size in bytes.
-    """
+    """Return a message about the nodes that are known to lack space for a snapshot, or "" if none do."""
     if not nodes:
         return ""
 

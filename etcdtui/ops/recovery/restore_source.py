@@ -38,7 +38,6 @@ def restore_source(
     """Read a snapshot completely and return how to restore it. Raises SnapshotError.
 
     Args:
-        nodes: the names of the nodes to restore on.
         held: the data of the stopped nodes, by name.
     """
     status, origin = snapshots.snapshot_status(path, copies=True), snapshots.origin_of(path)

@@ -106,13 +106,9 @@ def _revisions_since_start(revision: int, first: list[int]) -> int:
 
 def _count_client_changes(provider: Provider, url: str, begin: int, end: int, lock: bytes) -> int:
     """Count the revisions in a range that clients wrote. Counts all if the history cannot be read."""
-    api = provider.dial(url)
-    try:
+    with contextlib.closing(provider.dial(url)) as api, contextlib.suppress(EtcdtuiError):
         return _read_changes(api, begin, end, lock)
-    except EtcdtuiError:
-        return end - begin + 1
-    finally:
-        api.close()
+    return end - begin + 1
 
 
 def _read_changes(api: EtcdReader, begin: int, end: int, lock: bytes) -> int:

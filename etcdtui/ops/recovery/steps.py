@@ -199,11 +199,7 @@ def _start_step(provider: Provider, row: EndpointRow | None, node: Node, token: 
 
 
 def archive_step(provider: Provider, node: Node, archive_id: str, undo: bool = True) -> Step:
-    """Return the step that archives the data of a node.
-
-    Args:
-        undo: whether to add an undo that moves the data back.
-    """
+    """Return the step that archives the data of a node. Its undo moves the data back."""
     back = Step.of(
         UnarchiveData(node.name, archive_id),
         f"unarchive the data of {sanitize(node.name)}",
@@ -248,7 +244,6 @@ def rebuild(
     Raises UsageError, ProviderError, or GuardRefused if a data disk is not mounted.
 
     Args:
-        path: path of the snapshot.
         token: the new ``--initial-cluster-token``.
         bump: number of revisions to add.
         staged: whether to prepare the restored data while the nodes run. Only hosts support this.

@@ -145,11 +145,7 @@ def existing_keys(request: Request) -> tuple[str, ...] | None:
 
 
 def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2Data | None:
-    """Return the newest v2 store that can be read from these nodes; None if it is unused.
-
-    Args:
-        directory: for temporary files.
-    """
+    """Return the newest readable v2 store of the nodes; None if it is unused. Works in `directory`."""
     source, results = managed(provider), []
     for node in nodes:
         if (files := source.data_files(node)).may_have_v2():
@@ -180,10 +176,8 @@ def _save(args: SaveV2Keys, context: Context) -> str:
             raise NodeError(
                 f"{describe_v2_keys(data.keys)} cannot be saved: {data.problem}", hint, final=True
             )
-        store, result = (
-            data.store,
-            "; ".join(filter(None, (f"{path}: {describe_v2_keys(data.keys)}", data.problem))),
-        )
+        store = data.store
+        result = "; ".join(filter(None, (f"{path}: {describe_v2_keys(data.keys)}", data.problem)))
         position = [data.position.term, data.position.last]
     with contextlib.suppress(OSError, ValueError, KeyError, TypeError):
         # In a resumed plan, the node with the newest data may be archived already.

@@ -25,11 +25,7 @@ _CACHED_VALUES = 512
 
 
 class Catalog:
-    """Looks objects up in an earlier moment and in the current one.
-
-    Args:
-        now: None if there is no cluster to compare with.
-    """
+    """Looks objects up in an earlier moment and in the current one, which is None without a cluster."""
 
     def __init__(self, then: Moment, now: Moment | None) -> None:
         self.then, self.now = then, now

@@ -75,19 +75,13 @@ class ChosenKey(NamedTuple):
 
 
 class ChosenKeys:
-    """The keys that a plan still has to write.
+    """The keys that a plan still has to write. Raises StoreError if the file is missing or unwritable."""
 
-    Args:
-        name: the ID of the plan.
-
-    Raises StoreError: the file is missing or cannot be written.
-    """
-
-    def __init__(self, name: str, *, new: bool = False) -> None:
-        self.path = _directory() / f"{name}.sqlite"
+    def __init__(self, plan_id: str, *, new: bool = False) -> None:
+        self.path = _directory() / f"{plan_id}.sqlite"
         self._unwritten: list[tuple[object, ...]] = []
         self._unwritten_bytes = 0
-        if not re.fullmatch(r"[A-Za-z0-9-]{1,80}", name) or not (new or self.path.exists()):
+        if not re.fullmatch(r"[A-Za-z0-9-]{1,80}", plan_id) or not (new or self.path.exists()):
             raise StoreError(
                 f"{self.path}: the values are no longer there", f"run {Command('undelete')} again"
             )
@@ -130,7 +124,6 @@ class ChosenKeys:
             raise StoreError(f"{self.path}: cannot store the values: {error}") from None
 
     def add(self, chosen: ChosenKey) -> None:
-        """Add a key."""
         key, value, revision, (rank, unit, depth), requires, lease = chosen
         self._unwritten.append((key, rank, value, revision, unit or key, depth, lease, _encode(requires)))
         self._unwritten_bytes += len(key) + len(value)
@@ -226,14 +219,10 @@ def delete_values(name: str) -> None:
     (_directory() / f"{name}.sqlite").unlink(missing_ok=True)
 
 
-def delete_abandoned(needed: Collection[str]) -> None:
-    """Delete old files that belong to no plan.
-
-    Args:
-        needed: the IDs of the interrupted plans.
-    """
+def delete_abandoned(plan_ids: Collection[str]) -> None:
+    """Delete old files that belong to none of these interrupted plans."""
     for file in _directory().glob("*.sqlite*"):
         with contextlib.suppress(OSError):
             age = time.time() - file.stat().st_mtime
-            if file.name.partition(".")[0] not in needed and age > _ABANDONED_AGE:
+            if file.name.partition(".")[0] not in plan_ids and age > _ABANDONED_AGE:
                 file.unlink()

@@ -74,14 +74,14 @@ def write_files(keys: Iterable[KeyValue], directory: Path) -> Written:
             file = directory / ("%" if (directory / path).exists() else "") / path
             file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
             with os.fdopen(os.open(file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as stream:
-                stream.write(kv.value if decoded is None else _to_yaml(_manifest(decoded)))
+                stream.write(kv.value if decoded is None else _manifest(decoded))
             kinds[kind] += 1
     warnings = [note.format(plural(kinds[kind], kind)) for kind, note in _NOTES.items() if kinds[kind]]
     return Written(kinds.total(), warnings)
 
 
-def _manifest(decoded: KubernetesObject) -> dict[str, Any]:
-    """Return an object without the fields that tie it to its old UID or to the old UIDs of others."""
+def _manifest(decoded: KubernetesObject) -> bytes:
+    """Return an object as YAML, without the fields that tie it to its old UID or to those of others."""
     body = dict(decoded.body)
     metadata, spec = field(body, "metadata"), field(body, "spec")
     _drop(body, "status")
@@ -109,7 +109,7 @@ def _manifest(decoded: KubernetesObject) -> dict[str, Any]:
             _drop(spec, "selector")
             _drop(field(metadata, "labels"), *_JOB_LABELS)
             _drop(field(spec, "template", "metadata", "labels"), *_JOB_LABELS)
-    return body
+    return yaml.dump(body, Dumper=_Dumper, sort_keys=False, width=1 << 30).encode()
 
 
 def _drop(mapping: Any, *names: str) -> None:
@@ -131,10 +131,6 @@ class _Dumper(yaml.SafeDumper):
 _Dumper.add_representer(str, _Dumper.represent_text)
 _Dumper.add_representer(bytes, lambda dumper, data: dumper.represent_text(base64.b64encode(data).decode()))
 _Dumper.add_multi_representer(list, _Dumper.represent_list)
-
-
-def _to_yaml(body: dict[str, Any]) -> bytes:
-    return yaml.dump(body, Dumper=_Dumper, sort_keys=False, width=1 << 30).encode()
 
 
 def path_of(key: bytes, suffix: str) -> Path:

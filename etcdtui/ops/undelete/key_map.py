@@ -50,14 +50,14 @@ class KeyMap(MutableMapping[bytes, _V]):
             raise KeyError(key)
         self._recent.pop(key, None)
         if self._highest_stored is not None:
-            with _file_errors():
+            with temporary_file_errors():
                 self._database.execute("DELETE FROM map WHERE key = ?", (key,))
 
     def __len__(self) -> int:
         if self._highest_stored is None:
             return len(self._recent)
         self._flush()
-        with _file_errors():
+        with temporary_file_errors():
             return int(self._database.execute("SELECT count(*) FROM map").fetchone()[0])
 
     def __iter__(self) -> Iterator[bytes]:
@@ -71,20 +71,20 @@ class KeyMap(MutableMapping[bytes, _V]):
         return self._query("SELECT * FROM map ORDER BY key")
 
     def _query(self, query: str, *parameters: bytes) -> Iterator[tuple[bytes, _V]]:
-        with _file_errors():
+        with temporary_file_errors():
             for key, value in self._database.execute(query, parameters):
                 yield key, cast("_V", pickle.loads(value))  # noqa: S301  # only `_flush` writes the file
 
     def _flush(self) -> None:
         rows = ((key, pickle.dumps(value)) for key, value in self._recent.items())
-        with _file_errors():
+        with temporary_file_errors():
             self._database.executemany("REPLACE INTO map VALUES (?, ?)", rows)
         self._highest_stored = max([self._highest_stored or b"", *self._recent])
         self._recent = {}
 
 
 @contextmanager
-def _file_errors() -> Iterator[None]:
+def temporary_file_errors() -> Iterator[None]:
     try:
         yield
     except sqlite3.Error as error:

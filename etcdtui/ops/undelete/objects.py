@@ -47,7 +47,6 @@ class Volume(NamedTuple):
         return self.is_released and not self.is_retained
 
     def claim_key(self, volume_key: bytes) -> bytes:
-        """Return the key of the claim."""
         claim = f"{self.claim_namespace}/{self.claim_name}"
         return claims_prefix(volume_key) + claim.encode(errors="replace")
 

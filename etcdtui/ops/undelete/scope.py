@@ -69,11 +69,7 @@ def _matches_any(key: bytes, patterns: tuple[str, ...]) -> bool:
 
 
 class Scope:
-    """Applies a filter to the keys of a source. It only reads.
-
-    Args:
-        now: None if there is no cluster to compare with.
-    """
+    """Applies a filter to the keys of a source. It only reads. `now` is None without a cluster."""
 
     def __init__(self, options: UndeleteFilter, source: Source, now: Moment | None) -> None:
         self.options, self.source = options, source
