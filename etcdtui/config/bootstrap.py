@@ -128,10 +128,7 @@ def _member(tree: Tree, hosts: tuple[str, ...]) -> MemberPlan:
 
 def _release(tree: Tree, release: ReleasePlan) -> ReleasePlan:
     """Add the release source. In the file, the source's name is the key, and its path or URL is the value."""
-    sources = [source for source in Source if tree.has(source)]
-    if len(sources) > 1:
-        tree.fail(f"expected only one of {' and '.join(sources)}", name=sources[1])
-    source = sources[0] if sources else Source.INSTALLED
+    source = Source(tree.one_of(*Source) or Source.INSTALLED)
     where = str(tree.path(source) or "") if source is Source.TARBALL else tree.text(source, "its location")
     return replace(release, source=source, where=where)
 

@@ -34,7 +34,6 @@ from etcdtui.config.profiles import (
 from etcdtui.config.remote import HostTls, KubeProfile, SshHost, SshProfile
 from etcdtui.config.yaml_tree import Tree, did_you_mean
 from etcdtui.errors import ConfigError
-from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS, is_column
 
@@ -104,12 +103,9 @@ def ui_settings(tree: Tree, actions: Actions | None) -> UiSettings:
 
 def _columns(tree: Tree, keys: tuple[str, ...], name: str) -> tuple[str, ...]:
     """Validate and return column keys of the endpoint table. Raises ConfigError for an unknown key."""
-    if keys:
-        for key in keys:
-            if not is_column(key.removeprefix("-") if name == "sort" else key):
-                tree.fail(
-                    f"unknown column {sanitize(key)!r}{did_you_mean(key, STATUS_COLUMN_KEYS)}", name=name
-                )
+    for key in keys:
+        if not is_column(key.removeprefix("-") if name == "sort" else key):
+            tree.fail(f"unknown column {sanitize(key)!r}{did_you_mean(key, STATUS_COLUMN_KEYS)}", name=name)
     return keys
 
 
@@ -290,11 +286,9 @@ class _Client(TypedDict):
 
 def _client(tree: Tree) -> _Client:
     tls = tree.child("tls")
-    password_keys = [key for key in ("password", "password_file", "password_command") if tree.has(key)]
-    if len(password_keys) > 1:
-        tree.fail(f"expected only one of {' and '.join(password_keys)}", name=password_keys[1])
-    if password_keys and not tree.has("user"):
-        tree.fail("requires user", name=password_keys[0])
+    password_key = tree.one_of("password", "password_file", "password_command")
+    if password_key and not tree.has("user"):
+        tree.fail("requires user", name=password_key)
     return _Client(
         tls=_tls(tls) if tls else None,
         user=tree.text("user", "the name of an etcd user"),
@@ -329,11 +323,8 @@ def _ssh(tree: Tree, common: _Common) -> Profile:
     if this_host and tree.has("bootstrap"):
         tree.fail("cannot be combined with bootstrap, which needs SSH", name="this_host")
     tls, host_tls, section = tree.child("tls"), tree.child("host_tls"), tree.child("bootstrap")
-    if tls and host_tls:
-        tree.fail("expected only one of tls and host_tls", name="host_tls")
-    if tree.has("etcd_password_file") and tree.has("etcd_password_command"):
-        tree.fail("expected only one of etcd_password_file and etcd_password_command",
-                  name="etcd_password_command")  # fmt: skip
+    tree.one_of("tls", "host_tls")
+    tree.one_of("etcd_password_file", "etcd_password_command")
     settings = tree.child("host_settings")
     for _, host in settings.children() if settings and tls else ():
         if host.has("host_tls"):
@@ -359,7 +350,7 @@ def _ssh(tree: Tree, common: _Common) -> Profile:
         etcd_user=tree.text("etcd_user", "the name of an etcd user"),
         etcd_password_file=tree.path("etcd_password_file"),
         etcd_password_command=tree.command("etcd_password_command", "a list of a command and its arguments"),
-        bootstrap=_hosts_bootstrap(section, hosts, bool(tls or host_tls)) if section else None,
+        bootstrap=hosts_bootstrap(section, hosts, client=bool(tls or host_tls)) if section else None,
     )
 
 
@@ -376,9 +367,7 @@ def _ssh_host(tree: Tree, *, single: bool = False) -> SshHost:
         tree.only(SSH_HOST_KEYS)
     empty = tree.has("jump") and isinstance(tree.items["jump"][1], yaml.SequenceNode)
     jump = () if empty and not tree.items["jump"][1].value else tree.names("jump", JUMP_EXPECTED)
-    managers = [key for key in ("unit", "manifest", "pid_file") if tree.has(key)]
-    if len(managers) > 1:
-        tree.fail(f"expected only one of {' and '.join(managers)}", name=managers[1])
+    tree.one_of("unit", "manifest", "pid_file")
     return SshHost(
         address=tree.text("address", "a host name or address") if single else "",
         like=tree.text("like", "a host, as in hosts") if single else "",
@@ -405,8 +394,7 @@ def _host_tls(tree: Tree) -> HostTls:
 
 
 def _kube(tree: Tree, common: _Common) -> Profile:
-    if tree.has("tls") and tree.has("tls_secret"):
-        tree.fail("expected only one of tls and tls_secret", name="tls_secret")
+    has_certificate = bool(tree.one_of("tls", "tls_secret"))
     section = tree.child("bootstrap")
     if tree.boolean("static_pods") and (tree.has("statefulset") or section):
         tree.fail("static_pods cannot be combined with statefulset or bootstrap", name="static_pods")
@@ -428,16 +416,8 @@ def _kube(tree: Tree, common: _Common) -> Profile:
         kubeconfig=tree.path("kubeconfig"),
         tls_secret=tree.text("tls_secret", "the name of a Secret"),
         helper_image=tree.text("helper_image", "an image with a shell"),
-        bootstrap=_kube_bootstrap(section, tree.has("tls") or tree.has("tls_secret")) if section else None,
+        bootstrap=kube_bootstrap(section, client=has_certificate) if section else None,
     )
-
-
-def _hosts_bootstrap(tree: Tree, hosts: tuple[str, ...], client: bool) -> HostsBootstrap:
-    return hosts_bootstrap(tree, hosts, client=client)
-
-
-def _kube_bootstrap(tree: Tree, client: bool) -> KubeBootstrap:
-    return kube_bootstrap(tree, client=client)
 
 
 KINDS: dict[str, tuple[type[Profile], Callable[[Tree, _Common], Profile]]] = {

@@ -25,11 +25,7 @@ Value = Any
 
 
 def as_yaml(mapping: Mapping[str, Value], indent: int = 0) -> str:
-    """Format a mapping as block-style YAML, with lists in flow style.
-
-    Args:
-        indent: number of spaces before every line.
-    """
+    """Format a mapping as block-style YAML, with lists in flow style."""
     return "".join(" " * indent + line + "\n" for line in _lines(mapping))
 
 
@@ -81,8 +77,7 @@ def with_profile(file: Path, name: str, mapping: Mapping[str, Any], *, replace: 
     root = compose(str(file), before)
     if root is not None and not isinstance(root, yaml.MappingNode):
         raise ConfigError(str(file), 1, "", "expected a mapping (key: value lines)")
-    pairs = _pairs(root)
-    profiles = pairs.get("profiles")
+    profiles = _pairs(root).get("profiles")
     existing = _pairs(profiles[1] if profiles else None)
     if name in existing and not replace:
         line = existing[name][0].start_mark.line + 1
@@ -90,9 +85,9 @@ def with_profile(file: Path, name: str, mapping: Mapping[str, Any], *, replace: 
     if profiles is None or not isinstance(profiles[1], yaml.MappingNode):
         after = _add_first(before, profiles, name, mapping)
     elif profiles[1].flow_style:
-        after = _add_in_flow(before, profiles[1], existing, name, mapping)
+        after = _add_in_flow(before, profiles[1], name, mapping)
     else:
-        after = _add_in_block(before, profiles[1], existing, name, mapping)
+        after = _add_in_block(before, profiles[1], name, mapping)
     return Written(file, before, after, _verify(file, before, after, name))
 
 
@@ -246,14 +241,9 @@ def _add_first(
     return "\n".join(lines) + "\n"
 
 
-def _add_in_flow(
-    text: str,
-    node: yaml.MappingNode,
-    existing: Mapping[str, tuple[yaml.Node, yaml.Node]],
-    name: str,
-    mapping: Mapping[str, Any],
-) -> str:
+def _add_in_flow(text: str, node: yaml.MappingNode, name: str, mapping: Mapping[str, Any]) -> str:
     """Add a profile to a mapping in flow style."""
+    existing = _pairs(node)
     new = f"{as_flow(name)}: {as_flow(dict(mapping))}"
     if name in existing:
         key, value = existing[name]
@@ -265,14 +255,9 @@ def _add_in_flow(
     return f"{text[:at]}, {new}{text[at:]}"
 
 
-def _add_in_block(
-    text: str,
-    node: yaml.MappingNode,
-    existing: Mapping[str, tuple[yaml.Node, yaml.Node]],
-    name: str,
-    mapping: Mapping[str, Any],
-) -> str:
+def _add_in_block(text: str, node: yaml.MappingNode, name: str, mapping: Mapping[str, Any]) -> str:
     """Append a profile to a block-style mapping, or replace the profile with the same name."""
+    existing = _pairs(node)
     lines = text.splitlines()
     column = node.start_mark.column
     block = _block(name, mapping, column)

@@ -146,6 +146,13 @@ class Tree:
     def has(self, name: str) -> bool:
         return name in self.items and self.items[name][1].tag != _NULL
 
+    def one_of(self, *names: str) -> str:
+        """Return the only one of these keys that is set; empty if none is. Raises ConfigError for several."""
+        given = [name for name in names if self.has(name)]
+        if len(given) > 1:
+            self.fail(f"expected only one of {' and '.join(given)}", name=given[1])
+        return given[0] if given else ""
+
     def _scalar(self, name: str, tags: tuple[str, ...], expected: str) -> str | None:
         if not self.has(name):
             return None
@@ -295,8 +302,6 @@ class Tree:
         return Tree(self.file, self.items[name][1], self.dotted(name), self.notes, duplicates)
 
     def mappings(self, name: str, expected: str) -> Iterator[Tree]:
-        if not self.has(name):
-            return
         node = self.items[name][1]
         if not isinstance(node, yaml.SequenceNode):
             self.fail(f"expected {expected}", name=name, got=True)
