@@ -41,9 +41,8 @@ class Stopped(BaseException):
         self.number = number
 
 
-def stop_at_once(number: int, frame: FrameType | None) -> None:
+def stop_at_once(number: int, _frame: FrameType | None) -> None:
     """Signal handler that aborts immediately by raising Stopped."""
-    del frame
     raise Stopped(number)
 
 
@@ -154,8 +153,7 @@ class OrderlyStop:
         self._begun = 0
         """Number of steps that have started."""
 
-    def handle(self, number: int, frame: FrameType | None) -> None:
-        del frame
+    def handle(self, number: int, _frame: FrameType | None) -> None:
         if number == self.number == DEADLINE:
             return
         if self.number:

@@ -150,11 +150,7 @@ def _replies(
     waiting, done = deque(profiles), SimpleQueue[tuple[str, Reply] | int]()
 
     def serve() -> None:
-        while waiting:
-            try:
-                profile = waiting.popleft()
-            except IndexError:
-                return
+        for profile in _drained(waiting):
             done.put((profile.name, run(profile)))
 
     with command_signals.handling(_Signals(done).handle):

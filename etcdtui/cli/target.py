@@ -106,7 +106,7 @@ def target_arguments(args: argparse.Namespace, profile: str = "") -> list[str]:
     words = [profile or args.profile] if profile or args.profile else []
     for name in ("config", *TARGET_ARGUMENTS, "timeout"):
         value = getattr(args, name, None)
-        flag = "-J" if name == "jump" else f"--{name.replace('_', '-')}"
+        flag = _flag(name)
         if value is True:
             words.append(flag)
         elif isinstance(value, tuple):
@@ -392,26 +392,18 @@ class TerminalPrompter:
 
     def confirm_host_key(self, host: str, fingerprint: str) -> bool:
         """Show the fingerprint; accept the key only if the answer is ``yes``."""
-        with self._lock, Prompts.guard():
-            print(
-                f"Unknown host key for {sanitize(host)}:\n{sanitize(fingerprint)}\n"
-                "Accept it and add it to known_hosts? [yes/no] ",
-                end="",
-                file=sys.stderr,
-                flush=True,
-            )
-            return sys.stdin.readline().strip().lower() == "yes"
+        facts = f"Unknown host key for {sanitize(host)}:\n{sanitize(fingerprint)}"
+        return self._ask(facts, "Accept it and add it to known_hosts? [yes/no]") == "yes"
 
     def confirm_login(self, source: str, hint: str) -> bool:
+        facts = f"etcd requires a login. In scripts, {sanitize(hint)}."
+        question = f"Log in as root with the password in {sanitize(source)}? [y/N]"
+        return self._ask(facts, question) in ("y", "yes")
+
+    def _ask(self, facts: str, question: str) -> str:
         with self._lock, Prompts.guard():
-            question = f"Log in as root with the password in {sanitize(source)}? [y/N] "
-            print(
-                f"etcd requires a login. In scripts, {sanitize(hint)}.\n{question}",
-                end="",
-                file=sys.stderr,
-                flush=True,
-            )
-            return sys.stdin.readline().strip().lower() in ("y", "yes")
+            print(f"{facts}\n{question} ", end="", file=sys.stderr, flush=True)
+            return sys.stdin.readline().strip().lower()
 
 
 def terminal_prompter() -> Prompter:

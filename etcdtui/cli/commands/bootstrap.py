@@ -158,15 +158,11 @@ class CliWizardBackend:
     """Implements `etcdtui.ui.wizard.app.WizardBackend`."""
 
     def __init__(self, file: Path, config: Config, prompter: Prompter) -> None:
-        self._path = file
+        self.file = str(file)
         self._config = config
         self._prompter = prompter
         self._provider: Provider | None = None
         self._connection: dict[str, Any] = {}
-
-    @property
-    def file(self) -> str:
-        return str(self._path)
 
     def taken(self, name: str) -> bool:
         return name == DEMO or name in self._config.profiles
@@ -199,7 +195,7 @@ class CliWizardBackend:
 
     def preview(self, draft: Draft) -> Sequence[tuple[str, str]]:
         """Return the profile, the steps with their calls, and all files or manifests."""
-        profile = with_profile(self._path, draft.name, draft.mapping()).profile
+        profile = with_profile(Path(self.file), draft.name, draft.mapping()).profile
         with contextlib.closing(self._open(profile)) as provider:
             assert isinstance(provider, Bootstrappable)  # noqa: S101  # the profile has a plan
             steps = provider.bootstrap_steps()
@@ -210,7 +206,7 @@ class CliWizardBackend:
         listed = "\n".join(f"{n}. {title}\n   {call}" for n, (title, call) in enumerate(calls, 1))
         return (
             *((("Recommendations", "\n".join(advice)),) if advice else ()),
-            (f"Profile, saved to {self._path}", as_yaml({draft.name: draft.mapping()})),
+            (f"Profile, saved to {self.file}", as_yaml({draft.name: draft.mapping()})),
             ("Steps, after another review", listed),
             ("Files and commands" if draft.kind == HOSTS else "Manifests", render(profile)),
         )
@@ -304,8 +300,6 @@ def _kubeconfig() -> str:
 
 
 def _tls(files: TlsPaths) -> dict[str, str]:
-    def text(path: Path | None) -> str:
-        return str(path.expanduser().absolute()) if path else ""
-
-    paths = {"ca": text(files.ca), "cert": text(files.cert), "key": text(files.key)}
+    given = {"ca": files.ca, "cert": files.cert, "key": files.key}
+    paths = {key: str(path.expanduser().absolute()) for key, path in given.items() if path}
     return without_empty({**paths, "server_name": files.server_name})

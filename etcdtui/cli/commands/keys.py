@@ -5,12 +5,10 @@ from __future__ import annotations
 import argparse
 import contextlib
 from collections import deque
-from typing import Any
 
 from etcdtui.cli.commands.undelete import opened_file
 from etcdtui.cli.output.printing import MAX_KEY_PADDING, table
 from etcdtui.cli.output.results import print_json
-from etcdtui.cli.parsing import arguments
 from etcdtui.cli.session import readable
 from etcdtui.config.profiles import UiSettings
 from etcdtui.model.text import plural, sanitize, si_bytes
@@ -19,18 +17,6 @@ from etcdtui.ops.keys.actions import to_bytes, to_text
 from etcdtui.providers.offline.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.session import Session
-
-
-def add_commands(commands: Any) -> None:
-    command = arguments.add_command(commands, "space", "list the prefixes whose keys use the most space")
-    command.examples = ("space /registry/ prod",)
-    command.add_argument("prefix", metavar="PREFIX", help="key prefix, such as /registry/; '' for all keys")
-    arguments.add_target(command)
-    arguments.add_output(command, "table", "json")
-    command = arguments.add_command(commands, "browse", "browse the keys in a snapshot or data directory")
-    command.examples = ("browse snapshot.db",)
-    command.add_argument("file", metavar="SNAPSHOT", help="snapshot, or data directory of a stopped member")
-    command.add_argument("--identity", metavar="FILE", help="secret key of an encrypted snapshot")
 
 
 def browse(args: argparse.Namespace) -> int:

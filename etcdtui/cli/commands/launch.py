@@ -139,8 +139,6 @@ def _open(
             clusters.adopt(session)
             return clusters
 
-        from etcdtui.ui.app import EtcdtuiApp, run_console
-
         app = EtcdtuiApp(
             session,
             settings,

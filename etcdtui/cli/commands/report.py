@@ -17,7 +17,6 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked, unchecked
 from etcdtui.model.health import Finding
-from etcdtui.model.state.events import Event
 from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import duration, sanitize
 from etcdtui.model.views.charts import CHARTS, Values, sparkline
@@ -130,7 +129,8 @@ class Report:
             yield from ("", "Not checked:", "")
             yield from (f"- {_escape(f.check)}: {_escape(f.message)}" for f in self._unchecked)
         yield from ("", "## Timeline", "")
-        yield from _table(("time", "severity", "event"), map(_event, self._events))
+        events = ((_format_utc(e.wall_time), e.severity.value, e.text) for e in self._events)
+        yield from _table(("time", "severity", "event"), events)
         yield from ("", "## Metrics", "")
         rows = (row for name, charts in self._charts.items() for row in _chart_rows(name, charts))
         yield from _table(("member", "metric", f"{span}, from 0 to the highest", "highest", "last"), rows)
@@ -166,10 +166,6 @@ def _over_time(states: Sequence[ClusterState], evidence: Iterable[Finding]) -> l
     }
     order = {id(f): n for n, f in enumerate(ranked(span.finding for span in seen.values()))}
     return sorted(seen.values(), key=lambda span: order[id(span.finding)])
-
-
-def _event(event: Event) -> Sequence[str]:
-    return _format_utc(event.wall_time), event.severity.value, event.text
 
 
 def _chart_rows(name: str, charts: dict[str, Values]) -> Iterator[Sequence[str]]:

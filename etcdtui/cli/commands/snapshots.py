@@ -11,9 +11,10 @@ from contextlib import AbstractContextManager, nullcontext
 from fnmatch import fnmatchcase
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import select
+from etcdtui.cli.fleet import Reply, run_on_each
 from etcdtui.cli.output.printing import can_redraw, confirm, table
 from etcdtui.cli.output.results import Output, print_json, print_outcome
 from etcdtui.cli.session import opened
@@ -33,9 +34,6 @@ from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 
-if TYPE_CHECKING:
-    from etcdtui.cli.fleet import Reply
-
 
 def save(args: argparse.Namespace) -> int:
     """Run `etcdtui snapshot save`."""
@@ -47,8 +45,6 @@ def save(args: argparse.Namespace) -> int:
     if as_etcdctl:
         select(args, config.default)
     elif profiles := choose_several(args, config):
-        from etcdtui.cli.fleet import run_on_each
-
         if args.file:
             raise UsageError("--file cannot be used with several clusters", "use --directory")
         return run_on_each(profiles, args, partial(_reply, args, config))
@@ -68,8 +64,7 @@ def save(args: argparse.Namespace) -> int:
 
 def _is_file(word: str, config: Config) -> bool:
     """Return whether the profile argument is really a file path."""
-    patterns = (profile.name for profile in config.profiles.values() if fnmatchcase(profile.name, word))
-    return re.search(r"[./]", word) is not None and next(patterns, None) is None
+    return bool(re.search(r"[./]", word)) and not any(fnmatchcase(name, word) for name in config.profiles)
 
 
 class _Saved(NamedTuple):
@@ -122,8 +117,6 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
 
 
 def _reply(args: argparse.Namespace, config: Config, session: Session) -> Reply:
-    from etcdtui.cli.fleet import Reply
-
     saved = _save(args, config, session)
     return Reply(0, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
 
@@ -202,10 +195,8 @@ def verify(args: argparse.Namespace) -> int:
     store, name = locate(args.file)
     if is_address(args.file) or name.endswith(".age"):
         location = store.location(name)
-        status, record = (
-            store.verify(name, Path(args.identity) if args.identity else None),
-            store.record(name),
-        )
+        status = store.verify(name, Path(args.identity) if args.identity else None)
+        record = store.record(name)
     else:
         path = Path(args.file).expanduser()
         location, status, record = str(path), snapshot_status(path), origin_of(path)

@@ -121,10 +121,8 @@ def _arguments(command: Any) -> None:
 
 def undelete(args: argparse.Namespace) -> int:
     """Restore deleted keys, or write them to files."""
-    return _to_files(args) if args.to_files else _to_cluster(args)
-
-
-def _to_cluster(args: argparse.Namespace) -> int:
+    if args.to_files:
+        return _to_files(args)
     from etcdtui.cli.commands.actions import decide
 
     options = _filter(args)
@@ -332,10 +330,8 @@ def opened_file(path: str, identity: str | None = None, prefix: bytes = b"") -> 
         prefix: the keys that will mainly be read.
     """
     with contextlib.ExitStack() as stack:
-        file, keys = (
-            stack.enter_context(readable_file(path, Path(identity).expanduser() if identity else None)),
-            None,
-        )
+        file = stack.enter_context(readable_file(path, Path(identity).expanduser() if identity else None))
+        keys = None
         if file.is_file():
             # `readable_keys` reports or salvages a damaged file.
             with contextlib.suppress(EtcdtuiError):

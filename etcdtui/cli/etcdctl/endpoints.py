@@ -170,14 +170,11 @@ def _check(cluster: Cluster, url: str) -> tuple[float, str]:
     """Return the duration of a linearizable read, and an error message if the endpoint is unhealthy."""
     began = time.monotonic()
     try:
-        try:
-            cluster.at(url).ask("Range", cluster.timeout, key=b"health")
-        except EtcdError as error:
-            # A permission error also requires consensus, so it proves that the endpoint is healthy.
-            if not is_permission_denied(error):
-                raise
+        cluster.at(url).ask("Range", cluster.timeout, key=b"health")
     except (EtcdError, ProviderError) as error:
-        return time.monotonic() - began, reason(error)
+        # A permission error also requires consensus, so it proves that the endpoint is healthy.
+        if not (isinstance(error, EtcdError) and is_permission_denied(error)):
+            return time.monotonic() - began, reason(error)
     took = time.monotonic() - began
     try:
         alarms = cluster.at(url).ask("Alarm", cluster.timeout).alarms

@@ -57,8 +57,7 @@ def _timetolive(cluster: Cluster, args: argparse.Namespace, words: list[str]) ->
     _show(args, answer, text, value, more)
 
 
-def _list(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
-    del words
+def _list(cluster: Cluster, args: argparse.Namespace, _words: list[str]) -> None:
     answer = cluster.ask("LeaseLeases")
     ids = [item.ID for item in answer.leases]
 

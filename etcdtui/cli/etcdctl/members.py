@@ -81,8 +81,7 @@ def member(args: argparse.Namespace) -> int:
     return 0
 
 
-def _list(args: argparse.Namespace, words: list[str]) -> None:
-    del words
+def _list(args: argparse.Namespace, _words: list[str]) -> None:
     with cluster.opened(args) as opened:
         answer = opened.ask("MemberList", linearizable=not keys.is_serializable(args.consistency))
     cells = [

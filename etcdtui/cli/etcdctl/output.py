@@ -122,17 +122,12 @@ def drawn(titles: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]
     widths = [max(len(row[i]) for row in [titles, *cells]) for i in range(len(titles))]
     frame = "+" + "+".join("-" * (width + 2) for width in widths) + "+"
     yield frame
-    yield ("|" + "|".join(f" {_center(t, w)} " for t, w in zip(titles, widths, strict=True)) + "|")
+    yield ("|" + "|".join(f" {t:^{w}} " for t, w in zip(titles, widths, strict=True)) + "|")
     yield frame
     for row in cells:
         yield "|" + "|".join(f" {cell.rjust(w)} " for cell, w in zip(row, widths, strict=True)) + "|"
     if cells:
         yield frame
-
-
-def _center(text: str, width: int) -> str:
-    left = (width - len(text)) // 2
-    return (" " * left + text).ljust(width)
 
 
 def header(answer: Any, args: argparse.Namespace) -> Iterator[str]:

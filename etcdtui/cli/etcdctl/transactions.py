@@ -44,8 +44,8 @@ def txn(args: argparse.Namespace) -> int:
     expect(args.words, 0, "txn command does not accept argument")
     with opened(args) as cluster:
         compare = [comparison(line) for line in _section(args, "compares:")]
-        success = _requests(args, "success requests (get, put, del):")
-        failure = _requests(args, "failure requests (get, put, del):")
+        success = [(line, _request(line)) for line in _section(args, "success requests (get, put, del):")]
+        failure = [(line, _request(line)) for line in _section(args, "failure requests (get, put, del):")]
         requests = [*success, *failure]
         deletions = _deletions(requests)
         if args.dry_run:
@@ -128,10 +128,6 @@ def _unquoted(word: str) -> str:
         return bytes((int(escape, 8),)) if len(escape) == 3 else _SIMPLE.get(escape, escape)
 
     return _ESCAPED.sub(plain, encoded(word[1:-1])).decode(errors="surrogateescape")
-
-
-def _requests(args: argparse.Namespace, title: str) -> list[tuple[str, dict[str, Any]]]:
-    return [(line, _request(line)) for line in _section(args, title)]
 
 
 def _request(line: str) -> dict[str, Any]:

@@ -61,10 +61,9 @@ def _enable(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> Non
     write(["Authentication Enabled"])
 
 
-def _disable(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _disable(cluster: Cluster, _args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "auth disable command does not accept any arguments")
     cluster.change("AuthDisable", "AuthDisable")
-    del args
     write(["Authentication Disabled"])
 
 

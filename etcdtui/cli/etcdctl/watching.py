@@ -31,18 +31,15 @@ def watch(args: argparse.Namespace) -> int:
     """Run `etcdtui watch`."""
     if args.interactive:
         return _interactive(args)
-    fields, command = request(args, os.environ.get("ETCDCTL_WATCH_KEY", ""))
+    fields, command = request(args)
     with opened(args) as cluster, explained():
         _follow(cluster, args, fields, command)
     raise LineError("watch is canceled by the server", INTERRUPTED)
 
 
-def request(args: argparse.Namespace, key: str) -> tuple[dict[str, Any], Sequence[str]]:
-    """Return the WatchCreateRequest fields and the command after ``--``. Raises LineError.
-
-    Args:
-        key: the value of ETCDCTL_WATCH_KEY.
-    """
+def request(args: argparse.Namespace) -> tuple[dict[str, Any], Sequence[str]]:
+    """Return the WatchCreateRequest fields and the command after ``--``. Raises LineError."""
+    key = os.environ.get("ETCDCTL_WATCH_KEY", "")
     end = os.environ.get("ETCDCTL_WATCH_RANGE_END", "")
     if end and not key:
         raise LineError(f"ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END={quoted(end)}")
@@ -86,7 +83,7 @@ def _interactive(args: argparse.Namespace) -> int:
                 )
                 continue
             one = build_parser("watch").parse_args(words)
-            fields, command = request(one, os.environ.get("ETCDCTL_WATCH_KEY", ""))
+            fields, command = request(one)
             one.write_out, one.hex = args.write_out, args.hex
             threading.Thread(target=_follow, args=(cluster, one, fields, command), daemon=True).start()
     raise LineError("error reading watch request line: EOF", INVALID_INPUT)

@@ -214,10 +214,7 @@ def _certs(commands: Subparsers) -> None:
 
 
 def _plans(commands: Subparsers) -> None:
-    plans = add_command(commands, "plans", "list interrupted operations")
-    plans.examples = ("plans prod",)
-    add_target(plans)
-    add_output(plans, "table", "json")
+    _add_report(commands, "plans", "list interrupted operations").examples = ("plans prod",)
     for name, text, examples in (
         ("resume", "resume an interrupted operation", ("resume prod", "resume 3f9c prod")),
         ("undo", "undo an interrupted operation", ("undo 3f9c prod",)),
@@ -333,9 +330,15 @@ def _undelete(commands: Subparsers) -> None:
 
 
 def _keys(commands: Subparsers) -> None:
-    from etcdtui.cli.commands.keys import add_commands
-
-    add_commands(commands)
+    command = add_command(commands, "space", "list the prefixes whose keys use the most space")
+    command.examples = ("space /registry/ prod",)
+    command.add_argument("prefix", metavar="PREFIX", help="key prefix, such as /registry/; '' for all keys")
+    add_target(command)
+    add_output(command, "table", "json")
+    command = add_command(commands, "browse", "browse the keys in a snapshot or data directory")
+    command.examples = ("browse snapshot.db",)
+    command.add_argument("file", metavar="SNAPSHOT", help="snapshot, or data directory of a stopped member")
+    command.add_argument("--identity", metavar="FILE", help="secret key of an encrypted snapshot")
 
 
 def _doctor(commands: Subparsers) -> None:
