@@ -28,7 +28,7 @@ from etcdtui.ui.prompter import ConsolePrompter
 from etcdtui.ui.rendering.footer import footer_line, useful_keys
 from etcdtui.ui.rendering.spans import Line, Span, width_of
 from etcdtui.ui.screens.main import MainScreen
-from etcdtui.ui.threads import EventHappened, StateReady, report_crashes, run
+from etcdtui.ui.threads import StateReady, post, report_crashes, run
 from etcdtui.ui.widgets.column_store import remembered
 
 if TYPE_CHECKING:
@@ -56,7 +56,6 @@ class EtcdtuiApp(AppActions):
         begin: ID of an action to start immediately, as if its key had been pressed.
         fleet: returns all clusters, including this one.
         from_list: start with the cluster list. `session` is then a placeholder.
-        demo: whether this is a demo cluster.
     """
 
     CSS_PATH = Path(__file__).with_name("console.tcss")
@@ -155,9 +154,8 @@ class EtcdtuiApp(AppActions):
             )
 
         def key_of(remedy: str) -> str:
-            return format_key(self.bound.get(remedy) or self.keys.get(remedy, "")) or format_key(
-                self.keys["health"]
-            )
+            own = format_key(self.bound.get(remedy) or self.keys.get(remedy, ""))
+            return own or format_key(self.keys["health"])
 
         main = MainScreen(
             self.session.state(), self.session.read_only, keys, key_of, self.keys, demo=self._demo
@@ -200,7 +198,7 @@ class EtcdtuiApp(AppActions):
         session = self.session
         self._unsubscribe = [
             session.subscribe(lambda state: self._forward(StateReady(session, state))),
-            session.subscribe_events(lambda event: self._forward(EventHappened(session, event))),
+            session.subscribe_events(lambda event: post(self, lambda: self._show_event(session, event))),
         ]
         self._load_actions()
         self._early = session.events()
@@ -238,7 +236,7 @@ class EtcdtuiApp(AppActions):
         if self._prompter is not None:
             self._prompter.detach()
 
-    def _forward(self, message: StateReady | EventHappened) -> None:
+    def _forward(self, message: StateReady) -> None:
         # The event loop may already be closed.
         with contextlib.suppress(RuntimeError):
             self.post_message(message)
@@ -305,13 +303,11 @@ class EtcdtuiApp(AppActions):
             count, key = plural(len(plans), "interrupted operation"), format_key(self.keys["unfinished"])
             self.say(f"{count}, last: {plans[-1].title}. {key}: resume, undo or dismiss", "warning")
 
-    def on_event_happened(self, message: EventHappened) -> None:
+    def _show_event(self, session: Session, event: Event) -> None:
         """Add an event to the timeline unless it is already there."""
-        # While the console exits, events can still arrive after its screens have been removed.
-        if message.source is not self.session or not self.is_running:
-            return
-        if self.past.at is None and not any(message.event is early for early in self._early):
-            self.main.timeline.add([message.event])
+        is_live = session is self.session and self.past.at is None
+        if is_live and not any(event is early for early in self._early):
+            self.main.timeline.add([event])
 
     def _failed(self, error: Exception) -> None:
         self.session.note(Severity.CRITICAL, str(error), "provider")

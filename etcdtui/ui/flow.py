@@ -36,7 +36,8 @@ class ActionFlow:
         self._app = app
         self._session = session
         self._review: Review | None = None
-        self._busy = False
+        self.busy = False
+        """Whether a plan is being created, reviewed or run."""
         self.preparing = ""
         """The title of the operation being planned; empty if there is none."""
         self._preparation = object()
@@ -48,11 +49,6 @@ class ActionFlow:
         self._on_result: Callable[[Result], object] | None = None
         """Called with the result of the next plan."""
 
-    @property
-    def busy(self) -> bool:
-        """Return whether a plan is being created, reviewed or run."""
-        return self._busy
-
     def begin(
         self, action: Action, row: EndpointRow | None, options: Mapping[str, str] | None = None
     ) -> None:
@@ -61,14 +57,14 @@ class ActionFlow:
         Args:
             options: initial values of the action's fields, from the remedy of a finding.
         """
-        if self._busy:
+        if self.busy:
             self._app.say("Another operation is in progress", "warning")
             return
         needs_row = str(action.scope) != "cluster"
         if needs_row and row is None:
             self._app.say(f"{action.title}: select a row first", "warning")
             return
-        self._busy, self._on_result = True, None
+        self.busy, self._on_result = True, None
         target = row if needs_row else None
         if any(field.required for field in action.fields):
             self._ask(action, target, options)
@@ -81,10 +77,10 @@ class ActionFlow:
         Args:
             ended: called with the result if the plan was run.
         """
-        if self._busy:
+        if self.busy:
             self._app.say("Another operation is in progress", "warning")
             return
-        self._busy, self._on_result = True, ended
+        self.busy, self._on_result = True, ended
         self._review_plan(title, make, self._refused)
 
     def _ask(
@@ -103,7 +99,7 @@ class ActionFlow:
 
         def answered(values: dict[str, str] | None) -> None:
             if values is None:
-                self._busy = False
+                self.busy = False
             else:
                 self._plan(action, row, values)
 
@@ -152,7 +148,7 @@ class ActionFlow:
 
     def cancel(self) -> None:
         self._preparation = object()
-        self.preparing, self._busy = "", False
+        self.preparing, self.busy = "", False
         self._show_preparing()
 
     def _review_plan(
@@ -176,24 +172,24 @@ class ActionFlow:
 
     def show_interrupted(self) -> None:
         """Offer to resume, undo or dismiss interrupted plans. Resume and undo open a review."""
-        if self._busy:
+        if self.busy:
             self._app.say("Another operation is in progress", "warning")
             return
-        self._busy, self._on_result = True, None
+        self.busy, self._on_result = True, None
         # The notification about interrupted operations would cover the panel.
         self._app.clear_notifications()
         self._prepare("Interrupted operations", self._session.interrupted, self._choose, self._refused)
 
     def _choose(self, plans: Sequence[InterruptedPlan]) -> None:
         if not plans:
-            self._busy = False
+            self.busy = False
             self._app.say("No interrupted operations")
             return
         from etcdtui.ui.screens.action import Decision, DismissPanel, InterruptedScreen
 
         def decided(decision: Decision | None) -> None:
             if decision is None:
-                self._busy = False
+                self.busy = False
                 return
             plan, session = decision.plan, self._session
             if decision.how == "dismiss" and plan.archives:
@@ -205,13 +201,13 @@ class ActionFlow:
                 self._review_plan(plan.title, lambda: make(plan), self._refused)
 
         def keep() -> None:
-            self._busy = False
+            self.busy = False
 
         def dismiss(plan: InterruptedPlan) -> None:
             run(self._app, lambda: self._session.dismiss(plan), dismissed, self._refused)
 
         def dismissed(_: None) -> None:
-            self._busy, self._app.main.interrupted = False, ""
+            self.busy, self._app.main.interrupted = False, ""
             self._app.say("Dismissed; its completed steps remain in the audit log")
 
         self._app.push_screen(InterruptedScreen(plans), decided)
@@ -222,7 +218,7 @@ class ActionFlow:
             self._review.show_verdicts(tuple(self._session.verdicts(self._review.plan)))
 
     def _refused(self, error: EtcdtuiError) -> None:
-        self._busy = False
+        self.busy = False
         self._app.say(str(error), "warning")
 
     def _show_review(
@@ -242,7 +238,7 @@ class ActionFlow:
     def _decided(self, plan: Plan, answer: Approval | None, options: Callable[[], None] | None) -> None:
         self._review = None
         if answer is None:
-            self._busy = False
+            self.busy = False
             return
         if answer.options and options is not None:
             options()
@@ -278,7 +274,7 @@ class ActionFlow:
     def _finished(self, panel: ProgressPanel, result: Result) -> None:
         from etcdtui.ui.rendering.result_lines import result_lines
 
-        self._busy = False
+        self.busy = False
         self.running = None
         offer, lines = self._offer_after(result), result_lines(result, self._session.target)
         needs_attention = result.summary.warnings or any(
@@ -308,7 +304,7 @@ class ActionFlow:
 
     def _follow_up(self, result: Result | None) -> None:
         if result is not None and result.can_resume:
-            self._busy = True
+            self.busy = True
             self._review_plan(result.plan.title, partial(self._resume, result.plan), self._refused)
         elif offer := self._offer_after(result):
             action = next(action for action in self._session.actions() if action.id == offer.action)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import NamedTuple
 
 from etcdtui.config.profiles import UNBOUND
@@ -99,17 +99,11 @@ def effective_keys(keymap: Mapping[str, str]) -> dict[str, str]:
     return {key.id: keymap.get(key.id, key.keys) for key in KEYS}
 
 
-def keymap_problems(keymap: Mapping[str, str], action_ids: Iterable[str] | None = None) -> list[str]:
-    """Return the errors of a keymap, one sentence each.
-
-    Args:
-        action_ids: IDs of all actions; None accepts any ``action.<id>``.
-    """
-    known = None if action_ids is None else {f"action.{i}" for i in action_ids}
+def keymap_problems(keymap: Mapping[str, str]) -> list[str]:
+    """Return the errors of a keymap, one sentence each. Any ``action.<id>`` is accepted."""
     problems = []
     for name, keys in keymap.items():
-        is_action = name.startswith("action.") if known is None else name in known
-        if name not in KEYMAP_IDS and not is_action:
+        if name not in KEYMAP_IDS and not name.startswith("action."):
             problems.append(f"{name}: unknown ID; expected one of {', '.join(sorted(KEYMAP_IDS))}")
         elif not keys.strip():
             problems.append(f"{name}: expected a key such as 'f5' or 'ctrl+k'")

@@ -12,7 +12,6 @@ from textual.message import Message
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.state.events import Event
 from etcdtui.paths import save_crash
 
 
@@ -31,15 +30,6 @@ class StateReady(Message, bubble=False):
     def can_replace(self, message: Message) -> bool:
         """Return whether an older message can be dropped."""
         return isinstance(message, StateReady) and message.source is self.source
-
-
-class EventHappened(Message, bubble=False):
-    """A new event for the timeline; see `StateReady`."""
-
-    def __init__(self, source: object, event: Event) -> None:
-        super().__init__()
-        self.source = source
-        self.event = event
 
 
 class FromThread(Message, bubble=False):

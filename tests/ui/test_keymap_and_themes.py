@@ -31,11 +31,10 @@ def test_default_keys_do_not_clash() -> None:
         ({"helth": "f5"}, "helth: unknown ID"),
         ({"health": " "}, "health: expected a key"),
         ({"health": "q"}, "key 'q' is already bound"),
-        ({"action.fly": "f5"}, "action.fly: unknown ID"),
     ],
 )
 def test_invalid_keymap_error_names_the_problem(keymap: dict[str, str], words: str) -> None:
-    assert words in " ".join(keymap_problems(keymap, ["stop-node"]))
+    assert words in " ".join(keymap_problems(keymap))
 
 
 def test_unknown_key_id_prevents_console_start() -> None:

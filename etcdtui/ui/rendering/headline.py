@@ -92,12 +92,9 @@ def _stopped_nodes_headline(state: ClusterState) -> Headline | None:
     """Return a headline for the stopped nodes when no member responds; None if no node has stopped."""
     ended = [row for row in state.rows if row.node is not None and row.node.run_state.has_ended]
     ended = [row for row in ended if row.activity is None] or ended
-    read = any(row.reading.read_at for row in state.rows)
-    return (
-        _headline_with_remedy(state, ended, _describe_rows(ended, "down"), Severity.CRITICAL)
-        if ended and read
-        else None
-    )
+    if not ended or not any(row.reading.read_at for row in state.rows):
+        return None
+    return _headline_with_remedy(state, ended, _describe_rows(ended, "down"), Severity.CRITICAL)
 
 
 def _problems(state: ClusterState) -> tuple[Finding, ...]:
@@ -138,10 +135,8 @@ def tour(state: ClusterState, selected: EndpointRow | None, key_of: Callable[[st
     leader, other = state.leader_row, key_of("")
     if leader is None or other in (key_of(KILL), key_of(START)):
         return ()
-    kill, start = (
-        Span(key_of(KILL), "key", f"app.perform('{KILL}','{leader.key}')"),
-        Span(key_of(START), "key"),
-    )
+    kill = Span(key_of(KILL), "key", f"app.perform('{KILL}','{leader.key}')")
+    start = Span(key_of(START), "key")
     if selected is not None and selected.key == leader.key:
         return (kill, Span(" kills the leader, "), start, Span(" starts it again"))
     return (Span("select the leader: "), kill, Span(" kills it, "), start, Span(" starts it"))

@@ -154,11 +154,7 @@ class AuditScreen(Panel[None]):
         self._start_reading()
 
     def show_records(self, records: Records) -> None:
-        """Group the records into changes and list them.
-
-        Args:
-            records: audit records, oldest first.
-        """
+        """List the changes in audit records, which are oldest first."""
         self._changes = changes(records)
         self.heading((Span("Audit log  ", "title"), Span(plural(len(self._changes), "change"), "dim")))
         entries = []

@@ -330,9 +330,8 @@ class ChartsScreen(Panel[None], AboutMember):
     def on_mount(self) -> None:
         self._read()
 
-    def update_state(self, state: ClusterState) -> None:
+    def update_state(self, _: ClusterState) -> None:
         """Reload the history if a reload is due."""
-        del state
         if self._at is None and time.monotonic() - self._read_at > _INTERVAL:
             self._read()
 

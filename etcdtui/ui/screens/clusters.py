@@ -216,5 +216,5 @@ class ClustersScreen(ModalScreen[None]):
 
 
 def _key(key: str, text: str, action: str) -> Line:
-    click = f"screen.{action}" if action and "." not in action else action
+    click = f"screen.{action}" if action else ""
     return (Span(f" {key}", "key", click), Span(f" {text} ", "", click))

@@ -17,7 +17,6 @@ class ColumnsScreen(Panel[None]):
     """Lists all columns. Changes take effect immediately.
 
     Args:
-        columns: all columns.
         usual: keys of the default columns.
         choice: the current selection.
         changed: called with the new selection after every change.

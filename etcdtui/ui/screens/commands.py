@@ -190,7 +190,6 @@ class CommandScreen(Panel[Command]):
     """Searches for a command by name and returns it. If a member was also typed, `row` holds its row key.
 
     Args:
-        commands: all commands.
         rows: row keys by member name.
     """
 

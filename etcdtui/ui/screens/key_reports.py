@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any
 
 from textual.binding import Binding
 
@@ -19,9 +19,6 @@ from etcdtui.runtime.keys.browser import KeyReader, Space, count_writes
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.widgets.feed import Feed
-
-if TYPE_CHECKING:
-    from etcdtui.ui.console import Console
 
 WRITE_COUNT_WINDOW = 10.0
 """Length of the period in which writes are counted, in seconds."""
@@ -100,7 +97,7 @@ class SpaceScreen(ReportScreen):
         self.call_after_refresh(self._read_after_purge)
 
     def _read_after_purge(self) -> None:
-        if self._is_stale and self._feed is not None and not cast("Console", self.app).busy:
+        if self._is_stale and self._feed is not None and not self.console.busy:
             self._feed.stop()
             self._reader, self._latest, self._is_stale = self._reader.renew(), None, False
             self.query_one(TextView).show([], top=True)
@@ -117,7 +114,7 @@ class SpaceScreen(ReportScreen):
         rows = space.by_keys if self._by_keys else space.by_bytes
         prefix = rows[0][0] if rows else self._key
         self._is_stale = True
-        cast("Console", self.app).begin(PURGE, {"prefix": sanitize(to_text(prefix))})
+        self.console.begin(PURGE, {"prefix": sanitize(to_text(prefix))})
 
     def action_order(self) -> None:
         """Toggle between sorting by size and by key count."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Callable
-from typing import TYPE_CHECKING, NamedTuple, cast
+from typing import NamedTuple
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -23,9 +23,6 @@ from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.key_reports import WatchScreen
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.threads import run
-
-if TYPE_CHECKING:
-    from etcdtui.ui.console import Console
 
 HIDDEN = "This Secret is hidden. x: show it"
 
@@ -286,7 +283,7 @@ class ValueScreen(Sheet[bool]):
             return
         revision = (self._later[0] if self._later else shown.kv).mod_revision
         warning = kubernetes_warning(self._key) if self._kubernetes else ""
-        cast("Console", self.app).change(
+        self.console.change(
             f"Delete {self._label}",
             lambda: plan_delete(session.changes.request(), self._key, revision, warning),
             self._deleted,
@@ -380,7 +377,7 @@ class EditScreen(Sheet[bool]):
         self._confirming = False
         self._hints()
         session, value = self._session, to_bytes(self.query_one(TextArea).text)
-        cast("Console", self.app).change(
+        self.console.change(
             "Write a key",
             lambda: plan_put(session.changes.request(), self._key, value, self._latest, self._warning),
             self._ended,

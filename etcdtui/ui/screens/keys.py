@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import islice
-from typing import TYPE_CHECKING, cast
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -32,9 +31,6 @@ from etcdtui.ui.screens.undelete import UndeleteScreen
 from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.feed import Feed
 from etcdtui.ui.widgets.tables import Grid
-
-if TYPE_CHECKING:
-    from etcdtui.ui.console import Console
 
 ORDERS = ("name", "keys", "size")
 MAX_ROWS = 5000
@@ -493,7 +489,7 @@ class KeysScreen(ListSheet[None]):
             return
         warning = kubernetes_warning(entry.key) if self._kubernetes else ""
         session = self._session
-        cast("Console", self.app).change(
+        self.console.change(
             f"Delete {name_of(entry.key, b'')}",
             lambda: plan_delete(session.changes.request(), entry.key, entry.mod_revision, warning),
             self._deleted,

@@ -214,9 +214,8 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
 
     def render_line(self, y: int) -> Strip:
         index, piece = self._at(y + self.scroll_offset.y)
-        if index >= len(self._shown):
-            return strip_of(self, (), self.size.width)
-        return strip_of(self, self._line(index, piece), self.size.width)
+        line = self._line(index, piece) if index < len(self._shown) else ()
+        return strip_of(self, line, self.size.width)
 
     def _line(self, index: int, piece: int) -> Line:
         entry = read_line(self._shown[index])

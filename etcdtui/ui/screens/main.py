@@ -260,20 +260,18 @@ class MainScreen(Screen[None]):
 
     def _fill(self, pane: str, columns: Sequence[ColumnLayout], sheet: Sheet, follow: str | None) -> None:
         sheet = sheet.matching(self._words.get(pane, ""))
-        slots = self._slots(pane, columns, sheet.texts(), sheet)
+        slots = self._slots(pane, columns, sheet)
         grid = self.endpoints if pane == "endpoints" else self._members
         grid.show(slots, sheet.only([slot.key for slot in slots]), follow)
 
-    def _slots(
-        self, pane: str, columns: Sequence[ColumnLayout], texts: dict[str, list[str]], sheet: Sheet
-    ) -> tuple[Slot, ...]:
+    def _slots(self, pane: str, columns: Sequence[ColumnLayout], sheet: Sheet) -> tuple[Slot, ...]:
         """Return the visible columns.
 
         To avoid jitter, the layout changes only if the rows or the screen size change, or a value needs more
         width.
         """
         lines = 2 if pane == "endpoints" else 1
-        room = self._area.width
+        room, texts = self._area.width, sheet.texts()
         new = all_column_slots(columns, texts, lines) if self._wide else fit(columns, texts, room, lines)
         fitted_to = (sheet.columns, sheet.keys, self._area.width, self._wide)
         before, old = self._fitted.get(pane, (None, ()))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import ClassVar, TypeVar
+from typing import ClassVar, TypeVar, cast
 
 from rich.cells import chop_cells
 from textual.app import ComposeResult
@@ -17,6 +17,7 @@ from textual.strip import Strip
 from textual.widgets import Input, Static
 
 from etcdtui.model.text import has_words, sanitize
+from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span, prose, width_of
 from etcdtui.ui.screens.help import HelpScreen
 from etcdtui.ui.widgets.filter import FilterField
@@ -141,11 +142,17 @@ class Sheet(ModalScreen[T]):
         Binding("slash", "filter", show=False),
         Binding("question_mark", "help", show=False),
     ]
+    FILTERED = "TextView"
+    """The selector of the widget that `/` filters."""
 
     def __init__(self) -> None:
         super().__init__()
         self._keys: tuple[tuple[str, str], ...] = ()
         self._filter: FilterField | None = None
+
+    @property
+    def console(self) -> Console:
+        return cast(Console, self.app)
 
     def compose(self) -> ComposeResult:
         with Vertical(id="sheet"):
@@ -188,14 +195,17 @@ class Sheet(ModalScreen[T]):
 
     async def action_filter(self) -> None:
         """Open the filter, if the screen has text to filter."""
-        if not self.query(TextView):
+        if not self.query(self.FILTERED):
             return
         if self._filter is None:
-            view = self.query_one(TextView)
-            self._filter = FilterField(view.filter, lambda: self.set_focus(view))
+            view = self.query_one(self.FILTERED)
+            self._filter = FilterField(self.apply_filter, lambda: self.set_focus(view))
             await self.query_one("#sheet").mount(self._filter, before="#sheet-hint")
         # Focus immediately, not via the message queue, so that the next keystrokes reach the field.
         self.set_focus(self._filter)
+
+    def apply_filter(self, words: str) -> None:
+        self.query_one(TextView).filter(words)
 
     def while_open(self, callback: Callable[[V], object]) -> Callable[[V], object]:
         """Wrap a callback so that it ignores results that arrive after the screen has closed."""
@@ -211,9 +221,8 @@ class Sheet(ModalScreen[T]):
             return
         self._filter.remove()
         self._filter = None
-        view = self.query_one(TextView)
-        self.set_focus(view)
-        view.filter("")
+        self.set_focus(self.query_one(self.FILTERED))
+        self.apply_filter("")
 
     def action_close(self) -> None:
         self.dismiss(None)
@@ -249,11 +258,7 @@ class ListSheet(Sheet[T]):
         return self.query_one(Input).display
 
     def ask(self, placeholder: str, value: str = "") -> None:
-        """Open the input field. The submitted text is passed to `answered`.
-
-        Args:
-            value: the prefilled text.
-        """
+        """Open the input field, prefilled with `value`. The submitted text is passed to `answered`."""
         field = self.query_one(Input)
         field.placeholder, field.value = placeholder, value
         field.cursor_position = len(value)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import TYPE_CHECKING, NamedTuple, cast
+from typing import NamedTuple
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -27,11 +27,7 @@ from etcdtui.ui.rendering.cluster import Slot
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.text import ListSheet
 from etcdtui.ui.widgets.feed import Feed
-from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid
-
-if TYPE_CHECKING:
-    from etcdtui.ui.console import Console
 
 MAX_ROWS = 10_000
 _WIDE = 120
@@ -70,6 +66,7 @@ class UndeleteScreen(ListSheet[bool]):
         Binding("enter", "review", show=False),
         Binding("ctrl+r,r", "read", show=False),
     ]
+    FILTERED = "Grid"
 
     def __init__(self, session: Session, prefix: bytes) -> None:
         super().__init__()
@@ -261,13 +258,7 @@ class UndeleteScreen(ListSheet[bool]):
             self._marked = self._marked - names if names <= self._marked else self._marked | names
             self._draw()
 
-    async def action_filter(self) -> None:
-        if self._filter is None:
-            self._filter = FilterField(self._set_filter, lambda: self.set_focus(self.query_one(Grid)))
-            await self.query_one("#sheet").mount(self._filter, before="#sheet-hint")
-        self.set_focus(self._filter)
-
-    def _set_filter(self, words: str) -> None:
+    def apply_filter(self, words: str) -> None:
         self._words = words
         self._draw()
 
@@ -285,13 +276,8 @@ class UndeleteScreen(ListSheet[bool]):
         """Close the input field, the filter or the screen, in that order."""
         if self.asking:
             self.close_field()
-        elif self._filter is not None:
-            self._filter.remove()
-            self._filter = None
-            self.set_focus(self.query_one(Grid))
-            self._set_filter("")
         else:
-            self.action_close()
+            super().action_back()
 
     def action_close(self) -> None:
         self.dismiss(self._has_restored)
@@ -313,7 +299,7 @@ class UndeleteScreen(ListSheet[bool]):
             self._plan_id = request.plan_id
             return prepare(request, store, opened.source, ClusterMoment(session), options)[0]
 
-        cast("Console", self.app).change("Bring back keys", make, self._finished)
+        self.console.change("Bring back keys", make, self._finished)
 
     def _finished(self, result: Result) -> None:
         self._has_restored = self._has_restored or result.outcome is Outcome.DONE
@@ -325,7 +311,7 @@ class UndeleteScreen(ListSheet[bool]):
 
     def on_screen_resume(self) -> None:
         """After a review, delete its values. After a change, reload the list."""
-        if not cast("Console", self.app).busy and self._plan_id:
+        if not self.console.busy and self._plan_id:
             self._discard()
             if self._has_restored:
                 self.action_read()

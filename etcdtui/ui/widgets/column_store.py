@@ -34,13 +34,9 @@ def remembered(settings: UiSettings) -> ColumnChoice | None:
 def _read() -> tuple[object, object, object]:
     """Return the stored columns, the sort order, and the configuration at the time they were saved."""
     try:
-        text = _file().read_bytes()[:10_000]
-    except OSError:
-        return [], "", None
-    try:
-        stored = dict(json.loads(text))
+        stored = dict(json.loads(_file().read_bytes()[:10_000]))
         return ([], "", None) if newer(stored) else (stored["columns"], stored["sort"], stored["configured"])
-    except (ValueError, TypeError, KeyError):
+    except (OSError, ValueError, TypeError, KeyError):
         return [], "", None
 
 

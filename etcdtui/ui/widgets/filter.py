@@ -14,7 +14,6 @@ class FilterField(Input):
         changed: called with the text whenever it changes.
         done: called on Enter.
         words: initial text.
-        placeholder: shown while the field is empty.
     """
 
     DEFAULT_CSS = """

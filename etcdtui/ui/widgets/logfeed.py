@@ -72,8 +72,8 @@ class LogFeed:
 
     def _read(self) -> None:
         try:
-            if self.previous:
-                self._read_previous()
+            if self.previous and isinstance(self._source, HasPrevious):
+                self._read_previous(self._source)
                 return
             before = self._existing_lines()
             with self._lock:
@@ -83,12 +83,8 @@ class LogFeed:
         except EtcdtuiError as error:
             self.error = error.message
 
-    def _read_previous(self) -> None:
-        lines = (
-            self._source.log_previous(self._node, MAX_HISTORY_LINES)
-            if isinstance(self._source, HasPrevious)
-            else ()
-        )
+    def _read_previous(self, source: HasPrevious) -> None:
+        lines = source.log_previous(self._node, MAX_HISTORY_LINES)
         with self._lock:
             self._lines.extend(lines)
         self.error = "end of previous run" if lines else "no previous run"
