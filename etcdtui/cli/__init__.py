@@ -7,7 +7,6 @@ from collections.abc import Sequence
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run the command and return its exit code."""
     args = sys.argv[1:] if argv is None else argv
     if args[:1] == ["--complete"]:
         # Skip the slow imports, because the shell waits for completion on every Tab.

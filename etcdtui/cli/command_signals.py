@@ -170,7 +170,6 @@ class OrderlyStop:
             os.write(sys.stderr.fileno(), f"{start}{text}".encode())
 
     def request(self, number: int) -> None:
-        """Cancel the plan."""
         self.number = self.number or number
         self.cancel.set()
 

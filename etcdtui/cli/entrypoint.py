@@ -98,7 +98,6 @@ def _clean_variables() -> None:
 
 
 def _run_and_report(argv: Sequence[str] | None) -> int:
-    """Run the command, report any error, and return the exit code."""
     args = command_first(sys.argv[1:] if argv is None else argv)
     Output.printed, Output.action, Output.cluster, Output.as_etcdctl = False, args[0], None, False
     Invocation.program, Invocation.target = ("etcdtui",), ()

@@ -114,7 +114,6 @@ class Draft:
 
     @property
     def kind(self) -> Location:
-        """`HOSTS` or `KUBE`."""
         return KUBE if self.values.get("kind") == KUBE else HOSTS
 
     @property
@@ -138,7 +137,6 @@ class Draft:
         return self.rows[row].get(column, "").strip() or self.default(row, column)
 
     def default(self, row: int, column: str) -> str:
-        """Return the default of a cell."""
         if column in ("name", "address"):
             return bare_host(self.rows[row].get("host", "").strip())
         return str(COLUMNS[column].default)

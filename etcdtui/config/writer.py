@@ -242,7 +242,6 @@ def _add_first(
 
 
 def _add_in_flow(text: str, node: yaml.MappingNode, name: str, mapping: Mapping[str, Any]) -> str:
-    """Add a profile to a mapping in flow style."""
     existing = _pairs(node)
     new = f"{as_flow(name)}: {as_flow(dict(mapping))}"
     if name in existing:

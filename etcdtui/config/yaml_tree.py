@@ -190,7 +190,6 @@ class Tree:
         return value is not None and value.lower() in ("true", "yes", "on")
 
     def integer(self, name: str, low: int, high: int) -> int | None:
-        """Return an integer between two limits."""
         expected = f"an integer from {low} to {high}"
         value = self._scalar(name, (_INT,), expected)
         if value is None:

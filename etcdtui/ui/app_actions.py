@@ -275,7 +275,6 @@ class AppActions(Console):
         self.push_screen(screen, run_it)
 
     def action_metrics(self) -> None:
-        """Open the charts of the selected member."""
         from etcdtui.ui.screens.charts import ChartsScreen
 
         row = self.main.selected
@@ -292,20 +291,17 @@ class AppActions(Console):
         self.push_screen(KeysScreen(self.session))
 
     def action_undelete(self) -> None:
-        """Open the list of deleted keys that can be restored."""
         from etcdtui.ui.screens.undelete import UndeleteScreen
 
         self.push_screen(UndeleteScreen(self.session, b""))
 
     def action_member_settings(self) -> None:
-        """Open the list of the members' settings."""
         from etcdtui.ui.screens.member_config import SettingsScreen
 
         member = row.name if (row := self.main.selected) else ""
         self.push_screen(SettingsScreen(self.session, self.remedies(), member), self._begin_remedy)
 
     def action_certificates(self) -> None:
-        """Open the list of certificates."""
         from etcdtui.ui.screens.member_config import CertificatesScreen
 
         self.push_screen(CertificatesScreen(self.session, self.remedies()), self._begin_remedy)
@@ -376,7 +372,6 @@ class AppActions(Console):
         self.push_screen(screen)
 
     def action_unfinished(self) -> None:
-        """Open the interrupted operations."""
         self.flow.show_interrupted()
 
     def action_pause(self) -> None:
@@ -384,12 +379,10 @@ class AppActions(Console):
         self.say("Paused: values are not updating" if self.session.paused else "Resumed")
 
     def action_faster(self) -> None:
-        """Shorten the refresh interval."""
         shorter = [s for s in REFRESH_INTERVALS if s < self.session.refresh]
         self._set_refresh(shorter[-1] if shorter else REFRESH_INTERVALS[0])
 
     def action_slower(self) -> None:
-        """Lengthen the refresh interval."""
         longer = [s for s in REFRESH_INTERVALS if s > self.session.refresh]
         self._set_refresh(longer[0] if longer else REFRESH_INTERVALS[-1])
 
@@ -411,7 +404,6 @@ class AppActions(Console):
             self.say(f"Theme: {self.theme}")
 
     def action_columns(self) -> None:
-        """Open the column chooser for the endpoint table."""
         from etcdtui.ui.screens.columns import ColumnsScreen
 
         main = self.main

@@ -153,7 +153,6 @@ def _foreground_group(fd: int) -> int:
 
 
 def _set_foreground_group(fd: int, group: int) -> None:
-    """Make a process group the foreground group of the terminal."""
     # Ignore SIGTTOU, which stops a background process that calls tcsetpgrp.
     before = signal.signal(signal.SIGTTOU, signal.SIG_IGN)
     try:

@@ -109,7 +109,6 @@ class ConsolePrompter:
         self._answered: threading.Event | None = None
 
     def attach(self, app: App[Any]) -> None:
-        """Start showing prompts."""
         self._app = app
         self._attached.set()
 

@@ -28,7 +28,6 @@ class StateReady(Message, bubble=False):
         self.state = state
 
     def can_replace(self, message: Message) -> bool:
-        """Return whether an older message can be dropped."""
         return isinstance(message, StateReady) and message.source is self.source
 
 

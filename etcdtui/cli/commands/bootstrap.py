@@ -234,7 +234,6 @@ def render_command(args: argparse.Namespace) -> int:
 
 
 def adopt(args: argparse.Namespace) -> int:
-    """Run `etcdtui adopt`."""
     file = find_file(args.config)[0]
     config = read_config(args, required=False)
     if not re.fullmatch(NAME, args.name) or args.name == DEMO:

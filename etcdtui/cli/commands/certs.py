@@ -28,7 +28,6 @@ _SHORT_ROLES = {
 
 
 def list_certificates(args: argparse.Namespace) -> int:
-    """Run `etcdtui certs`."""
     config = read_config(args)
     if profiles := choose_several(args, config):
         return run_on_each(profiles, args, _read)

@@ -52,7 +52,6 @@ class _Diagnosis(NamedTuple):
 
 
 def diagnose(args: argparse.Namespace) -> int:
-    """Run `etcdtui diagnose`."""
     config = read_config(args)
     if profiles := choose_several(args, config):
         return run_on_each(profiles, args, partial(_reply, args))

@@ -38,7 +38,6 @@ if TYPE_CHECKING:
 
 
 def launch(args: argparse.Namespace) -> int:
-    """Run `etcdtui launch`."""
     config = read_config(args, check_keymap=True)
     several = choose_several(args, config, by_default=True)
     if several is None:
@@ -49,7 +48,6 @@ def launch(args: argparse.Namespace) -> int:
 
 
 def demo(args: argparse.Namespace) -> int:
-    """Run `etcdtui demo`."""
     config = read_config(args, check_keymap=not args.stop)
     profile = local(args.dir)
     if args.dir is None and isinstance(named := by_name(profile.name, config), LocalProfile):

@@ -21,13 +21,11 @@ _SEE = "etcdctl(1), etcd(1)"
 
 
 def completion(args: argparse.Namespace) -> int:
-    """Run `etcdtui completion`."""
     print(script(args.shell), end="")
     return 0
 
 
 def man(_args: argparse.Namespace) -> int:
-    """Run `etcdtui man`."""
     print("\n".join(page(build_parser())))
     return 0
 

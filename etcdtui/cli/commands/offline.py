@@ -20,7 +20,6 @@ from etcdtui.ui.themes import available_themes
 
 
 def config_check(args: argparse.Namespace) -> int:
-    """Run `etcdtui config check`."""
     if args.file and args.config:
         raise UsageError("FILE and --config cannot be combined")
     file, named = find_file(args.file or args.config)
@@ -50,13 +49,11 @@ def _check_theme(file: Path, theme: str) -> None:
 
 
 def config_path(args: argparse.Namespace) -> int:
-    """Run `etcdtui config path`."""
     print(find_file(args.config)[0])
     return 0
 
 
 def config_example(_args: argparse.Namespace) -> int:
-    """Run `etcdtui config example`."""
     print(paths.shipped("config.example.yaml").read_text(encoding="utf-8"), end="")
     return 0
 
@@ -72,7 +69,6 @@ def themes(_args: argparse.Namespace) -> int:
 
 
 def audit(args: argparse.Namespace) -> int:
-    """Run `etcdtui audit`."""
     from etcdtui.ops.engine.records.audit import AuditLog
 
     log = AuditLog(paths.audit_file())

@@ -27,7 +27,6 @@ METRICS_INTERVAL = 5.0
 
 
 def record(args: argparse.Namespace) -> int:
-    """Run `etcdtui record`."""
     use_single_malloc_arena()
     config, read_only = read_config(args), args.defrag_every is None
     if profiles := choose_several(args, config):

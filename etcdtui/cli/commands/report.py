@@ -31,7 +31,6 @@ _CHART_WIDTH = 40
 
 
 def report(args: argparse.Namespace) -> int:
-    """Run `etcdtui report`."""
     with opened(args) as session:
         session.read_metrics(SAMPLE_DURATION / 4)
         with closing(_history(session.profile)) as history:

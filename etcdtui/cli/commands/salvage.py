@@ -26,7 +26,6 @@ from etcdtui.ops.recovery.member_files import find_files, work_directory
 
 
 def salvage(args: argparse.Namespace) -> int:
-    """Run `etcdtui salvage`."""
     if args.to is not None:
         return _write_snapshot(args)
     if args.wal_dir or args.node.startswith(("/", ".", "~")):

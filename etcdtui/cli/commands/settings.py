@@ -13,7 +13,6 @@ from etcdtui.runtime.member_config import ONLY_QUOTA, settings_report
 
 
 def show(args: argparse.Namespace) -> int:
-    """Run `etcdtui settings`."""
     with opened(args) as session:
         report = settings_report(session, session.settled())
     differing = report.differences

@@ -36,7 +36,6 @@ from etcdtui.suggestions import Command
 
 
 def save(args: argparse.Namespace) -> int:
-    """Run `etcdtui snapshot save`."""
     config = read_config(args)
     # etcdctl takes a file where etcdtui takes a profile.
     as_etcdctl = Output.as_etcdctl
@@ -148,7 +147,6 @@ def _progress(expected: int, *, is_shown: bool) -> AbstractContextManager[Callab
 
 
 def list_snapshots(args: argparse.Namespace) -> int:
-    """Run `etcdtui snapshot list`."""
     store = SnapshotStore.at(_location(args))
     saved, damaged = store.listing()
     if args.output == "json":
@@ -191,7 +189,6 @@ def _location(args: argparse.Namespace) -> str:
 
 
 def verify(args: argparse.Namespace) -> int:
-    """Run `etcdtui snapshot verify`."""
     store, name = locate(args.file)
     if is_address(args.file) or name.endswith(".age"):
         location = store.location(name)
@@ -209,7 +206,6 @@ def verify(args: argparse.Namespace) -> int:
 
 
 def delete(args: argparse.Namespace) -> int:
-    """Run `etcdtui snapshot delete`."""
     targets = [locate(word) for word in args.files]
     for store, name in targets:
         if store.record(name) is None:

@@ -52,7 +52,6 @@ def _verdict(messages: list[str], state: ClusterState) -> int:
 
 
 def status(args: argparse.Namespace) -> int:
-    """Run `etcdtui status`."""
     config = read_config(args)
     if profiles := choose_several(args, config):
         from etcdtui.cli.fleet import status_of
@@ -71,7 +70,6 @@ def status(args: argparse.Namespace) -> int:
 
 
 def members(args: argparse.Namespace) -> int:
-    """Run `etcdtui members`."""
     with opened(args) as session:
         state = session.settled()
     if args.output == "json":
@@ -83,7 +81,6 @@ def members(args: argparse.Namespace) -> int:
 
 
 def health(args: argparse.Namespace) -> int:
-    """Run `etcdtui health`."""
     from etcdtui.model.findings.rules import manual_of, unchecked
 
     config = read_config(args)

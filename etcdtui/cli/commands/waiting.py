@@ -43,7 +43,6 @@ CONDITIONS: dict[str, Callable[[ClusterState], list[str]]] = {
 
 
 def wait(args: argparse.Namespace) -> int:
-    """Run `etcdtui wait`."""
     config = read_config(args)
     if profiles := choose_several(args, config):
         stop = Stop()

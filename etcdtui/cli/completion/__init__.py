@@ -138,7 +138,6 @@ def _hosts() -> Iterator[str]:
 
 
 def _contexts() -> Iterator[str]:
-    """Yield the contexts of the kubeconfig."""
     for name in (os.environ.get("KUBECONFIG") or str(Path.home() / ".kube/config")).split(os.pathsep):
         match = re.search(r"^contexts:\n((?:[- ].*\n)*)", f"{_read(Path(name))}\n", re.MULTILINE)
         yield from re.findall(r"^(?:- | {2})name: [\"']?([^\s\"']+)", match[1] if match else "", re.MULTILINE)

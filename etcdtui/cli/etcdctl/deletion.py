@@ -54,7 +54,6 @@ def ranges_of(requests: Iterable[Mapping[str, Any]]) -> list[KeyRange]:
 
 
 def holds_kubernetes(cluster: Cluster) -> bool:
-    """Return whether a cluster stores Kubernetes objects."""
     where = {"key": KUBERNETES, "range_end": prefix_end(KUBERNETES), "limit": 1, "keys_only": True}
     return bool(cluster.ask("Range", **where).kvs)
 

@@ -25,13 +25,11 @@ Asked = list[tuple[str, Any]]
 
 
 def version(_args: argparse.Namespace) -> int:
-    """Run `etcdtui version`."""
     write([f"etcdtui version: {etcdtui.__version__}", f"API version: {API}"])
     return 0
 
 
 def endpoint(args: argparse.Namespace) -> int:
-    """Run `etcdtui endpoint`."""
     run, _ = pick(_VERBS, "endpoint", args.words)
     form_of(args)
     with opened(args) as cluster:

@@ -20,7 +20,6 @@ _ORDERS = {"": 0, "ASCEND": 1, "DESCEND": 2}
 
 
 def get(args: argparse.Namespace) -> int:
-    """Run `etcdtui get`."""
     fields, form = range_fields(args), form_of(args)
     if args.count_only and form != "fields":
         raise LineError("--count-only is only for `--write-out=fields`")
@@ -33,7 +32,6 @@ def get(args: argparse.Namespace) -> int:
 
 
 def put(args: argparse.Namespace) -> int:
-    """Run `etcdtui put`."""
     fields = put_fields(args)
     with opened(args) as cluster:
         answer = cluster.change("Put", f"Put {args.words[0]}", **fields)
@@ -42,7 +40,6 @@ def put(args: argparse.Namespace) -> int:
 
 
 def delete(args: argparse.Namespace) -> int:
-    """Run `etcdtui del`."""
     from etcdtui.cli.etcdctl import deletion
 
     fields = delete_fields(args)
@@ -69,7 +66,6 @@ def delete(args: argparse.Namespace) -> int:
 
 
 def compaction(args: argparse.Namespace) -> int:
-    """Run `etcdtui compaction`."""
     expect(args.words, 1, "compaction command needs 1 argument")
     revision = integer(args.words[0])
     with opened(args) as cluster:

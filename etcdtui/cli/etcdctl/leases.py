@@ -14,7 +14,6 @@ from etcdtui.cli.etcdctl.output import Texts, form_of, header, plain, show, show
 
 
 def lease(args: argparse.Namespace) -> int:
-    """Run `etcdtui lease`."""
     run, words = pick(_VERBS, "lease", args.words)
     with opened(args) as cluster:
         run(cluster, args, words)

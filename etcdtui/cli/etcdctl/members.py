@@ -75,7 +75,6 @@ def _row(state: ClusterState, member: int) -> EndpointRow:
 
 
 def member(args: argparse.Namespace) -> int:
-    """Run `etcdtui member`."""
     run, words = pick(_MEMBER, "member", args.words)
     run(args, words)
     return 0
@@ -200,7 +199,6 @@ _MEMBER: dict[str, Callable[[argparse.Namespace, list[str]], None]] = {
 
 
 def alarm(args: argparse.Namespace) -> int:
-    """Run `etcdtui alarm`."""
     verb = args.words[0] if len(args.words) == 1 else ""
     if verb not in ("list", "disarm"):
         raise LineError("alarm command needs list or disarm")
@@ -229,7 +227,6 @@ def alarm(args: argparse.Namespace) -> int:
 
 
 def ctl(args: argparse.Namespace) -> int:
-    """Run `etcdtui ctl`."""
     run, words = pick(_CTL, "ctl", args.words)
     return run(args, words)
 

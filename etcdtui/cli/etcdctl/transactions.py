@@ -40,7 +40,6 @@ _ANSWERS = {
 
 
 def txn(args: argparse.Namespace) -> int:
-    """Run `etcdtui txn`."""
     expect(args.words, 0, "txn command does not accept argument")
     with opened(args) as cluster:
         compare = [comparison(line) for line in _section(args, "compares:")]

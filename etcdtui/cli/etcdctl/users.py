@@ -39,7 +39,6 @@ def _run(args: argparse.Namespace, command: str, verbs: dict[str, Verb]) -> int:
 
 
 def auth(args: argparse.Namespace) -> int:
-    """Run `etcdtui auth`."""
     return _run(args, "auth", {"enable": _enable, "disable": _disable, "status": _status})
 
 
@@ -104,7 +103,6 @@ def _covers_root(key: bytes, end: bytes) -> bool:
 
 
 def user(args: argparse.Namespace) -> int:
-    """Run `etcdtui user`."""
     return _run(args, "user", _USER)
 
 
@@ -202,7 +200,6 @@ _USER: dict[str, Verb] = {
 
 
 def role(args: argparse.Namespace) -> int:
-    """Run `etcdtui role`."""
     return _run(args, "role", _ROLE)
 
 

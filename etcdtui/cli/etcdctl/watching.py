@@ -28,7 +28,6 @@ _TYPES = ("PUT", "DELETE")
 
 
 def watch(args: argparse.Namespace) -> int:
-    """Run `etcdtui watch`."""
     if args.interactive:
         return _interactive(args)
     fields, command = request(args)

@@ -74,7 +74,6 @@ class Parser(argparse.ArgumentParser):
         return f"usage: {self.usage or usage(self)}\n"
 
     def format_help(self) -> str:
-        """Return the help, with examples."""
         return help_text(self)
 
     def _check_value(self, action: argparse.Action, value: Any) -> None:

@@ -16,8 +16,6 @@ from textual.content import Content
 
 
 class Span(NamedTuple):
-    """A piece of text with a style."""
-
     text: str
     tone: str = ""
     """A key of `STYLES`, or empty for the default color."""
@@ -137,7 +135,6 @@ def joined(parts: Sequence[Sequence[Span]], separator: Span) -> Line:
 
 
 def rule(title: Sequence[Span], width: int) -> Line:
-    """Return a horizontal line with a title."""
     return (Span("──", "dim"), *title, Span("─" * max(0, width - width_of(title) - 2), "dim"))
 
 

@@ -132,7 +132,6 @@ class ChangeScreen(Panel[None]):
         super().__init__(change.title, "/: filter · Esc: close", change_lines(change))
 
     def action_take(self) -> None:
-        """Close the panel."""
         self.action_close()
 
 

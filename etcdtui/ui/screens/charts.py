@@ -101,7 +101,6 @@ def plot(values: Values, height: int, limit: float = 0.0) -> list[str]:
 
 
 def axis(start: str, end: str, width: int) -> str:
-    """Return a time axis labeled with its start and end."""
     return f"{start} {'─' * max(0, width - len(start) - len(end) - 2)} {end}"
 
 
@@ -336,12 +335,10 @@ class ChartsScreen(Panel[None], AboutMember):
             self._read()
 
     def action_period(self, by: int) -> None:
-        """Show a longer or shorter period."""
         self._period = min(max(0, self._period + by), len(self._periods) - 1)
         self._read()
 
     def action_member(self, by: int) -> None:
-        """Show the next or previous member."""
         keys = [row.key for row in self._rows]
         self._row = self._rows[(keys.index(self.row_key) + by) % len(keys)]
         self.row_key = self._row.key

@@ -78,7 +78,6 @@ class ColumnsScreen(Panel[None]):
         self._choose(self._choice.sorted_by(self.selected))
 
     def action_shift(self, by: int) -> None:
-        """Move the selected column."""
         self._choose(self._choice.moved(self.selected, by, self._usual))
 
     def action_usual(self) -> None:

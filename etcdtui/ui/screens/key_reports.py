@@ -79,7 +79,6 @@ class SpaceScreen(ReportScreen):
         self._latest: Space | None = None
 
     def on_mount(self) -> None:
-        """Start reading all values."""
         self.hint(
             ("o", "by keys or by bytes"),
             *[("D", "purge")] * self._can_purge,

@@ -71,7 +71,6 @@ def about_lines(shown: DecodedKey) -> list[Line]:
 
 
 def difference_line(text: str) -> Line:
-    """Color one line of a diff."""
     return (Span(text, {"+": "ok", "-": "bad", "@": "dim"}.get(text[:1], "")),)
 
 

@@ -110,14 +110,12 @@ class KeysScreen(ListSheet[None]):
         self._preview_timer: Timer | None = None
 
     def content(self) -> ComposeResult:
-        """Return the list, the value preview and the input field."""
         with Horizontal():
             yield Grid("keys")
             yield TextView("preview")
         yield self.field()
 
     def on_mount(self) -> None:
-        """Read the first entries."""
         self.query_one(Grid).focus()
         self.query_one(TextView).can_focus = False
         self.about(())
@@ -467,7 +465,6 @@ class KeysScreen(ListSheet[None]):
         self.app.push_screen(UndeleteScreen(self._session, self._selected_prefix), self._changed)
 
     def action_writers(self) -> None:
-        """Count writes by prefix."""
         self.app.push_screen(WritersScreen(self._reader, self._prefix))
 
     def action_watch(self) -> None:

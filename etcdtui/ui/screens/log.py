@@ -314,13 +314,11 @@ class LogScreen(ModalScreen[None], AboutMember):
 
     @property
     def _keys(self) -> str:
-        """Return the key hints for this log."""
         if not self._feed.has_previous:
             return HINT
         return f"p: {'current' if self._feed.previous else 'previous'} run · {HINT}"
 
     def on_mount(self) -> None:
-        """Start redrawing new lines periodically."""
         self.query_one(LogView).focus()
         self._title()
         self.set_interval(REDRAW_INTERVAL, self._draw)
@@ -347,7 +345,6 @@ class LogScreen(ModalScreen[None], AboutMember):
         self.query_one("#log-title", Static).update(prose([tuple(spans)]))
 
     def action_ask(self, what: str) -> None:
-        """Open the input field for a filter, a search or a time."""
         self._asking = what
         field = self.query_one(Input)
         field.placeholder = _PLACEHOLDERS[what]
@@ -399,7 +396,6 @@ class LogScreen(ModalScreen[None], AboutMember):
         self.query_one(Input).display = False
 
     def action_find(self, backwards: bool) -> None:
-        """Select the next match."""
         if self._search and not self.query_one(LogView).find(self._search, backwards):
             self._hint(f"{sanitize(self._search, 40)!r} not found {'above' if backwards else 'below'}")
         else:

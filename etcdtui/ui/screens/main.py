@@ -150,7 +150,6 @@ class MainScreen(Screen[None]):
 
     @property
     def pane(self) -> str:
-        """Return the focused pane."""
         if self.focused is not None and self.focused.id in PANES:
             self._pane = self.focused.id
         return self._pane

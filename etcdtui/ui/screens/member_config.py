@@ -44,7 +44,6 @@ class ConfigPanel(Panel[Remedy]):
         self._session, self._actions = session, actions
 
     def on_mount(self) -> None:
-        """Start reading."""
         self.show([(Span("reading", "dim"),)])
         run(self.app, self.read, self.offer, lambda error: self.show([(Span(sanitize(str(error)), "bad"),)]))
 
@@ -146,7 +145,6 @@ class SettingsScreen(ConfigPanel):
                 )
 
     def action_unset(self) -> None:
-        """Open the form that unsets the selected setting."""
         if self.selected.isdecimal():
             self.action_begin("settings-unset", ("names", self._rows[int(self.selected)].name))
 

@@ -152,7 +152,6 @@ class Panel(ModalScreen[T]):
         """Handle Enter. Does nothing by default."""
 
     def on_listing_selected(self) -> None:
-        """Handle a click on the selected entry."""
         self.action_take()
 
     async def action_filter(self) -> None:
@@ -173,7 +172,6 @@ class Panel(ModalScreen[T]):
             self.hint(f"Copied {name} to the clipboard · Esc: close")
 
     def action_zoom(self) -> None:
-        """Toggle full-screen mode."""
         self.toggle_class("-zoomed")
 
     def action_line(self, by: int) -> None:

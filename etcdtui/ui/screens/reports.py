@@ -86,7 +86,6 @@ class ValuesScreen(Panel[None]):
             self.copy(value, title)
 
     def action_take(self) -> None:
-        """Close the panel on Enter."""
         self.action_close()
 
 

@@ -184,7 +184,6 @@ class Sheet(ModalScreen[T]):
         self._update("hint", Content(" · ".join(shown)))
 
     def on_resize(self) -> None:
-        """Refit the key hints to the new width."""
         if self._keys:
             self.hint(*self._keys)
 

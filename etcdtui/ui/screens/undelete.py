@@ -92,7 +92,6 @@ class UndeleteScreen(ListSheet[bool]):
         yield self.field()
 
     def on_mount(self) -> None:
-        """Read the recent deletions."""
         self.query_one(Grid).focus()
         marking = (("Space", "mark"), ("d", "mark this deletion"), ("Enter", "review"), ("a", "mark all"))
         others = (("t", "another time"), ("r", "reload"), ("Esc", "close"))

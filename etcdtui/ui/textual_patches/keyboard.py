@@ -49,7 +49,6 @@ class KeyParser(XTermParser):
     _rest = ""
 
     def feed(self, data: str) -> Iterable[Message]:
-        """Parse terminal input into messages."""
         if not data:
             # The end of the input.
             return super().feed(data)

@@ -325,7 +325,6 @@ class PartialUpdate(ChopsUpdate):
     """A screen update cropped on both sides."""
 
     def render_segments(self, console: Console) -> str:
-        """Return the output for the terminal."""
         out: list[str] = []
         for y, x1, x2 in self.spans:
             for end, (x, strip) in zip(self.chop_ends[y], self.chops[y].items(), strict=False):
@@ -339,8 +338,6 @@ class PartialUpdate(ChopsUpdate):
 
 
 class PartialCompositor(Compositor):
-    """A compositor that creates `PartialUpdate` objects."""
-
     def render_partial_update(self) -> ChopsUpdate | None:
         """Return the changed parts of the screen; None if nothing changed."""
         update = super().render_partial_update()

@@ -140,7 +140,6 @@ class Listing(ScrollView, can_focus=False):
         return min(len(self._lines), max(1, most))
 
     def on_resize(self) -> None:
-        """Wrap the lines again."""
         self._wrap()
 
     # -- moving ----------------------------------------------------------------------------

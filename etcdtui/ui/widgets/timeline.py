@@ -142,7 +142,6 @@ class Timeline(ScrollView, can_focus=True):
             yield from event_lines(event, width, is_nested=True)
 
     def render_line(self, y: int) -> Strip:
-        """Return one visible line."""
         index = y + self.scroll_offset.y
         if index < len(self._lines):
             return strip_of(self, self._lines[index][1], self.size.width)

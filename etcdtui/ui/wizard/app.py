@@ -124,7 +124,6 @@ class WizardApp(InputApp[Draft]):
         self.own_theme = "" if theme else self.theme
 
     def compose(self) -> ComposeResult:
-        """Yield the tabs, pages, messages and key hints."""
         yield Static("", id="tabs")
         with VerticalScroll(id="body", can_focus=False):
             yield FieldPage(WHERE, self.draft)
@@ -147,7 +146,6 @@ class WizardApp(InputApp[Draft]):
         self._show_page(0)
 
     def on_unmount(self) -> None:
-        """Stop handling signals and prompts."""
         self._forget_signals()
         if self._prompter is not None:
             self._prompter.detach()
@@ -251,7 +249,6 @@ class WizardApp(InputApp[Draft]):
     # -- input -----------------------------------------------------------------------------
 
     def on_input_changed(self, event: Input.Changed) -> None:
-        """Update and check the draft."""
         if self._store(event.input):
             self._changed()
 

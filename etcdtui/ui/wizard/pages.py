@@ -154,7 +154,6 @@ def result_lines(result: PreflightResult) -> list[Line]:
 
 
 def sign_of(result: PreflightResult | None, checking: bool) -> Span:
-    """Return the status symbol for a preflight result."""
     if result is None:
         return Span("…" if checking else " ", "dim")
     if result.wrong:
