@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import re
 import shlex
-import time
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
@@ -13,6 +12,7 @@ from typing import NamedTuple
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
+from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.connection.hop import Status
@@ -123,11 +123,6 @@ def _end_stray(host: Host, process: Process, verb: str) -> Control:
     return Control(command, f"stop {host.etcd.unit}, and the etcd outside of it with `{shlex.join(argv)}`")
 
 
-def _if_changed(control: Control, planned: str) -> str:
-    """Return the end of a result text, if the last probe has led to another command than the planned one."""
-    return "" if planned in ("", control.summary) else f"; changed since the review: {control.summary}"
-
-
 def _runs_as_other_user(host: Host) -> bool:
     return host.etcd.uid not in (-1, host.shell.uid)
 
@@ -173,18 +168,19 @@ class Service:
         self._detect()
         if self.is_static_pod:
             return self._static_pod(Action.START).plan_start(self.start)
-        return self._plan("start", self.start)
+        control = self.command("start", self._latest_pid())
+        return self._plan(control, partial(self.start, control.summary))
 
     def plan_stop(self, timeout: float = STOP_TIMEOUT) -> Operation:
         self._detect()
         if self.is_static_pod:
             return self._static_pod(Action.STOP).plan_stop(partial(self.stop, timeout))
-        return self._plan("stop", partial(self.stop, timeout))
+        return self._plan(self.command("stop", self._latest_pid()), partial(self.stop, timeout))
 
     def plan_kill(self) -> Operation:
         """Kill etcd and wait until the process has exited. A service manager may start a new one."""
         self._detect()
-        return self._plan("kill", partial(self._end, "kill", KILL_WAIT))
+        return self._plan(self.command("kill", self._latest_pid()), partial(self._end, "kill", KILL_WAIT))
 
     def plan_restart(self) -> Operation | None:
         """Restart the container of a static pod; None for other services. Does not contact the host."""
@@ -194,10 +190,9 @@ class Service:
         if not self.host.probed and self.host.connection.status is Status.UP:
             self.host.probe(PROBE_WAIT)
 
-    def _plan(self, verb: str, perform: Callable[[str], str]) -> Operation:
-        control = self.command(verb, self._latest_pid())
+    def _plan(self, control: Control, perform: Callable[[], str]) -> Operation:
         known = () if control.prose else (control.command,)
-        return self.host.shell.operation(control.summary, partial(perform, control.summary), *known)
+        return self.host.shell.operation(control.summary, perform, *known)
 
     def start(self, planned: str = "") -> str:
         """Start etcd. If it exits immediately, the error includes etcd's last log message.
@@ -224,9 +219,12 @@ class Service:
         control = self.command("start")
         waits = self._restart_delay()
         ended = host.unit_property("ExecMainPID") if waits else ""
+        # The review lists no command for a plain process, so the runner cannot notice an edited one.
+        is_edited = host.etcd.manager is ServiceManager.PROCESS and planned not in ("", control.summary)
+        remark = f"; changed since the review: {control.summary}" if is_edited else ""
         control.command.run()
         with _unknown_if_disconnected(host, "the start"):
-            return self.started(waits, ended) + _if_changed(control, planned)
+            return self.started(waits, ended) + remark
 
     def _restart_delay(self) -> float:
         """Return the seconds to wait for a pending systemd auto-restart, or 0 if none is pending."""
@@ -279,8 +277,8 @@ class Service:
             with contextlib.suppress(ProviderError, OutcomeUnknown):
                 host.shell.sudo(["env", "NOTIFY_SOCKET=/run/systemd/notify", *notify], ask=False)
 
-    def stop(self, timeout: float, planned: str = "") -> str:
-        return self._end("stop", timeout, planned)
+    def stop(self, timeout: float) -> str:
+        return self._end("stop", timeout)
 
     def restart(self) -> str:
         self._state()
@@ -291,7 +289,7 @@ class Service:
         with _unknown_if_disconnected(self.host, "the restart"):
             return self._static_pod(Action.STOP).restart(STOP_TIMEOUT)
 
-    def _end(self, verb: str, timeout: float, planned: str) -> str:
+    def _end(self, verb: str, timeout: float) -> str:
         host = self.host
         state, _, pid = self._state()
         if self.is_static_pod and verb == "stop":
@@ -328,17 +326,14 @@ class Service:
         if now is None and self._restart_delay():
             again = f"; systemd starts it again in {host.unit_property('RestartUSec')}"
         how = "stopped" if verb == "stop" else "killed"
-        return (
-            f"{host.name}: {how}" + (f" (pid {pid})" if pid else "") + again + _if_changed(control, planned)
-        )
+        return f"{host.name}: {how}" + (f" (pid {pid})" if pid else "") + again
 
     def _await(self, done: Callable[[RunState, int | None], bool], timeout: float) -> RunState:
-        deadline = time.monotonic() + timeout
-        while True:
-            state, _, pid = self._state()
-            if done(state, pid) or time.monotonic() >= deadline:
-                return state
-            time.sleep(POLL)
+        for _ in attempts(timeout, POLL):
+            state, _detail, pid = self._state()
+            if done(state, pid):
+                break
+        return state
 
     def _state(self) -> tuple[RunState, str, int | None]:
         host = self.host
