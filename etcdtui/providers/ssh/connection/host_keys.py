@@ -58,7 +58,11 @@ def fingerprint(kind: str, blob: bytes) -> str:
 
 def entries(files: Sequence[str], name: str) -> list[Line]:
     """Return the known_hosts entries for a host. Missing or unreadable files are skipped."""
-    return [line for file in files for line in _read(file) if _matches(line.names, name)]
+    lines: list[Line] = []
+    for file in files:
+        with contextlib.suppress(OSError):
+            lines += _parse(file, Path(file).read_bytes(), name)
+    return lines
 
 
 AUTHORITY = "@cert-authority"
@@ -141,9 +145,7 @@ def _all_entries(hop: Hop, name: str, key: Any = None) -> list[Line]:
         raise ProviderError(
             f"{hop.label}: its KnownHostsCommand failed: {sanitize(str(error), 160)}"
         ) from None
-    return file_entries + [
-        line for line in _parse("KnownHostsCommand", result.stdout) if _matches(line.names, name)
-    ]
+    return [*file_entries, *_parse("KnownHostsCommand", result.stdout, name)]
 
 
 def _is_revoked(hop: Hop, key: Any, file: str) -> bool:
@@ -224,18 +226,12 @@ def _hashed(name: str) -> str:
     return f"|1|{base64.b64encode(salt).decode()}|{base64.b64encode(digest).decode()}"
 
 
-def _read(file: str) -> list[Line]:
-    try:
-        return list(_parse(file, Path(file).read_bytes()))
-    except OSError:
-        return []
-
-
-def _parse(file: str, data: bytes) -> Iterator[Line]:
+def _parse(file: str, data: bytes, name: str) -> Iterator[Line]:
     for number, raw in enumerate(data.decode("utf-8", "replace").split("\n"), 1):
         fields = raw.split()
         marker = fields.pop(0) if fields and fields[0].startswith("@") else ""
-        if len(fields) >= 3 and not fields[0].startswith("#") and _is_key(fields[1], fields[2]):
+        is_entry = len(fields) >= 3 and not fields[0].startswith("#") and _is_key(fields[1], fields[2])
+        if is_entry and _matches(fields[0], name):
             yield Line(file, number, marker, fields[0], fields[1], fields[2])
 
 

@@ -53,6 +53,7 @@ def _password(
 
     Like ssh, prefer keyboard-interactive, which one-time codes need.
     """
+    purpose, answer = f"login {hop.label}", None
     if "keyboard-interactive" in allowed:
         conversation = _Conversation(transport, hop, secrets)
         for _ in range(PASSWORD_ATTEMPTS):
@@ -64,11 +65,10 @@ def _password(
             if not transport.is_active():
                 return None
         else:
-            conversation.give_up()
+            secrets.refused(purpose, "", often=True)
             return None
     if "password" not in allowed:
         return None
-    purpose, answer = f"login {hop.label}", None
     for _ in range(PASSWORD_ATTEMPTS):
         again = "wrong password; " if answer is not None else ""
         answer = secrets.get(purpose, f"{again}password of {hop.label}: ", answer)
@@ -138,10 +138,6 @@ class _Conversation:
             return None
         finally:
             self._transport.auth_timeout = usual
-
-    def give_up(self) -> None:
-        """Stop prompting until the user reconnects."""
-        self._secrets.refused(self._purpose, "", often=True)
 
     def _answer(self, title: str, text: str, questions: list[tuple[str, bool]]) -> list[str]:
         del title, text

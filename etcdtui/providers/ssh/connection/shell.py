@@ -163,6 +163,10 @@ class Shell:
         self.name = name
         self.connection = connection
         self._sudo = Sudo(name, connection.hop, secrets, self.run, allowed=may_sudo)
+        self.has_passwordless_root = self._sudo.is_passwordless
+        self.unlock = self._sudo.unlock
+        self.forget_root = self._sudo.forget
+        self.output_of = self._sudo.output_of
 
     @property
     def root(self) -> Root:
@@ -188,23 +192,11 @@ class Shell:
             ProviderError: the host is unreachable.
             OutcomeUnknown: the command was sent, but no exit status was received.
         """
+        from paramiko.ssh_exception import SSHException
+
         timeout *= self.connection.time_factor
         deadline = time.monotonic() + timeout
         channel = self.connection.session(timeout, must_finish=True)
-        try:
-            return self._exchange(channel, argv, stdin, deadline, secret)
-        finally:
-            channel.close()
-
-    def output_of(self, argv: Sequence[str]) -> str:
-        """Return the output of a command, even if it fails. This saves the round trips of detecting sudo."""
-        return self._sudo.output_of(argv)
-
-    def _exchange(
-        self, channel: paramiko.Channel, argv: Sequence[str], stdin: bytes, deadline: float, secret: bytes
-    ) -> CommandResult:
-        from paramiko.ssh_exception import SSHException
-
         label = f"{self.name}: `{shown(argv)}`"
         try:
             channel.settimeout(max(0.1, deadline - time.monotonic()))
@@ -214,13 +206,15 @@ class Shell:
             err = early + _read_all(channel.recv_stderr, channel, deadline, label)
             if not channel.status_event.wait(max(0.0, deadline - time.monotonic())):
                 raise TimeoutError
+            code = channel.recv_exit_status()
         except TimeoutError:
             raise CommandLost(
                 label, " was sent but timed out", "check the host before trying again"
             ) from None
         except (SSHException, EOFError, OSError) as error:
             raise CommandLost(label, f": the connection broke: {sanitize(str(error), 80)}") from None
-        code = channel.recv_exit_status()
+        finally:
+            channel.close()
         if code == -1:
             raise CommandLost(
                 label, ": the connection was lost before it finished", "check the host before trying again"
@@ -328,21 +322,6 @@ class Shell:
         if self.has_passwordless_root():
             return self.sudo(argv, stdin=stdin, timeout=timeout, ask=False)
         return self.run(argv, stdin=stdin, timeout=timeout)
-
-    def has_passwordless_root(self) -> bool:
-        """Return whether commands can run as root without prompting the user."""
-        return self._sudo.is_passwordless()
-
-    def forget_root(self) -> None:
-        """Discard the detected sudo method so that it is detected again.
-
-        Does nothing if we log in as root.
-        """
-        self._sudo.forget()
-
-    def unlock(self) -> bool:
-        """Prompt for the sudo password if needed, and return whether commands can now run as root."""
-        return self._sudo.unlock()
 
     @property
     def uses_sudo(self) -> bool:

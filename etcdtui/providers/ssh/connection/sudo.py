@@ -147,9 +147,10 @@ class Sudo:
             self.root = Root.UNKNOWN
 
     def output_of(self, argv: Sequence[str]) -> str:
-        """Run a command as the login user. If the method is unknown, detect it in the same SSH session."""
+        """Return the output of a command of the login user, even if it fails. Also detects the method."""
         with self._lock:
             if self.root is Root.UNKNOWN:
+                # One SSH session for both saves round trips.
                 result = self._run(["sh", "-c", f'"$@" 2>/dev/null; echo {_END}; {_DETECT}', "sh", *argv])
                 output, _, uid = result.text.rpartition(_END)
                 self._store_method(uid, result)

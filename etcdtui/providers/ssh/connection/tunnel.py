@@ -55,11 +55,9 @@ class Tunnel:
         far.settimeout(None)
         with self._lock:
             self._open |= {near, far}
-        back = threading.Thread(
-            target=_pump, args=(far.recv, near.sendall, lambda: _close_quietly(near)), daemon=True
-        )
+        back = threading.Thread(target=_pump, args=(far, near), daemon=True)
         back.start()
-        _pump(near.recv, far.sendall, lambda: _close_quietly(far))
+        _pump(near, far)
         # The reverse copy thread exits when the channel closes.
         back.join(1.0)
         with self._lock:
@@ -68,15 +66,11 @@ class Tunnel:
         _close_quietly(far)
 
 
-def _pump(
-    receive: Callable[[int], bytes],
-    send: Callable[[bytes], object],
-    ended: Callable[[], object],
-) -> None:
+def _pump(source: Any, destination: Any) -> None:
     with contextlib.suppress(OSError, EOFError):
-        while data := receive(_CHUNK):
-            send(data)
-    ended()
+        while data := source.recv(_CHUNK):
+            destination.sendall(data)
+    _close_quietly(destination)
 
 
 def _close_quietly(end: Any) -> None:
