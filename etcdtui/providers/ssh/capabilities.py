@@ -214,12 +214,9 @@ class NodeCapabilities:
         order = sorted(common, key=version_key)
         return tuple(Release(version, per_host[0][version]) for version in order)
 
-    def _connected_hosts(self) -> list[EtcdHost]:
-        hosts = self.hosts().values()
-        return [host for host in hosts if host.connection.status is Status.UP and not host.available]
-
     def _installed(self) -> list[Releases]:
-        return [host.releases for host in self._connected_hosts()]
+        hosts = self.hosts().values()
+        return [host.releases for host in hosts if host.connection.status is Status.UP and not host.available]
 
     def plan_install(self, version: str, source: str, sha256: str) -> Operation:
         from etcdtui.providers.ssh.host.releases.versions import plan_install, release_at

@@ -427,11 +427,8 @@ def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
     def path(name: str, v2_name: str) -> str:
         return variables.get(f"ETCDCTL_{name}") or variables.get(f"ETCDCTL_{v2_name}", "")
 
-    ca, cert, key = (
-        path("CACERT", "CA_FILE") or trusted_ca,
-        path("CERT", "CERT_FILE"),
-        path("KEY", "KEY_FILE"),
-    )
+    ca = path("CACERT", "CA_FILE") or trusted_ca
+    cert, key = path("CERT", "CERT_FILE"), path("KEY", "KEY_FILE")
     # etcd asks for a client certificate whenever it has a trusted CA.
     return HostTls(ca, cert, key) if trusted_ca and cert and key else HostTls(ca)
 

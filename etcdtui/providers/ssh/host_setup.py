@@ -27,12 +27,12 @@ from etcdtui.providers.ssh.host.join.new_host_files import adapt_path, kubespray
 from etcdtui.providers.ssh.host.join.provisioning import (
     Provisioning,
     is_remembered,
-    like_sibling,
     program_of,
     require_files,
     substitutions,
     tls_settings,
 )
+from etcdtui.providers.ssh.host.releases.versions import TARBALL_DIR
 from etcdtui.providers.ssh.host.tls.files import read_layout
 from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
 
@@ -64,8 +64,7 @@ class Setup:
         if is_new:
             template = provisioning.sibling(host)
             self._hosts = list(dict.fromkeys([template, *self._hosts]))
-            names = provisioning.member_names(host)
-            pattern, changes, name = like_sibling(host, template, node, dict.fromkeys(taken, ""), names)
+            pattern, changes, name = provisioning.like_sibling(host, template, node, dict.fromkeys(taken, ""))
             self._node, self._settings = replace(node, member=name), {**pattern.settings, **changes}
             self._binaries = install.missing_binaries(host, self._hosts, program_of(pattern))
             self._account = pattern.user if install.lacks_account(host, pattern.user) else ""
@@ -124,7 +123,8 @@ class Setup:
             items.append(installer.account(self._account))
         if self._binaries:
             parts.append(f"copy {', '.join(self._binaries)} from {self._hosts[0].name}")
-            items += install.binaries_like(host, self._binaries)
+            uploads = f"{host.data_dir.home}/{TARBALL_DIR}"
+            items += (installer.binary(f"{uploads}/{sha}", path) for path, sha in self._binaries.items())
         if certs and certs.missing:
             parts.append(f"create {', '.join(certs.missing)} with the owners and modes of the other hosts")
             parts += (f"sign with {key}" for key in self._signers)

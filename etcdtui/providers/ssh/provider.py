@@ -44,7 +44,6 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.join.provisioning import Provisioning
     from etcdtui.providers.ssh.host.node_lock import NodeLock
-    from etcdtui.providers.ssh.host_setup import Setup
 
 CLIENT_PORT = 2379
 _NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
@@ -78,7 +77,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self.name = profile.name
         self.profile = profile
         self._tls = tls
-        self._prompter = prompter or NoPrompter()
+        self._secrets = Secrets(prompter or NoPrompter())
         self._login = Login(credentials)
         self._hosts: dict[str, EtcdHost] = {}
         self._local: EtcdHost | None = None
@@ -141,9 +140,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
         routes = {text: route.hops(text, self._settings(text)) for text in texts}
-        if route.note and route.note not in self.notes:
-            self.notes += (route.note,)
-            self.add_event(Severity.WARNING, route.note)
+        if (note := route.config.note) and note not in self.notes:
+            self.notes += (note,)
+            self.add_event(Severity.WARNING, note)
         if self.profile.this_host:
             routes = self._with_this_host(routes)
         for text, hops in routes.items():
@@ -185,10 +184,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.providers.ssh.connection.route import Route
 
         return Route(self.profile)
-
-    @cached_property
-    def _secrets(self) -> Secrets:
-        return Secrets(self._prompter)
 
     def _connection(self, hops: tuple[Hop, ...]) -> Connection:
         from etcdtui.providers.ssh.connection.connection import Connection
@@ -283,7 +278,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             require_root(self._local)
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        from etcdtui.providers.ssh.host.permissions import check_host
+        from etcdtui.providers.ssh.host.detect.drift import check_host
 
         self.connect(CONNECT_TIMEOUT)
         return tuple(check_host(host, read_only=read_only) for host in self.hosts().values())
@@ -310,10 +305,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs that etcd advertises on each host, or the host's default URL."""
-        out: dict[str, None] = {}
-        for host in [host for host in self._hosts.values() if not host.available]:
-            out.update(dict.fromkeys(self._urls(host)))
-        return tuple(out | dict.fromkeys(self._peer_seeds))
+        urls = [url for host in list(self._hosts.values()) if not host.available for url in self._urls(host)]
+        return tuple(dict.fromkeys([*urls, *self._peer_seeds]))
 
     def dial(self, url: str) -> EtcdWriter:
         """Return a client for an endpoint, tunneled through the host that serves it."""
@@ -706,18 +699,15 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return replace(host.shell.operation(summary, prepare), check=lambda: self.check_prepare(node))
 
     def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
-        # With a `bootstrap` section, `plan_prepare` installs everything.
-        return HostSetup() if self.profile.bootstrap else self._setup(node, ca_key, taken).describe()
-
-    def blank_node(self, peer_urls: Collection[str]) -> NewNode | None:
-        return self._provisioning.blank(peer_urls)
-
-    def _setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> Setup:
         from etcdtui.providers.ssh.host_setup import Setup
 
         host = self._configurable_host(node.name)
         keys = [Path(ca_key)] if ca_key else sorted(paths.pki_dir(self.name).glob("ca*-key.pem"))
-        return Setup(self._provisioning, host, self._advertising(host, node), taken, self.host_tls, keys)
+        setup = Setup(self._provisioning, host, self._advertising(host, node), taken, self.host_tls, keys)
+        return setup.describe()
+
+    def blank_node(self, peer_urls: Collection[str]) -> NewNode | None:
+        return self._provisioning.blank(peer_urls)
 
     def _advertising(self, host: EtcdHost, node: NewNode) -> NewNode:
         """Return the node with the client URL that its host advertises, instead of our local alias."""

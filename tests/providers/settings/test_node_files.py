@@ -16,7 +16,7 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
-from etcdtui.providers.ssh.host.files import UNDO, UNDO_FILES, Files, InstallRecord
+from etcdtui.providers.ssh.host.files import UNDO, UNDO_FILES, WRITE, Files, InstallRecord
 from etcdtui.providers.ssh.host.service import static_pod
 from etcdtui.providers.ssh.host.writer import WRITER
 
@@ -28,6 +28,10 @@ def run(argv, stdin=b"", cut=None, timeout=None):
     if result.returncode:
         raise NodeError(result.stderr.decode())
     return SimpleNamespace(code=0, text=result.stdout.decode())
+
+
+def write(record, path, backup=""):
+    return record.script(WRITER + WRITE, str(path), "3", "644", "", backup, stdin=b"new")
 
 
 def on_host(directory, cut=None):
@@ -108,7 +112,7 @@ def test_write_and_undo_keep_links_and_attributes(tmp_path, writer, kind):
     if writer == "replace":
         on_host(tmp_path).replace_files("n1", {link.name: b"new"}, "id")
     else:
-        assert record.write(str(link), "new", 0o644, backup="before-id" if writer == "edit" else "")
+        assert write(record, link, "before-id" if writer == "edit" else "") == "written"
     assert (real.read_text(), link.samefile(real), attributes(real)) == ("new", True, before)
 
     if writer == "bootstrap":
@@ -124,7 +128,7 @@ def test_write_and_undo_keep_links_and_attributes(tmp_path, writer, kind):
 def test_link_that_leads_to_no_file_is_refused(tmp_path, target, error):
     (link := tmp_path / "link").symlink_to(target)
     with pytest.raises(NodeError, match=error):
-        InstallRecord(SimpleNamespace(name="n1"), "", run).write(str(link), "new", 0o644)
+        write(InstallRecord(SimpleNamespace(name="n1"), "", run), link)
     assert str(link.readlink()) == target
 
 

@@ -36,7 +36,6 @@ from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
-from etcdtui.providers.ssh.host.files import InstallRecord
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, free_ports, make_cluster, raise_alarm, running
@@ -167,7 +166,6 @@ def test_truncated_upload_does_not_replace_the_file(
         monkeypatch.setattr(host.shell, "run", run)
         for write in (
             lambda: host.files.write(str(file), "name: b\n"),
-            lambda: InstallRecord(host, "", run).write(str(file), "name: b\n", 0o644),
             lambda: host.keep("this", {"whole": False}),
         ):
             with pytest.raises(NodeError, match="only a part of it arrived"):

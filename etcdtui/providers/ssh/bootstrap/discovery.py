@@ -6,9 +6,9 @@ import re
 import secrets
 import struct
 import time
-from collections.abc import Callable
-from dataclasses import dataclass
-from typing import TYPE_CHECKING, Protocol, TypeVar
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
+from typing import Protocol
 from urllib.parse import urlsplit
 
 from etcdtui.errors import ConnectionLost, EtcdError, NodeError, ProviderError
@@ -18,11 +18,8 @@ from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, Tls
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.ssh.connection.connection import ChannelException
-from etcdtui.providers.ssh.connection.shell import checked
-
-if TYPE_CHECKING:
-    from etcdtui.providers.ssh.host.host import Host
-
+from etcdtui.providers.ssh.connection.shell import checked, script
+from etcdtui.providers.ssh.host.host import Host
 
 SRV = 33
 _NO_SUCH_NAME = 3
@@ -38,15 +35,8 @@ class Stream(Protocol):
         """Receive up to `size` bytes. An empty result means end of stream."""
 
 
-@dataclass(frozen=True, slots=True)
-class SrvRecord:
-    target: str
-    """Host name in lower case, without a trailing dot."""
-    port: int
-
-
-def query_srv_records(stream: Stream, name: str) -> tuple[SrvRecord, ...]:
-    """Query the SRV records of a name over TCP. The result is empty if the name does not exist.
+def query_srv_records(stream: Stream, name: str) -> set[tuple[str, int]]:
+    """Return the target and port of each SRV record of a name, over TCP. Empty if the name does not exist.
 
     Raises ValueError if the response is malformed or reports another error.
     """
@@ -65,16 +55,16 @@ def query_srv_records(stream: Stream, name: str) -> tuple[SrvRecord, ...]:
     if code not in (0, _NO_SUCH_NAME):
         raise ValueError(f"the nameserver returned error {code}")
     offset = _parse_name(answer, 12)[1] + 4
-    records = []
+    records = set()
     for _ in range(count):
         offset = _parse_name(answer, offset)[1]
         kind, _class, _ttl, length = struct.unpack_from("!HHIH", answer, offset)
         offset += 10
         if kind == SRV:
             (port,) = struct.unpack_from("!4xH", answer, offset)
-            records.append(SrvRecord(_parse_name(answer, offset + 6)[0], port))
+            records.add((_parse_name(answer, offset + 6)[0], port))
         offset += length
-    return tuple(records)
+    return records
 
 
 def _read_exactly(receive: Callable[[int], bytes], size: int) -> bytes:
@@ -107,7 +97,6 @@ def _parse_name(packet: bytes, at: int) -> tuple[str, int]:
     raise ValueError("the DNS response contains an unterminated name")
 
 
-T = TypeVar("T")
 _NO_TOOL = 127
 _HTTP_GET_SCRIPT = """
 if command -v curl >/dev/null; then exec curl -sS -m 20 -- "$1"; fi
@@ -141,7 +130,7 @@ def check_records(host: Host, boot: HostsBootstrap) -> str:
     domain = boot.discovery.domain.rstrip(".")
     name = f"_etcd-server{ssl}._tcp.{domain}"
     expected = {(m.dialed.rstrip(".").lower(), m.peer_port) for m in boot.members}
-    actual = {(record.target, record.port) for record in _query_records(host, name)}
+    actual = _query_records(host, name)
     if missing := expected - actual:
         listed = ", ".join(f"{target}:{port}" for target, port in sorted(missing))
         present = ", ".join(f"{sanitize(target)}:{port}" for target, port in sorted(actual)) or "nothing"
@@ -157,30 +146,30 @@ def check_records(host: Host, boot: HostsBootstrap) -> str:
     return f"{host.name}: {name} has records for {plural(len(actual), 'member')}"
 
 
-def _query_records(host: Host, name: str) -> tuple[SrvRecord, ...]:
+def _query_records(host: Host, name: str) -> set[tuple[str, int]]:
     text = host.shell.run(["cat", "/etc/resolv.conf"]).text
     servers = re.findall(r"^\s*nameserver\s+([0-9a-fA-F.:]+)", text, re.MULTILINE) or ["127.0.0.1"]
     errors: list[str] = []
     for server in servers:
         try:
-            return _with_channel(host, server, DNS_PORT, lambda channel: query_srv_records(channel, name))
+            with _channel(host, server, DNS_PORT) as channel:
+                return query_srv_records(channel, name)
         except (ValueError, OSError, ProviderError) as error:
             errors.append(f"{server}: {sanitize(str(error), 80) or 'no answer'}")
     raise NodeError(f"{host.name}: no nameserver returns the SRV records ({'; '.join(errors)})")
 
 
-def _with_channel(host: Host, name: str, port: int, use: Callable[[Stream], T]) -> T:
+@contextmanager
+def _channel(host: Host, name: str, port: int) -> Iterator[Stream]:
     try:
         channel = host.connection.channel(name, port, TIMEOUT)
     except ChannelException as error:
         raise ProviderError(
             f"{name}:{port} cannot be reached from {host.name}: {sanitize(error.text, 80)}"
         ) from None
-    try:
+    with closing(channel):
         channel.settimeout(TIMEOUT)
-        return use(channel)
-    finally:
-        channel.close()
+        yield channel
 
 
 # -- the discovery service -----------------------------------------------------------------------
@@ -194,42 +183,28 @@ def check_service(host: Host, boot: HostsBootstrap) -> str:
     url = boot.discovery.url.rstrip("/")
     parts, size = urlsplit(url), len(boot.members)
     if parts.scheme != "http":
-        return _check_registered_size(host, url, size, _fetch_size(host, url))
+        result = host.shell.run(script(_HTTP_GET_SCRIPT, f"{url}/_config/size"), timeout=30)
+        if result.code == _NO_TOOL:
+            return f"{sanitize(url)} requires TLS, and {host.name} has no curl: not checked"
+        checked(result, f"{host.name}: the discovery service {sanitize(url)}")
+        return _check_registered_size(host, url, size, result.out)
     request = (
         f"GET {parts.path}/_config/size HTTP/1.0\r\nHost: {parts.netloc}\r\nAccept: application/json\r\n\r\n"
     )
-
-    def asked(channel: Stream) -> bytes:
-        channel.sendall(request.encode())
-        out = b""
-        while part := channel.recv(65536):
-            out += part
-        return out
-
+    answer = b""
     try:
-        answer = _with_channel(host, parts.hostname or "", parts.port or 80, asked)
+        with _channel(host, parts.hostname or "", parts.port or 80) as channel:
+            channel.sendall(request.encode())
+            while part := channel.recv(65536):
+                answer += part
     except OSError as error:
         text = sanitize(str(error), 80) or "no answer"
         raise NodeError(f"{host.name}: the discovery service {sanitize(url)}: {text}") from None
     return _check_registered_size(host, url, size, answer)
 
 
-def _fetch_size(host: Host, url: str) -> bytes | None:
-    """Fetch the expected cluster size with curl or wget on the host.
-
-    Returns None if neither is installed. Raises NodeError if the request fails.
-    """
-    result = host.shell.run(["sh", "-c", _HTTP_GET_SCRIPT, "sh", f"{url}/_config/size"], timeout=30)
-    if result.code == _NO_TOOL:
-        return None
-    checked(result, f"{host.name}: the discovery service {sanitize(url)}")
-    return result.out
-
-
-def _check_registered_size(host: Host, url: str, size: int, answer: bytes | None) -> str:
+def _check_registered_size(host: Host, url: str, size: int, answer: bytes) -> str:
     """Summarize the service's response. Raises NodeError if it expects another number of members."""
-    if answer is None:
-        return f"{sanitize(url)} requires TLS, and {host.name} has no curl: not checked"
     match = re.search(rb'"value"\s*:\s*"(\d+)"', answer)
     if match is None:
         line = answer.split(b"\r\n", 1)[0].decode("ascii", "replace")

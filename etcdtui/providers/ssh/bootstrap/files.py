@@ -34,7 +34,6 @@ from etcdtui.providers.ssh.host.join import installer
 from etcdtui.providers.ssh.host.join.installer import Installer, Item
 from etcdtui.providers.ssh.host.join.new_host_files import UNIT
 from etcdtui.providers.ssh.host.releases import versions as releases
-from etcdtui.providers.ssh.host.releases.versions import link_of, target_of
 from etcdtui.providers.ssh.host.settings.sources import ADMIN_UNIT_DIR
 from etcdtui.providers.ssh.host.writer import WRITER
 
@@ -223,6 +222,8 @@ class MemberInstall:
         self._unit_file = f"{ADMIN_UNIT_DIR}/{self.unit}" if self.unit else ""
         self._tls_dir = etcd_config.tls_dir(boot, member)
         self._record = f"{boot.config_dir.rstrip('/')}/{member.name}.unfinished"
+        self._release_dir = f"{boot.install_dir.rstrip('/')}/v{boot.release.version}"
+        self._link = f"{boot.install_dir.rstrip('/')}/current"
         self._files = files_of(boot, member, cluster, bootstrapped=False)
         self._certificates = certificate_files(boot, member)
         self._has_certificates = boot.tls in (Tls.GENERATED, Tls.PROVIDED)
@@ -251,7 +252,7 @@ class MemberInstall:
     # -- create --------------------------------------------------------------------------------------
 
     def plan_release(self, tarball: Tarball) -> Operation:
-        release, target, link = self.boot.release, target_of(self.boot), link_of(self.boot)
+        release, target, link = self.boot.release, self._release_dir, self._link
         return self._operation(
             f"unpack ~/{releases.TARBALL_DIR}/{releases.tarball_name(release)} into {target}, "
             f"and point {link} to it",
@@ -337,7 +338,7 @@ class MemberInstall:
             )
             return f"{host.name}: set up like the other members, to join as {member.name}"
 
-        parts = [f"etcd {boot.release.version} in {target_of(boot)}"] if release else []
+        parts = [f"etcd {boot.release.version} in {self._release_dir}"] if release else []
         parts += [f"{self._tls_dir}/*.pem"] if certificates else []
         parts += (file.path for file in self._files)
         urls = f"peer {etcd_config.peer_url(boot, member)}, client {etcd_config.client_url(boot, member)}"
@@ -429,10 +430,8 @@ class MemberInstall:
     # -- undo, using the install record -----------------------------------------------------------------
 
     def plan_undo_release(self) -> Operation:
-        link = link_of(self.boot)
-        return self._undo(
-            f"point {link} to its previous target, or delete it", UNDO_LINK, link, target_of(self.boot)
-        )
+        summary = f"point {self._link} to its previous target, or delete it"
+        return self._undo(summary, UNDO_LINK, self._link, self._release_dir)
 
     def plan_undo_directories(self) -> Operation:
         summary = f"rename {self.data} with the suffix .undone and the time, or delete it if it is empty"

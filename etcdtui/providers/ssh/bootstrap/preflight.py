@@ -21,7 +21,7 @@ from etcdtui.providers.certs.issue import BACKDATE_PERIOD, utc_now
 from etcdtui.providers.setup.bootstrap import PreflightResult, changes, is_bootstrapped
 from etcdtui.providers.ssh.bootstrap import files
 from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
-from etcdtui.providers.ssh.connection.shell import SAFELY, checked
+from etcdtui.providers.ssh.connection.shell import SAFELY, checked, script
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.releases import versions as releases
@@ -214,19 +214,14 @@ def evaluate_host_reports(
 
 def _clock_differences(reports: Mapping[str, HostReport]) -> Iterator[str]:
     """Yield a problem if the hosts' clocks differ too much."""
-    clocks = [report for report in reports.values() if report.clock is not None]
+    clocks = {host: report.clock for host, report in reports.items() if report.clock is not None}
     if len(clocks) < 2:
         return
-    late, early = min(clocks, key=_clock_offset), max(clocks, key=_clock_offset)
-    difference = _clock_offset(early) - _clock_offset(late)
-    if difference - max(late.uncertainty, early.uncertainty) > MAX_CLOCK_SKEW:
-        names = {id(report): host for host, report in reports.items()}
-        pair = f"{names[id(early)]} is {difference:.1f} s ahead of {names[id(late)]}"
+    late, early = min(clocks, key=clocks.__getitem__), max(clocks, key=clocks.__getitem__)
+    difference = clocks[early] - clocks[late]
+    if difference - max(reports[late].uncertainty, reports[early].uncertainty) > MAX_CLOCK_SKEW:
+        pair = f"{early} is {difference:.1f} s ahead of {late}"
         yield f"the clocks differ: {pair}; leases and certificates need synchronized clocks"
-
-
-def _clock_offset(report: HostReport) -> float:
-    return report.clock or 0.0
 
 
 def _version_differences(reports: Mapping[str, HostReport]) -> Iterator[str]:
@@ -429,36 +424,19 @@ def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap, check_ports: bo
     """Run the preflight script with the same privileges as the bootstrap."""
     run = files.command_runner_for(host, boot)
     unit = f"{ADMIN_UNIT_DIR}/{files.unit_name(boot, member)}" if boot.runner is Runner.SYSTEMD else ""
-    args = [etcd_config.data_dir(boot, member), etcd_config.config_file(boot, member), unit]
-    args.append(files.etcd_binary_path(boot) if boot.release.source is Source.INSTALLED else "")
-    args += [
-        " ".join(words)
-        for words in (_required_directories(boot), _required_tools(boot), _member_hostnames(boot))
-    ]
+    binary, directories, tools = files.etcd_binary_path(boot), boot.config_dir, ""
+    if boot.release.source is not Source.INSTALLED:
+        binary, directories = "", f"{boot.config_dir} {boot.install_dir}"
+        tools = "tar gzip sha256sum" + (" fetcher" if boot.release.source is Source.HOST_URL else "")
+    names = [m.dialed for m in boot.members if not m.dialed.startswith("[") and not parse_ip(m.dialed)]
+    data_dir, config = etcd_config.data_dir(boot, member), etcd_config.config_file(boot, member)
     ports = [str(member.client_port), str(member.peer_port)] if check_ports else []
     # Log in first, so that the login time does not distort the clock measurement.
     checked(run(["true"]), host.name)
-    require_mounted(host, etcd_config.data_dir(boot, member))
+    require_mounted(host, data_dir)
     asked = time.time()
     clock = checked(run(["date", "+clock %s.%N"]), host.name).text
     answered = time.time()
-    script = ["sh", "-c", PROBE, "sh", *args, *ports]
-    text = checked(run(script, timeout=PROBE_TIMEOUT), host.name).text
+    argv = script(PROBE, data_dir, config, unit, binary, directories, tools, " ".join(names), *ports)
+    text = checked(run(argv, timeout=PROBE_TIMEOUT), host.name).text
     return parse(text + clock, asked, answered)
-
-
-def _required_directories(boot: HostsBootstrap) -> list[str]:
-    """Return the directories to create, except for the data directory."""
-    return [boot.config_dir, *([boot.install_dir] if boot.release.source is not Source.INSTALLED else [])]
-
-
-def _required_tools(boot: HostsBootstrap) -> list[str]:
-    """Return the commands that the host needs to install a release."""
-    if boot.release.source is Source.INSTALLED:
-        return []
-    return ["tar", "gzip", "sha256sum", *(["fetcher"] if boot.release.source is Source.HOST_URL else [])]
-
-
-def _member_hostnames(boot: HostsBootstrap) -> list[str]:
-    names = [member.dialed for member in boot.members]
-    return [name for name in names if not name.startswith("[") and not parse_ip(name)]

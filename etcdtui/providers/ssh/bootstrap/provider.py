@@ -226,7 +226,14 @@ class SshBootstrapProvider(SshProvider):
         return tuple(host.name for host in self._additional_hosts())
 
     def _additional_hosts(self) -> tuple[EtcdHost, ...]:
-        return steps.additional_hosts(self._hosts, self._members, self.peer_urls())
+        hosts, own = self._hosts, {url.rstrip("/") for url in self.peer_urls()}
+        tokens = {files.token_in(hosts[name].etcd.settings) for name in self._members if name in hosts} - {""}
+        others = [host for name, host in hosts.items() if name not in self._members and not host.available]
+        return tuple(
+            host
+            for host in others
+            if own & steps.initial_peer_urls(host) or files.token_in(host.etcd.settings) in tokens
+        )
 
     def advice(self) -> tuple[str, ...]:
         """Return warnings about the member table, and the DNS records that it requires."""

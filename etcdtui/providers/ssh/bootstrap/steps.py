@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextvars
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import reduce
 from typing import TypeVar
@@ -127,26 +127,7 @@ def together(
 # -- additional hosts ---------------------------------------------------------------------------
 
 
-def additional_hosts(
-    all_hosts: Mapping[str, EtcdHost], planned: Collection[str], peer_urls: Sequence[str]
-) -> tuple[EtcdHost, ...]:
-    """Return the hosts that joined the cluster but are not in the member table.
-
-    Args:
-        planned: names of the hosts in the member table.
-        peer_urls: peer URLs of the members in the table.
-    """
-    own = {url.rstrip("/") for url in peer_urls}
-    tokens = {files.token_in(all_hosts[name].etcd.settings) for name in planned if name in all_hosts} - {""}
-    candidates = [host for name, host in all_hosts.items() if name not in planned and not host.available]
-    return tuple(
-        host
-        for host in candidates
-        if own & _initial_peer_urls(host) or files.token_in(host.etcd.settings) in tokens
-    )
-
-
-def _initial_peer_urls(host: EtcdHost) -> set[str]:
+def initial_peer_urls(host: EtcdHost) -> set[str]:
     pairs = host.etcd.settings.get("initial-cluster", "").split(",")
     return {pair.partition("=")[2].strip().rstrip("/") for pair in pairs}
 

@@ -67,18 +67,10 @@ class Route:
         self._run_as = ("sudo", "-n", "-H", "-u", self._caller.pw_name, "--") if self._caller else ()
         self._account = (self._caller.pw_name, self._caller.pw_dir) if self._caller else account()
         self._hint = _SUDO_HINT.format(home=self._account[1]) if caller else ""
-        self._config = SshConfig(profile.ssh_config, self._run_as)
+        self.config = SshConfig(profile.ssh_config, self._run_as)
         for texts, shared in ((profile.hosts, profile), (profile.jump, SshHost())):
             for text in texts:
                 self._options(parse_host(text), host_settings(profile, text), shared)
-
-    @property
-    def note(self) -> str:
-        """The reason why ssh_config is ignored, or empty if it is used.
-
-        Valid after `hops` has been called.
-        """
-        return self._config.note
 
     def hops(self, text: str, own: SshHost | None = None) -> tuple[Hop, ...]:
         """Return the hops to a host: its jump hosts, outermost first, and then the host itself.
@@ -106,7 +98,7 @@ class Route:
 
     def is_alias(self, name: str, address: str) -> bool:
         """Return whether ssh_config maps a name to an address. Raises like `hops`."""
-        return self._config.ask(name).result().text("hostname").lower() == address.lower()
+        return self.config.ask(name).result().text("hostname").lower() == address.lower()
 
     def _hops_like(self, spec: HostSpec, own: SshHost) -> tuple[Hop, ...]:
         """Return the hops to a host that takes its defaults from the seed, the host named in `like`."""
@@ -151,7 +143,7 @@ class Route:
         ``ssh -G`` does not show which entry matched. Settings that any host gets, or that the seed's address
         gets too, come from a wildcard.
         """
-        lookups = [self._config.ask(host) for host in (address, seed_address, "unmatched.invalid")]
+        lookups = [self.config.ask(host) for host in (address, seed_address, "unmatched.invalid")]
         own, *others = (lookup.result() for lookup in lookups)
         if own.text("hostname").lower() not in ("", address.lower()):
             return True
@@ -212,7 +204,7 @@ class Route:
         Profile settings are passed as ssh command-line arguments.
         """
         user, port = last.user or own.user or shared.user, last.port or own.port or shared.port
-        return self._config.ask(last.host, user, port, own.address.replace("%h", last.host))
+        return self.config.ask(last.host, user, port, own.address.replace("%h", last.host))
 
     def _hop(
         self, last: HostSpec, own: SshHost, shared: SshHost | SshProfile, options: Options

@@ -44,12 +44,14 @@ class EtcdHost(Host):
 
     def __init__(self, name: str, connection: Connection, shell: Shell, configured: ServiceSettings) -> None:
         super().__init__(name, connection, shell, configured)
+        self.log = Log(self)
+        self.files = Files(self)
         self._trouble = ("", 0.0)
         self._failure = ("", "")
         self.mismatches: tuple[str, ...] = ()
+        """Mismatches between the unit, the process and the data, found by the last probe."""
         self.silence = ""
         """The `trouble` at the last probe, if etcd was running."""
-        """Mismatches between the unit, the process and the data, found by the last probe."""
         self.space: tuple[tuple[int, int], ...] = ()
         """Free and total bytes of the data and WAL disks, as of the last probe."""
         self.latest = Node(name)
@@ -66,14 +68,6 @@ class EtcdHost(Host):
         from etcdtui.providers.ssh.host.service.control import Service
 
         return Service(self, self.log, lambda: self.latest.pid)
-
-    @cached_property
-    def log(self) -> Log:
-        return Log(self)
-
-    @cached_property
-    def files(self) -> Files:
-        return Files(self)
 
     @cached_property
     def data_dir(self) -> DataDir:

@@ -68,15 +68,16 @@ class Files:
         """Run a command, as root if `need_root`, without checking its exit code."""
         return self.command(argv, timeout).call(stdin)
 
-    def write(self, path: str, text: str, mode: int = 0o644, owner: str = "") -> bool:
-        """Write a file, keeping a backup of the previous version. Returns whether the file changed.
+    def write(self, path: str, text: str, mode: int = 0o644, owner: str = "") -> None:
+        """Write a file atomically, keeping a backup of the previous version.
 
         Args:
             mode, owner: applied to a new file. An existing file keeps its mode and owner unless `owner` is
                 set.
         """
-        record = InstallRecord(self.host, "", self.run)
-        return record.write(path, text, mode, owner, backup=f"before-{stamp()}", timeout=MOVE_TIMEOUT)
+        record, data = InstallRecord(self.host, "", self.run), text.encode()
+        args = [path, str(len(data)), f"{mode:o}", owner, f"before-{stamp()}"]
+        record.script(WRITER + WRITE, *args, about=path, stdin=data, timeout=MOVE_TIMEOUT)
 
     def read(self, path: str) -> bytes | None:
         """Return the content of a file, or None if it does not exist."""
@@ -306,19 +307,6 @@ class InstallRecord:
             options: passed to `run`, except for `about`, which is the subject of error messages.
         """
         return self._checked(["sh", "-c", f"{NOTE}{text}", "sh", self.path, *args], **options)
-
-    def write(
-        self, path: str, text: str, mode: int, owner: str = "", *, backup: str = "", timeout: float = 30
-    ) -> bool:
-        """Write a file atomically and return whether it changed.
-
-        Args:
-            mode, owner: see `Files.write`.
-            backup: suffix for a backup of the existing file.
-        """
-        data = text.encode()
-        args = [path, str(len(data)), f"{mode:o}", owner, backup]
-        return self.script(WRITER + WRITE, *args, about=path, stdin=data, timeout=timeout) == "written"
 
     def has(self, line: str) -> bool:
         """Return whether the record contains a line."""

@@ -58,11 +58,6 @@ def exclude_others(
     )
 
 
-def exclude_known_others(probe: ProbeResult, before: ProbeResult) -> None:
-    """Mark as strangers the pods that an earlier full probe assigned to other clusters."""
-    _exclude(probe, {process.pid for process in before.strangers if process.in_pod})
-
-
 def _exclude(probe: ProbeResult, pids: Container[int]) -> None:
     probe.strangers += [process for process in probe.processes if process.pid in pids]
     probe.processes = [process for process in probe.processes if process.pid not in pids]
@@ -202,8 +197,7 @@ class Host:
             probe = parse_probe(result.text)
         else:
             if self._watch is None or self._watch.args != tuple(args):
-                if self._watch is not None:
-                    self._watch.close()
+                self.stop_probing()
                 self._watch = Watch(self.name, self.connection, PROBE, args)
             probe = parse_probe(self._watch.ask(timeout * self.connection.time_factor))
             if self._last_probe is not None:
@@ -215,7 +209,8 @@ class Host:
         if full:
             exclude_others(probe, self.configured, detected, self._read)
         elif self._last_probe is not None:
-            exclude_known_others(probe, self._last_probe)
+            # Only a full probe can assign a pod to another cluster.
+            _exclude(probe, {process.pid for process in self._last_probe.strangers if process.in_pod})
         for name in self._load_other_units() - {self.configured.unit}:
             probe.candidates.pop(name, None)
             probe.processes = [process for process in probe.processes if process.unit != name]

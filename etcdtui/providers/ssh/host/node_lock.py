@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
@@ -66,8 +66,7 @@ def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -
     Args:
         data_dirs: each host's data directory. It names the lock, because a host can run several clusters.
     """
-    mode = "force" if force else "take"
-    answers = _on_all(data_dirs, lambda host: _ask(host, data_dirs[host], mode, holder))
+    answers = _ask_all(data_dirs, "force" if force else "take", holder)
     held = NodeLock(tuple(command for command, words in answers if words[0] == "held"))
     if taken := _taken(answers):
         held.release()
@@ -77,7 +76,7 @@ def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -
 
 def who_locked(data_dirs: Mapping[EtcdHost, str]) -> NodesLocked | None:
     """Return the lock holder as an error; None if unlocked. Raises ProviderError if no host responds."""
-    answers = _on_all(data_dirs, lambda host: _ask(host, data_dirs[host], "look", ""))
+    answers = _ask_all(data_dirs, "look", "")
     for command, _ in answers:
         command.close()
     return _taken(answers)
@@ -91,20 +90,19 @@ def _taken(answers: Sequence[_Answer]) -> NodesLocked | None:
     return NodesLocked(holders[0], forcible=True) if holders else None
 
 
-def _on_all(hosts: Iterable[EtcdHost], call: Callable[[EtcdHost], _Answer]) -> list[_Answer]:
-    """Run `call` on all hosts in parallel and return the results. Raises the first error if all fail."""
+def _ask_all(data_dirs: Mapping[EtcdHost, str], mode: str, holder: str) -> list[_Answer]:
+    """Ask all hosts in parallel and return their answers. Raises the first error if all fail."""
     answers: list[_Answer] = []
     errors: list[ProviderError] = []
 
     def ask(host: EtcdHost) -> None:
         try:
-            answers.append(call(host))
+            answers.append(_ask(host, data_dirs[host], mode, holder))
         except ProviderError as error:
             errors.append(error)
 
-    targets = tuple(hosts)
-    with ThreadPoolExecutor(max(1, len(targets))) as pool:
-        list(pool.map(ask, targets))
+    with ThreadPoolExecutor(max(1, len(data_dirs))) as pool:
+        list(pool.map(ask, data_dirs))
     if not answers:
         raise errors[0] if errors else ProviderError("there is no host to lock")
     return answers

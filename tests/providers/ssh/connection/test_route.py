@@ -233,7 +233,7 @@ def test_only_the_profile_is_used_without_ssh_or_a_passwd_entry(
                 changed.setenv("PATH", str(tmp_path))
             route = Route(profile)
             (hop,) = route.hops("a")
-            assert why in route.note and hop.host == "10.0.0.a" and hop.port == 7
+            assert why in route.config.note and hop.host == "10.0.0.a" and hop.port == 7
             assert hop.user != "somebody" and hop.identity_files[0].endswith("/.ssh/id_rsa")
             assert hop.known_hosts[0].endswith("/.ssh/known_hosts")
 

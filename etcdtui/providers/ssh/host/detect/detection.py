@@ -422,11 +422,6 @@ def _is_pod(probe: ProbeResult, process: Process | None, read: ReadFile) -> bool
     return probe.manifest in ("present", "aside") or bool(find_manifest(probe.pods, (), read))
 
 
-def _manifest_of(probe: ProbeResult, process: Process | None, known: DetectedService, read: ReadFile) -> str:
-    argv, pod = (process.argv, process.pod) if process is not None else (known.argv, "")
-    return find_manifest(probe.pods, argv, read, pod) or known.manifest
-
-
 def _static(
     configured: ServiceSettings,
     process: Process | None,
@@ -436,7 +431,8 @@ def _static(
 ) -> DetectedService:
     argv: tuple[str, ...] = process.argv if process else ()
     env = dict(process.env) if process else {}
-    manifest = configured.manifest or _manifest_of(probe, process, known, read)
+    started, pod = (process.argv, process.pod) if process is not None else (known.argv, "")
+    manifest = configured.manifest or find_manifest(probe.pods, started, read, pod) or known.manifest
     if not manifest and probe.manifest in ("present", "aside", "hidden"):
         manifest = MANIFEST
     text = read_pod(manifest, read) if manifest else ""

@@ -1,8 +1,10 @@
-"""Collects the facts about a host that the drift check judges."""
+"""Collects the facts about a host that the drift check and `etcdtui doctor` judge."""
 
 from __future__ import annotations
 
-from etcdtui.model.findings.hosts import HostFacts
+from etcdtui.errors import ProviderError
+from etcdtui.model.findings.hosts import HostFacts, failed_login, root_access
+from etcdtui.model.health import Finding
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.state.membership import hardening_changes
 from etcdtui.providers.ssh.connection.sudo import Root
@@ -34,3 +36,14 @@ def _starts_empty(host: EtcdHost) -> bool:
         return "initial-cluster" in hardening_changes(settings)
     # Without root, a missing setting may just be in a file that we cannot read.
     return state == "new" or (not state and host.shell.root in (Root.IS, Root.SUDO))
+
+
+def check_host(host: EtcdHost, *, read_only: bool) -> Finding:
+    """Check the login and the root access."""
+    try:
+        host.probe()
+        is_enough = host.shell.has_passwordless_root() or read_only or not host.files.need_root
+    except ProviderError as error:
+        return failed_login(host.name, error.message)
+    access = f"user {host.connection.hop.user}: {host.shell.root}"
+    return root_access(host.name, access, is_enough=is_enough, can_ask=host.shell.root is Root.PASSWORD)

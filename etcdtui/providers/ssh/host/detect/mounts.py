@@ -11,7 +11,7 @@ from typing import NamedTuple
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage, refuse_missing
 from etcdtui.model.settings.arguments import parse_flags
-from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.connection.shell import checked, script
 from etcdtui.providers.ssh.host.detect.supervision import SUPERVISORS
 from etcdtui.providers.ssh.host.host import Host
 
@@ -108,7 +108,7 @@ def read_storage(
         return NodeStorage()
     wal = wal_dir if wal_dir.startswith("/") else f"{data_dir}/member/wal"
     database = f"{data_dir}/member/snap/db"
-    output = run(["sh", "-c", _TABLES, "sh", FSTAB, unit, wal, database, *UNIT_DIRECTORIES])
+    output = run(script(_TABLES, FSTAB, unit, wal, database, *UNIT_DIRECTORIES))
     lines = [(word, rest) for word, _, rest in (line.partition(" ") for line in output.split("\n"))]
 
     def values(key: str) -> list[str]:
@@ -124,7 +124,7 @@ def read_storage(
     needed = " ".join(values("needs")).split()
     named = (path for own in suspects for path in (own.point, own.bound_from) if path)
     paths = list(dict.fromkeys((database, wal, *others, *named)))
-    fields = run(["sh", "-c", _RESOLVE, "sh", *paths]).split("\0")[:-1]
+    fields = run(script(_RESOLVE, *paths)).split("\0")[:-1]
     if len(fields) != 2 * len(paths):
         raise NodeError("unexpected output while reading the mounts")
     resolved = dict(zip(paths, map(_Path, fields[::2], fields[1::2]), strict=True))

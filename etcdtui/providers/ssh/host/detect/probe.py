@@ -346,23 +346,15 @@ def _set_property(process: Process, word: str, rest: str) -> None:
             process.cgroup = _HIERARCHY.sub("", rest)
     elif word == "main":
         process.main = int(rest) if rest.isdecimal() else 0
-    elif word == "exe":
-        process.exe = rest
-    elif word == "out":
-        process.out = rest
-    elif word == "cwd":
-        process.cwd = rest
+    elif word in ("exe", "out", "cwd", "container", "runner"):
+        setattr(process, word, rest)
     elif word == "contained":
         process.contained = True
-    elif word == "container":
-        process.container = rest
     elif word == "mount":
         source, _, target = rest.partition(" ")
         process.mounts[target] = source
     elif word == "called":
         process.pod = rest
-    elif word == "runner":
-        process.runner = rest
     elif word == "above":
         pid, _, name = rest.partition(" ")
         process.above.append(Parent(int(pid) if pid.isdecimal() else -1, name))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.sole_member import RecoveryTools
-from etcdtui.providers.ssh.connection.shell import SAFELY
+from etcdtui.providers.ssh.connection.shell import SAFELY, script
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
@@ -95,7 +95,7 @@ def find_tools(files: Files, path: str) -> RecoveryTools:
     """Return the binaries that the owner of a data directory can run. Raises NodeError without etcd."""
     host = files.host
     started = str(int(host.etcd.manager is ServiceManager.SYSTEMD))
-    output = files.run(["sh", "-c", _FIND_TOOLS_SCRIPT, "sh", *tool_arguments(host), path, started]).text
+    output = files.run(script(_FIND_TOOLS_SCRIPT, *tool_arguments(host), path, started)).text
     fields = dict(line.split(" ", 1) for line in output.splitlines() if " " in line)
     tool, reason = fields.get("tool", ""), sanitize(fields.get("why", ""), 300)
     if "etcd" not in fields or not fields["version"]:

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import re
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from pathlib import Path, PurePosixPath
 
 from etcdtui.errors import NodeError, os_errors
 from etcdtui.model.text import sanitize
 from etcdtui.providers.progress import report_progress
-from etcdtui.providers.ssh.connection.shell import checked, script
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import sha256
@@ -96,12 +95,6 @@ def missing_binaries(host: EtcdHost, siblings: Sequence[EtcdHost], program: str)
             problem, "it is not copied, because it differs between the members' hosts", final=True
         )
     return binaries
-
-
-def binaries_like(host: EtcdHost, digests: Mapping[str, str]) -> list[Item]:
-    """Return the items that install the binaries from `upload_binary`. `digests` is keyed by path."""
-    home = checked(host.shell.run(script("cd && pwd")), host.name).text.strip() if digests else ""
-    return [installer.binary(f"{home}/{TARBALL_DIR}/{digest}", path) for path, digest in digests.items()]
 
 
 def upload_binary(host: EtcdHost, sibling: EtcdHost, path: str, digest: str) -> None:

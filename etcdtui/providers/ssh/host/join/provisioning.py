@@ -130,24 +130,17 @@ class Provisioning:
     def _unlock(self, hosts: Iterable[EtcdHost]) -> None:
         """Enable sudo on hosts where only root can check for existing member data."""
         for host in hosts:
-            try:
+            with contextlib.suppress(ProviderError):
                 seen = host.available or host.etcd.peer_urls or host.shell.has_passwordless_root()
                 if not seen and host.shell.unlock():
                     host.probe(full=True)
-            except ProviderError:
-                continue
 
     def _member_urls(self) -> frozenset[str]:
         """Return the peer URLs in the member list of the first member that responds; empty if none does."""
         for host in self._hosts().values():
             for url in host.etcd.client_urls[:1]:
-                api = self._dial(url)
-                try:
+                with contextlib.closing(self._dial(url)) as api, contextlib.suppress(EtcdtuiError):
                     return frozenset(url for m in api.member_list(2.0) for url in m.peer_urls)
-                except EtcdtuiError:
-                    continue
-                finally:
-                    api.close()
         return frozenset()
 
     def _node(self, host: EtcdHost) -> NewNode:
@@ -169,13 +162,12 @@ class Provisioning:
         """Raise NodeError if the host cannot run a member."""
         if host.available and not is_remembered(host):
             sibling = self.sibling(host)
-            pattern, changes, _ = like_sibling(host, sibling, node, {}, self.member_names(host))
+            pattern, changes, _ = self.like_sibling(host, sibling, node, {})
             if pattern.manager is ServiceManager.PROCESS:
                 command_like(pattern, changes, host.name)
-            settings = {**pattern.settings, **changes}
-            _require_program(host, program_of(pattern), _account(host, sibling, pattern))
+            settings, program = {**pattern.settings, **changes}, program_of(pattern)
+            _require_program(host, program, _account(host, sibling, pattern))
             listening = [url for key in _LISTENING for url in settings.get(key, "").split(",")]
-            program = program_of(pattern)
             # `Setup` copies a missing binary, or refuses.
             is_missing = program.startswith("/") and not exists(host, program)
             data_dir, wal_dir = settings["data-dir"], settings.get("wal-dir", "")
@@ -207,7 +199,64 @@ class Provisioning:
         """
         if not host.available or recommission(host):
             return _prepare_former_member(host, node, initial_cluster)
-        return _prepare_like(host, self.sibling(host), node, initial_cluster, self.member_names(host))
+        sibling = self.sibling(host)
+        pattern, changes, name = self.like_sibling(host, sibling, node, initial_cluster)
+        host.forget(_service_like(sibling, pattern, host))
+        probe = host.probe(full=True) if pattern.manager is ServiceManager.SYSTEMD else None
+        unit = probe.unit if probe is not None and probe.unit.get("LoadState") == "loaded" else {}
+        if pattern.unit_file and not unit.get("FragmentPath", "").startswith(ADMIN_UNIT_DIR):
+            # The sibling's own unit overrides a packaged one, which would start another binary.
+            unit = {}
+        settings = {**pattern.settings, **changes}
+        require_files(host, settings)
+        _require_program(host, program_of(pattern), _account(host, sibling, pattern))
+        if pattern.manager is ServiceManager.PROCESS:
+            command = command_like(pattern, changes, host.name)
+            host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
+            log = log_like(sibling.etcd.log_file, settings["data-dir"])
+            host.keep_command(command, log, int(_account(host, sibling, pattern)))
+            host.forget()
+        else:
+            texts = files_like(pattern, changes, unit, host.name, substitutions(host, sibling, name, node))
+            host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
+            _write(host, sibling, pattern, texts)
+        host.probe(full=True)
+        return f"{host.name}: set up like {sibling.name}, to join as {name} at {node.peer_url}"
+
+    def like_sibling(
+        self, host: EtcdHost, sibling: EtcdHost, node: NewNode, initial_cluster: Mapping[str, str]
+    ) -> tuple[Source, dict[str, str], str]:
+        """Return a sibling's setup, the settings that differ on the new host, and the new member's name.
+
+        Raises NodeError if the data directory is unknown.
+        """
+        pattern = read(sibling)
+        others = {key for key in initial_cluster if key != node.name}
+        name = node.member or member_name(host.name, self.member_names(host), others)
+        theirs = pattern.settings.get("name")
+        if (
+            not node.member
+            and theirs != (sibling.address or sibling.given_name)
+            and theirs == hostname(sibling)
+        ):
+            # Debian's unit names the member after its host.
+            name = own if (own := hostname(host)) not in ("", "localhost", *others) else name
+        swaps = substitutions(host, sibling, name, node)
+        swaps |= _other_addresses(host, sibling, swaps)
+        changes = {
+            key: own
+            for key, value in pattern.settings.items()
+            if not key.startswith("initial-cluster") and (own := adapt_to_host(value, swaps)) != value
+        }
+        changes |= {
+            key: own
+            for key, path in tls_settings(pattern.settings).items()
+            if (own := adapt_path(path, swaps)) != path
+        }
+        changes |= {key: value for key, value in _join_settings(node, name, initial_cluster).items() if value}
+        if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
+            raise NodeError(f"{sibling.name}: the full path of its data directory is unknown")
+        return pattern, changes, name
 
 
 def _is_unconfigured(host: EtcdHost) -> bool:
@@ -246,78 +295,6 @@ def _prepare_former_member(host: EtcdHost, node: NewNode, initial_cluster: Mappi
     if not already:
         change_settings(host.files, before, changes)
     return f"{host.name}: {'was already prepared' if already else 'prepared'} to join as {node.peer_url}"
-
-
-def _prepare_like(
-    host: EtcdHost,
-    sibling: EtcdHost,
-    node: NewNode,
-    initial_cluster: Mapping[str, str],
-    names: Mapping[str, str],
-) -> str:
-    """Configure a host using a sibling as the template. Raises NodeError.
-
-    Args:
-        names: member names by node name.
-    """
-    pattern, changes, name = like_sibling(host, sibling, node, initial_cluster, names)
-    host.forget(_service_like(sibling, pattern, host))
-    probe = host.probe(full=True) if pattern.manager is ServiceManager.SYSTEMD else None
-    unit = probe.unit if probe is not None and probe.unit.get("LoadState") == "loaded" else {}
-    if pattern.unit_file and not unit.get("FragmentPath", "").startswith(ADMIN_UNIT_DIR):
-        # The sibling's own unit overrides a packaged one, which would start another binary.
-        unit = {}
-    settings = {**pattern.settings, **changes}
-    require_files(host, settings)
-    _require_program(host, program_of(pattern), _account(host, sibling, pattern))
-    if pattern.manager is ServiceManager.PROCESS:
-        command = command_like(pattern, changes, host.name)
-        host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
-        log = log_like(sibling.etcd.log_file, settings["data-dir"])
-        host.keep_command(command, log, int(_account(host, sibling, pattern)))
-        host.forget()
-    else:
-        texts = files_like(pattern, changes, unit, host.name, substitutions(host, sibling, name, node))
-        host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
-        _write(host, sibling, pattern, texts)
-    host.probe(full=True)
-    return f"{host.name}: set up like {sibling.name}, to join as {name} at {node.peer_url}"
-
-
-def like_sibling(
-    host: EtcdHost,
-    sibling: EtcdHost,
-    node: NewNode,
-    initial_cluster: Mapping[str, str],
-    names: Mapping[str, str],
-) -> tuple[Source, dict[str, str], str]:
-    """Return a sibling's setup, the settings that differ on the new host, and the new member's name.
-
-    Raises NodeError if the data directory is unknown.
-    """
-    pattern = read(sibling)
-    others = {key for key in initial_cluster if key != node.name}
-    name = node.member or member_name(host.name, dict(names), others)
-    theirs = pattern.settings.get("name")
-    if not node.member and theirs != (sibling.address or sibling.given_name) and theirs == hostname(sibling):
-        # Debian's unit names the member after its host.
-        name = own if (own := hostname(host)) not in ("", "localhost", *others) else name
-    swaps = substitutions(host, sibling, name, node)
-    swaps |= _other_addresses(host, sibling, swaps)
-    changes = {
-        key: own
-        for key, value in pattern.settings.items()
-        if not key.startswith("initial-cluster") and (own := adapt_to_host(value, swaps)) != value
-    }
-    changes |= {
-        key: own
-        for key, path in tls_settings(pattern.settings).items()
-        if (own := adapt_path(path, swaps)) != path
-    }
-    changes |= {key: value for key, value in _join_settings(node, name, initial_cluster).items() if value}
-    if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
-        raise NodeError(f"{sibling.name}: the full path of its data directory is unknown")
-    return pattern, changes, name
 
 
 def _write(host: EtcdHost, sibling: EtcdHost, pattern: Source, texts: Mapping[str, str]) -> None:

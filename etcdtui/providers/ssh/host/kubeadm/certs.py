@@ -12,7 +12,7 @@ from etcdtui.polling import attempts
 from etcdtui.providers.certs.kubeadm import KUBELET, KubeadmFile, KubeadmPki
 from etcdtui.providers.certs.parse import load
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.connection.shell import checked, script
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, KUBECONFIG_FIELD, parse_pki
 from etcdtui.providers.ssh.host.service import kubelet
@@ -77,13 +77,10 @@ class KubeadmCerts:
         host = self._host
         host.shell.unlock()
         host.probe(full=True)
-        script, ca = (
-            TLS_CONTENT + KUBEADM_FILES + 'kubeadm_files "$1"',
-            host.etcd.settings.get("trusted-ca-file"),
-        )
-        if not ca:
+        if not (ca := host.etcd.settings.get("trusted-ca-file")):
             return None
-        return parse_pki(checked(host.shell.run_privileged(["sh", "-c", script, "sh", ca]), host.name).text)
+        argv = script(TLS_CONTENT + KUBEADM_FILES + 'kubeadm_files "$1"', ca)
+        return parse_pki(checked(host.shell.run_privileged(argv), host.name).text)
 
     def renew(self, names: Sequence[str], paths: Sequence[str], backup_id: str) -> None:
         before = self._require_pki()
@@ -133,11 +130,10 @@ class KubeadmCerts:
             )
         return pki
 
-    def _run(self, what: str, script: str, *args: str) -> str:
-        argv = ["sh", "-c", f"set -e{WRITER}{KUBECONFIG_FIELD}{_PRELUDE}{script}", "sh", *args]
-        return checked(
-            self._host.shell.sudo(argv, timeout=KUBEADM_TIMEOUT), f"{self._host.name}: {what}"
-        ).text
+    def _run(self, what: str, text: str, *args: str) -> str:
+        argv = script(f"set -e{WRITER}{KUBECONFIG_FIELD}{_PRELUDE}{text}", *args)
+        result = self._host.shell.sudo(argv, timeout=KUBEADM_TIMEOUT)
+        return checked(result, f"{self._host.name}: {what}").text
 
 
 def _user(file: KubeadmFile) -> str:

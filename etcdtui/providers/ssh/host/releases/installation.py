@@ -74,7 +74,7 @@ class HostInstallation:
     def other_users(self) -> dict[str, str]:
         host, folder = self._host, self._releases.last_found()
         units = [unit for unit, is_enabled in host.probe(full=True).candidates.items() if is_enabled]
-        argv = ["sh", "-c", SAFELY + _USERS, "sh", folder.program, folder.current, *units]
+        argv = script(SAFELY + _USERS, folder.program, folder.current, *units)
         output = checked(host.shell.run_privileged(argv, timeout=FIND_TIMEOUT), host.name).text
         users = [words for line in output.splitlines() if len(words := line.split(" ")) == 3]
         own = {host.etcd.unit, *(unit or pid for pid, _, unit in users if pid in map(str, self._members))}
@@ -136,7 +136,7 @@ class HostInstallation:
 
     def _status(self) -> tuple[str, list[str]]:
         """Return the state or exit code of the last command, and its last lines."""
-        result = checked(self._host.shell.sudo(["sh", "-c", _STATUS, "sh", JOB_DIR]), self._host.name)
+        result = checked(self._host.shell.sudo(script(_STATUS, JOB_DIR)), self._host.name)
         status, _, output = result.text.partition("\n")
         return status, [sanitize(line.strip(), 160) for line in output.splitlines() if line.strip()]
 

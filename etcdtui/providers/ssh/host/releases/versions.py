@@ -19,7 +19,7 @@ from functools import partial
 from pathlib import Path, PurePosixPath
 
 from etcdtui.errors import NodeError, OptionNeeded, ProviderError
-from etcdtui.model.bootstrap.plan import HostsBootstrap, ReleasePlan
+from etcdtui.model.bootstrap.plan import ReleasePlan
 from etcdtui.model.bootstrap.plan import Source as ReleaseSource
 from etcdtui.model.releases.versions import parse_version, version_key
 from etcdtui.model.text import sanitize, si_bytes
@@ -209,9 +209,7 @@ class Releases:
             argv = start_of(host.probe(full=True).unit, host.text).argv or argv
         program = argv[0] if argv and "/" in argv[0] else tool_arguments(host)[0]
         program = posixpath.join(host.etcd.cwd, program) if "/" in program else program
-        result = host.shell.run_privileged(
-            ["sh", "-c", _FIND, "sh", program, VERSIONS_DIR], timeout=FIND_TIMEOUT
-        )
+        result = host.shell.run_privileged(script(_FIND, program, VERSIONS_DIR), timeout=FIND_TIMEOUT)
         facts: dict[str, str] = {}
         releases: dict[str, str] = {}
         for line in checked(result, f"{host.name}: its etcd").text.split("\n"):
@@ -363,22 +361,12 @@ class Releases:
         if self.files.sha256(path) == digest:
             return path
         report_progress(f"{host.name}: downloading {name}")
-        fetch = ["sh", "-c", _FETCH, "sh", release.where, path]
+        fetch = script(_FETCH, release.where, path)
         result = host.shell.run(fetch, timeout=HOST_FETCH_TIMEOUT)
         checked(result, f"{host.name}: {sanitize(release.where)}")
         if (actual := self.files.sha256(path)) != digest:
             raise NodeError(f"{host.name}: {name}: its SHA-256 on the host is {actual}, expected {digest}")
         return path
-
-
-def target_of(plan: HostsBootstrap) -> str:
-    """Return the directory of the planned release on the hosts."""
-    return f"{plan.install_dir.rstrip('/')}/v{plan.release.version}"
-
-
-def link_of(plan: HostsBootstrap) -> str:
-    """Return the path of the symlink to the active version."""
-    return f"{plan.install_dir.rstrip('/')}/current"
 
 
 def tarball_name(release: ReleasePlan) -> str:

@@ -137,7 +137,7 @@ def require_working(host: Host) -> Unit:
 
 
 def _last_error(host: Host, pattern: str, seconds: float = 60) -> str:
-    argv = ["sh", "-c", _LAST_ERROR, "sh", pattern, str(int(seconds))]
+    argv = script(_LAST_ERROR, pattern, str(int(seconds)))
     return sanitize(host.shell.run_privileged(argv).text.strip(), 300)
 
 
@@ -209,7 +209,7 @@ def _runs(text: str) -> Iterator[Run]:
 def send_signal(host: Host, name: str, pids: Iterable[int]) -> None:
     """Signal processes that may have exited already."""
     if targets := [str(pid) for pid in pids]:
-        host.shell.sudo(["sh", "-c", 'kill "$@"', "sh", f"-{name}", *targets])
+        host.shell.sudo(script('kill "$@"', f"-{name}", *targets))
 
 
 def await_start(

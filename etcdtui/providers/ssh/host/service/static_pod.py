@@ -175,7 +175,7 @@ class StaticPod:
     def _is_pod_gone(self, process: Process) -> bool:
         """Return whether no process is left in the pod of a process, not even the sandbox."""
         pod = re.search(r"pod[0-9a-f]{32}", process.cgroup)
-        search = ["sh", "-c", 'grep -qsF "$1" /proc/[0-9]*/cgroup', "sh"]
+        search = script('grep -qsF "$1" /proc/[0-9]*/cgroup')
         return pod is None or self._host.shell.sudo([*search, pod[0]]).code != 0
 
     def _is_only_etcd_of(self, api_server: Process) -> bool:

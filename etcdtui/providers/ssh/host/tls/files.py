@@ -13,7 +13,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
 from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.certs.parse import load
-from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.connection.shell import checked, script
 from etcdtui.providers.ssh.host.detect.supervision import KOPS_ROLL
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.new_host_files import kubespray_host
@@ -94,7 +94,7 @@ def read_layout(host: EtcdHost, client: HostTls, neighbors: Iterable[Neighbor] =
 
 def survey(host: EtcdHost, places: Iterable[str]) -> tuple[str, dict[str, PublicFile]]:
     """Return the installed certificate tools, and the public content of these files and directories."""
-    argv = ["sh", "-c", TLS_CONTENT + _SURVEY, "sh", *dict.fromkeys(places)]
+    argv = script(TLS_CONTENT + _SURVEY, *dict.fromkeys(places))
     tools, *sections = checked(host.shell.run_privileged(argv, timeout=30.0), host.name).text.split("\n@ ")
     files = {}
     for section in sections:
