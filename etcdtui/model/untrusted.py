@@ -13,11 +13,7 @@ MAX_LINE_BYTES = 64 << 10
 
 
 class LineReader:
-    """Splits a stream into lines, truncating lines that are too long.
-
-    Args:
-        most: the maximum line length in bytes.
-    """
+    """Splits a stream into lines, and truncates each to `most` bytes."""
 
     def __init__(self, most: int = MAX_LINE_BYTES) -> None:
         self._most = most

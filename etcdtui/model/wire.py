@@ -21,7 +21,6 @@ class Budget:
         self.left = MAX_PROTOBUF_FIELDS
 
     def spend(self) -> None:
-        """Count a field."""
         self.left -= 1
         if self.left < 0:
             raise ValueError(f"more than {MAX_PROTOBUF_FIELDS} fields")

@@ -464,5 +464,4 @@ def first(candidates: tuple[Problem, ...]) -> Problem | None:
 
 
 def sentence(problem: Problem) -> str:
-    """Format a problem as one line."""
     return f"{problem.where}: {problem.text}"

@@ -29,7 +29,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
 from etcdtui.model.findings.preconditions import withhold_unsafe
 from etcdtui.model.findings.rules import link_causes
-from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import plural, sanitize
 
@@ -99,8 +99,8 @@ def _without_planned(state: ClusterState, results: Iterable[Finding]) -> Iterato
 
 
 def _skip_refused(finding: Finding, refused: frozenset[str]) -> Finding:
-    best = next((remedy for remedy in finding.remedies if remedy.key not in refused), Remedy(""))
-    return replace(finding, remedy=best.action, row=best.row or finding.row, candidates=finding.remedies)
+    allowed = (remedy for remedy in finding.remedies if remedy.key not in refused)
+    return replace(finding.offering(*allowed), candidates=finding.remedies)
 
 
 def _voter_count(state: ClusterState) -> Iterator[Finding]:

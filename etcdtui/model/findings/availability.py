@@ -7,7 +7,7 @@ from functools import partial
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState, State
 from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, warning
-from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.codes import DATA_IS_GONE, Code
 from etcdtui.model.findings.metrics import peers_see
 from etcdtui.model.health import Finding, HealthReport, Remedy
 from etcdtui.model.state.advertised import advertises_loopback, peer_hosts
@@ -15,9 +15,6 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.state.membership import predict_promote
 from etcdtui.model.state.quorum import quorum_of, quorum_status, runs, views, waits_for_peers
 from etcdtui.model.text import as_sentence, plural, sanitize
-
-_DATA_IS_GONE = ("damaged data", "lost data")
-"""The checks whose findings mean that a member can never start with its current data."""
 
 
 def leader(state: ClusterState) -> Iterator[Finding]:
@@ -121,7 +118,7 @@ def quorum_remedies(state: ClusterState, broken: Mapping[str, str]) -> tuple[Rem
     if startable and running + len(startable) >= quorum_of(len(state.voters)):
         start_all = (Remedy("start-all"),) if len(startable) > 1 and startable == stopped else ()
         return (*start_all, *_start(startable[0]))
-    if not state.nodes or any(check not in _DATA_IS_GONE for check in broken.values()):
+    if not state.nodes or any(check not in DATA_IS_GONE for check in broken.values()):
         # Recovery can lose writes. A full disk or an expired certificate is fixed without it.
         return ()
     # The guard of this action assumes that every stopped node can be started.

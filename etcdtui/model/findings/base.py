@@ -64,7 +64,6 @@ critical = partial(problem, Severity.CRITICAL)
 
 
 def ok(check: str, message: str) -> Finding:
-    """Return the result of a check that ran and passed."""
     return Finding(check, Severity.OK, message)
 
 

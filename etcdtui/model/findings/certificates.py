@@ -49,10 +49,8 @@ def link_kubeadm_expiry(state: ClusterState, findings: tuple[Finding, ...]) -> t
     """Mark an outage as a consequence of kubeadm's expired certificates, so that it has one fix."""
     if not any(finding.code is Code.KUBEADM_CERTIFICATES_EXPIRY for finding in findings):
         return findings
-    silent, needed = (
-        [row for row in state.rows if not row.reading.answered],
-        (Role.SERVER, Role.PEER, Role.KUBELET),
-    )
+    silent = [row for row in state.rows if not row.reading.answered]
+    needed = (Role.SERVER, Role.PEER, Role.KUBELET)
     rows = {row.key for row in silent if any(fact.role in needed for fact in invalid_on(state, row))}
 
     def is_explained(finding: Finding) -> bool:

@@ -72,11 +72,7 @@ def _unlisted(state: ClusterState) -> Iterator[Finding]:
 
 
 def compare_member_lists(state: ClusterState, lists: Mapping[str, Collection[Member]]) -> Iterator[Finding]:
-    """Report members whose member lists differ.
-
-    Args:
-        lists: the member list of each endpoint, by row name.
-    """
+    """Report differences between the endpoints' member lists, which are given by row name."""
     groups: dict[frozenset[tuple[int, bool]], list[str]] = {}
     for name, members in lists.items():
         groups.setdefault(frozenset((member.id, member.is_learner) for member in members), []).append(name)
@@ -116,11 +112,7 @@ def revisions(state: ClusterState) -> Iterator[Finding]:
 
 
 def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]) -> Finding:
-    """Return the result of comparing the voters' data.
-
-    Args:
-        hashes: the hash of each voter's data up to that revision, by row name.
-    """
+    """Compare the hashes of the voters' data up to a revision, which are given by row name."""
     if state.revision_gaps:
         # The hashes cover only the revisions that all members have.
         return next(revisions(state))

@@ -20,7 +20,6 @@ _CONSEQUENCES = frozenset({
 
 
 def data_loss(state: ClusterState) -> Iterator[Finding]:
-    """Report `ClusterState.data_loss`."""
     if (loss := state.data_loss) is None:
         return
     if not loss.keeper:

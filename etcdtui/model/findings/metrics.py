@@ -62,9 +62,8 @@ def performance(state: ClusterState) -> Iterator[Finding]:
         if error := state.metrics_errors.get(row.endpoint):
             unmeasured.setdefault(error, []).append(row)
         elif measures is not None and not _is_own(row, measures):
-            unmeasured.setdefault("the proxy returns the metrics of a different member each time", []).append(
-                row
-            )
+            reason = "the proxy returns the metrics of a different member each time"
+            unmeasured.setdefault(reason, []).append(row)
     for reason, rows in unmeasured.items():
         yield not_checked("performance", f"no metrics from {names(rows)}: {reason}")
 

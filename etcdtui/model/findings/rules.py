@@ -284,5 +284,4 @@ def advice(findings: Iterable[Finding]) -> tuple[Finding, ...]:
 
 
 def unchecked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Return the checks that could not run."""
     return tuple(finding for finding in findings if finding.severity is Severity.NOT_CHECKED)

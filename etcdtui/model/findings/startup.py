@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.findings.base import critical, names, warning
-from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.codes import DATA_IS_GONE, Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Finding, Remedy
@@ -38,7 +38,6 @@ class Failure:
         return self.code.check
 
 
-_DATA_IS_GONE = ("lost data", "damaged data")
 _SET_INITIAL_CLUSTER = "set --initial-cluster to the names and peer URLs of the member list"
 _EXPIRED = "certificate has expired"
 
@@ -157,7 +156,7 @@ def explain(state: ClusterState, row: EndpointRow, failure: Failure, message: st
         # The disk was mounted, or the directory was moved back, after etcd had logged this.
         return
     is_retired = state.members_known and row.member is None and row.node and row.node.run_state.has_ended
-    if is_retired and failure.check in _DATA_IS_GONE:
+    if is_retired and failure.check in DATA_IS_GONE:
         # The message is about data that no member uses any more, for example after a recovery.
         return
     match = re.search(failure.pattern, message)  # text of etcd
@@ -222,9 +221,7 @@ def _facts_are_complete(state: ClusterState, row: EndpointRow) -> bool:
 def _only_survivor(state: ClusterState) -> str:
     """Return the only node that may have usable data, if no endpoint has returned the member list."""
     known = {row.node.name: reported_failure(row) for row in state.rows if row.node is not None}
-    usable = [
-        name for name, failure in known.items() if failure is None or failure.check not in _DATA_IS_GONE
-    ]
+    usable = [name for name, failure in known.items() if failure is None or failure.check not in DATA_IS_GONE]
     is_lost = not state.members_known and state.leader_id is None
     return usable[0] if is_lost and len(usable) == 1 < len(known) else ""
 
@@ -240,5 +237,5 @@ def _remedies(state: ClusterState, row: EndpointRow, failure: Failure) -> Iterat
         if failure.check == "damaged data" and not quorum_status(state).has_quorum:
             yield Remedy("salvage", row.key)
         # A member that was removed, or that meets another cluster, has peers which still have the data.
-        if len(state.nodes) == 1 and failure.check in _DATA_IS_GONE and not quorum_status(state).has_quorum:
+        if len(state.nodes) == 1 and failure.check in DATA_IS_GONE and not quorum_status(state).has_quorum:
             yield Remedy("restore")

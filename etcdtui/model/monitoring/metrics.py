@@ -220,7 +220,7 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
     )
     if minute.seconds <= 0:
         return levels
-    handled = {code: minute.increase(HANDLED, code) for code in _codes(last)}
+    handled = {code: minute.increase(HANDLED, code) for code in _first_labels(last, HANDLED)}
     return replace(
         levels,
         seconds=minute.seconds,
@@ -231,7 +231,7 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
         round_trips=minute.means(ROUND_TRIP),
         lost_messages={
             peer: lost / minute.seconds
-            for peer in _peers(last)
+            for peer in _first_labels(last, SEND_FAILURES)
             if (lost := minute.increase(SEND_FAILURES, peer)) > 0
         },
         proposals=minute.rate("etcd_server_proposals_committed_total"),
@@ -283,9 +283,5 @@ def _active_peers(scrape: Scrape) -> frozenset[str] | None:
     return None if series is None else frozenset(key[2] for key in series if len(key) > 2)
 
 
-def _codes(scrape: Scrape) -> frozenset[str]:
-    return frozenset(key[1] for key in scrape.families.get(HANDLED, {}) if len(key) > 1)
-
-
-def _peers(scrape: Scrape) -> frozenset[str]:
-    return frozenset(key[1] for key in scrape.families.get(SEND_FAILURES, {}) if len(key) > 1)
+def _first_labels(scrape: Scrape, family: str) -> frozenset[str]:
+    return frozenset(key[1] for key in scrape.families.get(family, {}) if len(key) > 1)

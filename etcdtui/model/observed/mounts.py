@@ -36,7 +36,8 @@ class NodeStorage(NamedTuple):
 
 def describe_missing(node: str, mounts: Sequence[MissingMount]) -> str:
     places = " and ".join(f"{mount.point} ({mount.declared_in})" for mount in mounts)
-    return sanitize(f"{node}: etcd's data belongs on {places}, which {_is(mounts)} not mounted", 600)
+    verb = "is" if len(mounts) == 1 else "are"
+    return sanitize(f"{node}: etcd's data belongs on {places}, which {verb} not mounted", 600)
 
 
 def mount_step(node: str, mounts: Sequence[MissingMount]) -> str:
@@ -48,7 +49,3 @@ def refuse_missing(node: str, mounts: Sequence[MissingMount]) -> tuple[str, str]
     files = sanitize(" and ".join(dict.fromkeys(mount.declared_in for mount in mounts)), 400)
     hint = f"{mount_step(node, mounts)}; if that disk is gone for good, remove the mount from {files}"
     return describe_missing(node, mounts), hint
-
-
-def _is(mounts: Sequence[MissingMount]) -> str:
-    return "is" if len(mounts) == 1 else "are"

@@ -117,11 +117,8 @@ def health_gates(state: ClusterState) -> tuple[Gate, ...]:
     unhealthy = [sanitize(row.name) for row in state.voters if not is_healthy_voter(state, row)]
     if not state.members_known:
         gates.append(Gate(False, "the member list is not known"))
-    gates.append(
-        Gate(
-            not unhealthy, f"not healthy: {', '.join(unhealthy)}" if unhealthy else "all members are healthy"
-        )
-    )
+    health = f"not healthy: {', '.join(unhealthy)}" if unhealthy else "all members are healthy"
+    gates.append(Gate(not unhealthy, health))
     if state.alarms:
         raised = ", ".join(
             f"{sanitize(a.kind)} of {sanitize(state.label(a.member_id))}" for a in state.alarms
@@ -183,8 +180,7 @@ def downgrade_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
         return (Gate(False, f"no member runs anything newer than etcd {target}", hard=True),)
     # An unresponsive member may or may not be the last one that runs the old version.
     silent = [mid for mid, version in versions_of(state).items() if version is None]
-    gate = downgrade_gate(low, high, target)
-    gates = [gate, *health_gates(state)]
+    gates = [downgrade_gate(low, high, target), *health_gates(state)]
     if silent and low.minor == target.minor:
         names = ", ".join(sanitize(state.label(mid)) for mid in silent)
         gates.append(Gate(False, f"the etcd version of these members is unknown: {names}"))
@@ -192,7 +188,6 @@ def downgrade_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
 
 
 def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
-    """Check whether members with these versions can be downgraded to `target`."""
     if low.minor == target.minor:
         same = high.minor == target.minor
         reason = "same minor version" if same else "the cluster version has not changed yet"
@@ -212,11 +207,8 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
             hard=True,
         )
     if low.minor != high.minor:
-        return Gate(
-            False,
-            "the members run more than one minor version: wait until the current upgrade has finished",
-            True,
-        )
+        text = "the members run more than one minor version: wait until the current upgrade has finished"
+        return Gate(False, text, hard=True)
     method = "the downgrade API" if high >= (3, 6, 0) else f"--{DOWNGRADE_COMPAT_FLAG}"
     return Gate(True, f"from etcd {high} to {target} using {method}")
 

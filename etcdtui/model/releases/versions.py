@@ -212,7 +212,6 @@ def safe_defrag(version: Version) -> Version | None:
 
 
 def defrag_defects(version: Version) -> tuple[str, ...]:
-    """Return the known defragmentation bugs of a version."""
     out = []
     if fixed := safe_defrag(version):
         out.append(f"can corrupt a member that is catching up (fixed in {fixed}): the plan waits for it")

@@ -161,10 +161,7 @@ def changed_file(text: str, changes: Mapping[str, object]) -> str:
 
 
 def regenerate_config(text: str, changes: Mapping[str, object]) -> str:
-    """Regenerate the config file with `changes` applied, dropping comments.
-
-    Raises ValueError if it is invalid.
-    """
+    """Like `changed_file`, but always drops comments and formatting."""
     settings = _apply_changes(text, changes)
     if text.lstrip().startswith("{"):
         return json.dumps(settings, indent=2) + "\n"

@@ -64,10 +64,8 @@ class Launch:
         try:
             given = of_file(load(self.config_text), self.config_path) if path else given
         except ValueError as error:
-            given, problems = (
-                (),
-                problems + (f"{path} is invalid: {sanitize(str(error), 200)}",) * self.is_complete,
-            )
+            given = ()
+            problems += (f"{path} is invalid: {sanitize(str(error), 200)}",) * self.is_complete
         settings = resolve(given, is_complete=self.is_complete and bool(given or not path))
         return replace(settings, problems=(*problems, *flaws, *settings.problems), flaws=flaws)
 
@@ -97,7 +95,6 @@ def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSett
 
 
 def is_enabled(settings: MemberSettings, name: str) -> bool:
-    """Return whether a boolean setting is true."""
     return name in settings.values and settings.get(name).lower() in ("", "true", "t", "1")
 
 
@@ -139,11 +136,7 @@ def _timeout_problems(settings: MemberSettings) -> Iterator[str]:
     heartbeat, election = settings.get("heartbeat-interval", "100"), settings.get("election-timeout", "1000")
     if not heartbeat.isdecimal() or not election.isdecimal():
         return
-    given = [
-        settings.values[name]
-        for name in ("election-timeout", "heartbeat-interval")
-        if name in settings.values
-    ]
+    given = filter(None, map(settings.values.get, ("election-timeout", "heartbeat-interval")))
     if not 0 < MIN_HEARTBEATS_PER_ELECTION * int(heartbeat) <= int(election) <= MAX_ELECTION_TIMEOUT_MS:
         yield (
             f"{', '.join(map(describe, given))}: the election timeout must be at least "

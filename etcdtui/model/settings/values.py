@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import difflib
 import re
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterator
 from dataclasses import replace
 
 from etcdtui.errors import UsageError
@@ -190,12 +190,8 @@ def is_same(name: str, first: str | None, second: str | None) -> bool:
     return first == second if first is None or second is None else canonical(first) == canonical(second)
 
 
-def file_values(changes: Mapping[str, str | None], present: Container[str]) -> dict[str, object]:
-    """Return changes with the types that a configuration file needs.
-
-    Args:
-        present: the settings that the file has.
-    """
+def file_values(changes: Changes, present: Container[str]) -> dict[str, object]:
+    """Return changes with the types that a configuration file needs. It has the settings in `present`."""
     convert = {
         "size": int, "number": int, "milliseconds": int, "duration": _nanoseconds,
         "boolean": lambda text: text == "true", "list": lambda text: text.split(","),
@@ -210,15 +206,14 @@ def file_values(changes: Mapping[str, str | None], present: Container[str]) -> d
     return values
 
 
-def with_changes(settings: MemberSettings, changes: Mapping[str, str | None]) -> MemberSettings:
-    """Return the settings after a change."""
+def with_changes(settings: MemberSettings, changes: Changes) -> MemberSettings:
     kept = {name: setting for name, setting in settings.values.items() if name not in changes}
     new = {name: Setting(name, value, "new") for name, value in changes.items() if value is not None}
     return replace(settings, values=kept | new, is_complete=True)
 
 
 def change_problems(
-    settings: MemberSettings, changes: Mapping[str, str | None], version: tuple[int, ...] | None
+    settings: MemberSettings, changes: Changes, version: tuple[int, ...] | None
 ) -> Iterator[str]:
     """Yield the reasons why changes would have no effect or are known to fail. etcd judges the rest."""
     after = with_changes(settings, changes)

@@ -65,7 +65,6 @@ class Dependent:
         return label_of(self.name, self.node)
 
     def sentence(self) -> str:
-        """Describe the result of the check."""
         result = "could not be checked" if self.readiness is Readiness.UNKNOWN else f"is {self.readiness}"
         return f"{self.label} {result}" + (f": {sanitize(self.detail, 240)}" if self.detail else "")
 

@@ -151,15 +151,11 @@ def _alarms(now: float, old: ClusterState, new: ClusterState) -> list[Event]:
 
 
 def _nodes(now: float, old: ClusterState, new: ClusterState) -> list[Event]:
-    before = {n.name: n for n in old.nodes}
+    before = {node.name: node.run_state for node in old.nodes}
     out = []
     for node in new.nodes:
-        was = before.get(node.name)
-        if (
-            was is None
-            or was.run_state is node.run_state
-            or RunState.UNKNOWN in (was.run_state, node.run_state)
-        ):
+        was = before.get(node.name, RunState.UNKNOWN)
+        if was in (RunState.UNKNOWN, node.run_state) or node.run_state is RunState.UNKNOWN:
             continue
         bad = node.run_state in (RunState.FAILED, RunState.FROZEN)
         detail = f" ({sanitize(node.detail)})" if node.detail not in ("", node.run_state.value) else ""

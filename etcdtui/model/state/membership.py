@@ -52,6 +52,9 @@ class Prediction:
 
 
 ALLOWED = Prediction(False)
+_LEADERLESS = Prediction(
+    True, NO_LEADER, "no leader: the membership cannot change", "bring voters back until there is a quorum"
+)
 
 
 def tolerates_one_down(version: str) -> bool:
@@ -86,29 +89,17 @@ def seconds_until_connected(state: ClusterState, row: EndpointRow) -> float:
     return max(0.0, MIN_CONNECTED - (state.taken_at - since))
 
 
-def _connected(state: ClusterState) -> tuple[list[EndpointRow], list[EndpointRow]]:
-    """Return the voters that are connected or will be within 5 s, and the remaining voters.
-
-    A voter that denies our requests has still responded, so its peers can presumably reach it.
-    """
-    connected: list[EndpointRow] = []
-    disconnected: list[EndpointRow] = []
-    for row in state.voters:
-        healthy = is_healthy_voter(state, row) or row.state is State.NOT_PERMITTED
-        (connected if healthy else disconnected).append(row)
-    return connected, disconnected
-
-
 def _too_few_connected(state: ClusterState, needed: int, remedy: str) -> Prediction:
     """Return a refusal if fewer than `needed` voters have been connected for 5 s."""
-    connected, disconnected = _connected(state)
+    # A voter that denies our requests has still responded, so its peers can presumably reach it.
+    connected = [r for r in state.voters if is_healthy_voter(state, r) or r.state is State.NOT_PERMITTED]
+    disconnected = [row for row in state.voters if row not in connected]
     # The leader handles the request and always counts as connected to itself.
     waits = sorted(
         0.0 if r.member_id == state.leader_id else seconds_until_connected(state, r) for r in connected
     )
     if len(connected) < needed:
-        voters = len(connected) + len(disconnected)
-        text = f"{len(connected)} of {voters} voters are connected, etcd requires {needed}"
+        text = f"{len(connected)} of {len(state.voters)} voters are connected, etcd requires {needed}"
         reasons = "; ".join(f"{sanitize(row.name)} {unhealthy_reason(state, row)}" for row in disconnected)
         explanation = f"{text}; {reasons}" if disconnected else text
         return Prediction(True, UNHEALTHY, explanation, remedy, too_few_connected=True)
@@ -117,13 +108,6 @@ def _too_few_connected(state: ClusterState, needed: int, remedy: str) -> Predict
         text = f"etcd requires members to be connected for {MIN_CONNECTED:g} s; {wait:.1f} s to go"
         return Prediction(True, UNHEALTHY, text, "wait", wait, too_few_connected=True)
     return ALLOWED
-
-
-def _no_leader(state: ClusterState) -> Prediction | None:
-    if state.leader_id is not None:
-        return None
-    text = "no leader: the membership cannot change"
-    return Prediction(True, NO_LEADER, text, "bring voters back until there is a quorum")
 
 
 def _not_enough_started(started: int, voters: int) -> Prediction | None:
@@ -141,8 +125,8 @@ def predict_add(
     Args:
         max_learners: ``--max-learners`` of etcd 3.6 and newer; None if unknown, which skips the check.
     """
-    if problem := _no_leader(state):
-        return problem
+    if state.leader_id is None:
+        return _LEADERLESS
     voters = [m for m in state.members if not m.is_learner]
     started, count = sum(m.started for m in voters), len(voters)
     alone = started == count == 1
@@ -171,8 +155,8 @@ def predict_remove(state: ClusterState, member_id: int) -> Prediction:
     member = next((m for m in state.members if m.id == member_id), None)
     if member is None:
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
-    if problem := _no_leader(state):
-        return problem
+    if state.leader_id is None:
+        return _LEADERLESS
     if member.is_learner:
         return ALLOWED
     rest = [m for m in state.members if not m.is_learner and m.id != member_id]
@@ -192,8 +176,8 @@ def predict_promote(state: ClusterState, member_id: int) -> Prediction:
     member = next((m for m in state.members if m.id == member_id), None)
     if member is None:
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
-    if problem := _no_leader(state):
-        return problem
+    if state.leader_id is None:
+        return _LEADERLESS
     if not member.is_learner:
         return Prediction(
             True, NOT_A_LEARNER, f"{sanitize(member.label)} is already a voter", "nothing to do"
@@ -233,8 +217,8 @@ def predict_update(state: ClusterState, member_id: int, peer_urls: Iterable[str]
     """Predict the response to MemberUpdate, to which strict-reconfig-check does not apply."""
     if all(m.id != member_id for m in state.members):
         return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
-    if problem := _no_leader(state):
-        return problem
+    if state.leader_id is None:
+        return _LEADERLESS
     other = member_by_urls((m for m in state.members if m.id != member_id), peer_urls)
     if other is not None:
         text = f"member {sanitize(other.label)} has that peer URL"
@@ -252,10 +236,9 @@ def initial_cluster(members: Iterable[Member], name: str, peer_urls: Sequence[st
     names (``server/etcdserver/api/membership/cluster.go``, ValidateClusterAndAssignIDs). So a name that is
     missing, duplicated or unsafe in a flag is replaced by the member ID.
     """
-    mine = {url.rstrip("/") for url in peer_urls}
     out = {name: ",".join(peer_urls)}
     for member in members:
-        if mine & {url.rstrip("/") for url in member.peer_urls}:
+        if member_by_urls([member], peer_urls):
             continue
         member_name = member.name
         if (
@@ -270,20 +253,12 @@ def initial_cluster(members: Iterable[Member], name: str, peer_urls: Sequence[st
 
 
 def initial_cluster_flag(members: Mapping[str, str]) -> str:
-    """Return the value of ``--initial-cluster``, sorted by name.
-
-    Args:
-        members: comma-separated peer URLs by name.
-    """
+    """Return the value of ``--initial-cluster`` for a result of `initial_cluster`, sorted by name."""
     return ",".join(f"{name}={url}" for name, urls in sorted(members.items()) for url in urls.split(","))
 
 
 def restore_flags(name: str, members: Mapping[str, str], token: str) -> list[str]:
-    """Return the ``snapshot restore`` flags for one member.
-
-    Args:
-        members: see `initial_cluster_flag`; must include this member.
-    """
+    """Return the ``snapshot restore`` flags for one of the members in a result of `initial_cluster`."""
     return [
         "--name", name, "--initial-cluster", initial_cluster_flag(members), "--initial-cluster-token", token,
         "--initial-advertise-peer-urls", members[name],

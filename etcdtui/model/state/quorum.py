@@ -179,7 +179,6 @@ def transferee(state: ClusterState, prefer: Collection[int | None] = ()) -> Endp
 
 @lru_cache(4)
 def quorum_status(state: ClusterState) -> QuorumStatus:
-    """Return the quorum status of a cluster."""
     voters = state.voters
     healthy = sum(1 for row in voters if is_healthy_voter(state, row))
     unknown = sum(is_unknown(row) for row in voters)

@@ -38,11 +38,7 @@ def largest_database(state: ClusterState) -> int:
 
 
 def low_disks(disks: Sequence[tuple[int, int]]) -> Iterator[tuple[Severity, str]]:
-    """Yield a severity and message for each of a node's disks that is almost full.
-
-    Args:
-        disks: the free and total bytes of each disk.
-    """
+    """Yield a severity and message for each of `Node.disks` that is almost full."""
     for free, size in dict.fromkeys(disks):
         if free < 2 * WAL_SEGMENT_BYTES:
             yield Severity.CRITICAL, f"disk full: {si_bytes(free)} free of {si_bytes(size)}"
@@ -82,7 +78,6 @@ class Space:
 
     @property
     def free_percent(self) -> int | None:
-        """Percent of the file that is free."""
         return None if self.free is None else self.free * 100 // self.size if self.size else 0
 
     def worth(self, rule: DefragRule) -> bool:
@@ -104,11 +99,7 @@ class Space:
 
 
 def space_of(status: EndpointStatus, quota: int | None = None) -> Space:
-    """Return a member's database sizes from its status.
-
-    Args:
-        quota: the quota in bytes given by the user; used if the server does not report one.
-    """
+    """Return a member's database sizes. `quota` is used if the server does not report one."""
     return Space(status.db_size, status.db_size_in_use, status.db_size_quota or quota or None)
 
 

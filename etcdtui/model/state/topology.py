@@ -95,13 +95,10 @@ def _urls_of(
 def join_rows(
     members: Iterable[Member], nodes: Iterable[Node], readings: Mapping[str, Reading]
 ) -> tuple[EndpointRow, ...]:
-    """Join members, nodes and poll results into the table's rows.
+    """Join members, nodes and the poll results of each URL into the table's rows.
 
     First come the members, sorted by name. Then come endpoints without a member, because the member list is
     not known yet or they belong to another cluster. Nodes without a member come last.
-
-    Args:
-        readings: the poll results by endpoint URL.
     """
     rows: list[EndpointRow] = []
     nodes = tuple(nodes)
@@ -159,7 +156,6 @@ def _unclaimed(
 ) -> list[EndpointRow]:
     """Return the rows of endpoints and nodes that belong to no member."""
     rows = []
-    used_nodes = set(used_nodes)
     for url, reading in readings.items():
         if url in used_endpoints:
             continue

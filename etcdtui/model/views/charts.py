@@ -14,14 +14,6 @@ def seconds(value: float) -> str:
     return f"{value * 1000:.3g} ms" if value < 1 else f"{value:.3g} s"
 
 
-def _rate(value: float) -> str:
-    return f"{value:.3g}/s"
-
-
-def _bytes_per_second(value: float) -> str:
-    return f"{si_bytes(round(value))}/s"
-
-
 def _size(value: float) -> str:
     return si_bytes(round(value))
 
@@ -57,10 +49,10 @@ CHARTS: tuple[Chart, ...] = (
     Chart("fsync", "disk fsync p99", lambda m: m.fsync, seconds, 0.002),
     Chart("db_commit", "db commit p99", lambda m: m.commit, seconds, 0.002),
     Chart("round_trip", "peer round trip", _round_trip, seconds, 0.002),
-    Chart("proposals", "proposals", lambda m: m.proposals, _rate, 1),
+    Chart("proposals", "proposals", lambda m: m.proposals, lambda value: f"{value:.3g}/s", 1),
     Chart("size", "database", lambda m: m.size, _size, 0, exact=True),
     Chart("memory", "memory", lambda m: m.memory, _size, 1e7),
-    Chart("received", "from clients", lambda m: m.received, _bytes_per_second, 1e3),
+    Chart("received", "from clients", lambda m: m.received, lambda value: f"{_size(value)}/s", 1e3),
     Chart("watchers", "watchers", lambda m: m.watchers, lambda value: f"{value:.0f}", 0),
 )
 """All charts, most important first."""

@@ -32,7 +32,6 @@ class ColumnChoice:
         return replace(self, keys=(remaining or keys) if key in keys else (*keys[:2], key, *keys[2:]))
 
     def moved(self, key: str, by: int, usual: Sequence[str]) -> ColumnChoice:
-        """Return the choice with a column moved left or right."""
         keys = list(self.keys or usual)
         if key in keys:
             at = keys.index(key)

@@ -74,7 +74,6 @@ class Summary:
         return has_words(text, words)
 
     def object(self) -> dict[str, object]:
-        """Return the summary as a JSON object."""
         return {
             "name": sanitize(self.name),
             "health": self.condition.value,

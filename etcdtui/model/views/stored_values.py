@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import difflib
 import json
 from typing import NamedTuple
@@ -40,11 +41,8 @@ def describe(value: bytes) -> StoredValue:
     if text is None:
         return StoredValue("binary", _dump(value), is_dump=True)
     if text.lstrip()[:1] in ("{", "[") and len(value) <= MAX_FORMATTED_JSON_BYTES:
-        try:
+        with contextlib.suppress(ValueError, RecursionError):
             formatted = json.dumps(read_json(text), indent=2, ensure_ascii=False)
-        except (ValueError, RecursionError):
-            pass
-        else:
             return StoredValue("JSON", formatted.split("\n"))
     return StoredValue("text", text.removesuffix("\n").split("\n"))
 

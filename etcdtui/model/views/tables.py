@@ -73,7 +73,6 @@ def not_in_use(status: EndpointStatus) -> int | None:
 
 
 def quota_used(status: EndpointStatus) -> int | None:
-    """Return the percentage of its quota that a database uses."""
     return status.db_size * 100 // status.db_size_quota if status.db_size_quota else None
 
 

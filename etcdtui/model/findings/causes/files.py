@@ -155,7 +155,6 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
 
 
 def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:
-    """Report a resource limit of the process."""
     node = incident.node(row)
     error = frequent_error(incident, row) if is_running(row) else node.exit_error
     for name, setting, pattern in _LIMITS:

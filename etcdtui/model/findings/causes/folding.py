@@ -9,15 +9,15 @@ from dataclasses import replace
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings import api_servers
 from etcdtui.model.findings.base import names, problem, run
-from etcdtui.model.findings.causes.changes import changes
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding, Instruction, Step
-from etcdtui.model.observed.facts import Role
+from etcdtui.model.observed.facts import DAY, Role
+from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import quorum_of, quorum_status
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import duration, sanitize
 from etcdtui.suggestions import Command
 
 _OF_CLUSTER = frozenset({"quorum", "leader agreement", "members", "errors"})
@@ -132,7 +132,29 @@ def _rows(incident: Incident, finding: Finding) -> list[EndpointRow]:
 
 
 def _changes(incident: Incident, rows: Iterable[EndpointRow]) -> tuple[str, ...]:
-    return tuple(sanitize(line, 500) for row in rows for line in changes(incident, row))
+    return tuple(sanitize(line, 500) for row in rows for line in _changes_on(incident, row))
+
+
+def _changes_on(incident: Incident, row: EndpointRow) -> Iterator[str]:
+    """Yield a line with the proven changes since the last good start. All times are from the node's clock."""
+    node, good = incident.node(row), incident.good_start(row)
+    if good is None or not good.ready_at:
+        return
+    paths = dict.fromkeys((node.binary, *node.sources, *map(incident.settings(row).get, FILE_KINDS)))
+    times = {path: file.changed for path in paths if (file := node.files.get(path))}
+    by_time: dict[str, list[str]] = {}
+    for subject, time in sorted({**times, "host rebooted": node.booted}.items(), key=lambda item: item[1]):
+        if time > good.ready_at:
+            by_time.setdefault(_clock(time, incident), []).append(subject)
+    if by_time:
+        listed = "; ".join(f"{', '.join(subjects)} at {time}" for time, subjects in by_time.items())
+        yield f"{row.name}: {listed} (last good start: {_clock(good.ready_at, incident)})"
+
+
+def _clock(time: float, incident: Incident) -> str:
+    (day, second), now = divmod(int(time), int(DAY)), incident.state.wall_time
+    clock = f"{second // 3600:02}:{second // 60 % 60:02}:{second % 60:02} UTC"
+    return clock if day >= now // DAY else f"{clock}, {duration(now - time)} ago"
 
 
 def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
