@@ -14,7 +14,6 @@ import os
 import signal
 import time
 from collections.abc import Callable, Iterator
-from types import FrameType
 
 from etcdtui.exit_codes import after_signal
 
@@ -79,15 +78,10 @@ def closing() -> None:
     _Request.closing = True
     for number in (*SIGNALS, signal.SIGINT):
         # Use a no-op handler instead of SIG_IGN, which child processes would inherit.
-        signal.signal(number, _ignore)
+        signal.signal(number, lambda *_: None)
 
 
-def _ignore(number: int, frame: FrameType | None) -> None:
-    del number, frame
-
-
-def _handle(number: int, frame: FrameType | None) -> None:
-    del frame
+def _handle(number: int, _frame: object) -> None:
     if _Request.received or _Request.closing:
         return
     _Request.received = number

@@ -27,7 +27,7 @@ from etcdtui.providers.base import (
 from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_console, open_provider
 from etcdtui.runtime.session import Session
 from etcdtui.runtime.startup import prepare
-from etcdtui.shared_threads import SHARED
+from etcdtui.shared_threads import SHARED, spawn
 
 if TYPE_CHECKING:
     from etcdtui.providers.kube.statefulset.selection import Candidate
@@ -73,8 +73,6 @@ class _Prompter:
 
 
 class _Cluster:
-    """The state of one cluster in a fleet."""
-
     def __init__(self, profile: Profile, operator: Prompter) -> None:
         self.profile = profile
         self.prompter = _Prompter(operator)
@@ -169,10 +167,7 @@ class Fleet:
         with self._lock:
             self._closed = True
             sessions = [c.session for c in self._clusters.values() if c.session is not None and not c.adopted]
-        threads = [threading.Thread(target=session.close, daemon=True) for session in sessions]
-        for thread in threads:
-            thread.start()
-        for thread in threads:
+        for thread in [spawn(session.close, "close") for session in sessions]:
             thread.join()
 
     # -- one cluster -----------------------------------------------------------------------

@@ -9,7 +9,7 @@ import time
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, cast
 
 from etcdtui import paths
@@ -98,7 +98,6 @@ class Session:
         self.snapshots, self.on_finding = Snapshots(), OnFinding()
         """The profile's settings for scheduled snapshots and alerts; see `start_background_tasks`."""
         self._background_tasks: list[Alerts | Backups | DataLossWatcher | FactsWatcher] = []
-        self._data_watcher: DataLossWatcher | None = None
         self._facts_watcher: FactsWatcher | None = None
         self._opened_at = time.time()
         self.history: History | None = None
@@ -313,7 +312,7 @@ class Session:
             self._facts_watcher = FactsWatcher(self.provider, self.reader, publish, failed, self._opened_at)
         return self._facts_watcher
 
-    @property
+    @cached_property
     def _data(self) -> DataLossWatcher:
         from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher
 
@@ -327,9 +326,7 @@ class Session:
         def failed(text: str) -> None:
             self.note(Severity.WARNING, f"the members' data is not compared: {text}", "provider")
 
-        if self._data_watcher is None:
-            self._data_watcher = DataLossWatcher(self.provider, self.reader, publish, failed)
-        return self._data_watcher
+        return DataLossWatcher(self.provider, self.reader, publish, failed)
 
     def check_data(self, state: ClusterState, depth: Depth = "quiet") -> ClusterState:
         """Return a state with its `data_loss` up to date. Later states have it too. May block."""
@@ -426,15 +423,14 @@ class Session:
         if len(state.answers) < len(old.answers) and not self._closed:
             self._remember(state)
             self._data.remember(old)
-        self._publish_new_events()
+        if isinstance(self.provider, Remote) and (events := self.provider.new_events()):
+            self._publish(list(map(self._planned.lower_severity, events) if self._planned else events))
         if event := self._replacement.check(state):
             self._publish([event])
         agreed = self._last_agreed(state)
         if self._opened:
             self._publish(list(between(old, state, agreed)))
-        elif agreed is state or not self.can_judge(state):
-            pass
-        elif first := initial_event(state):
+        elif agreed is not state and self.can_judge(state) and (first := initial_event(state)):
             self._opened = True
             self._publish([first])
         if not self._reported_interrupted and self.ready:
@@ -455,11 +451,6 @@ class Session:
             from etcdtui.ops.engine.safety.last_seen import remember
 
             remember(state)
-
-    def _publish_new_events(self) -> None:
-
-        if isinstance(self.provider, Remote) and (events := self.provider.new_events()):
-            self._publish(list(map(self._planned.lower_severity, events) if self._planned else events))
 
     def _report_interrupted(self) -> None:
         if self.read_only:
@@ -601,7 +592,6 @@ class Session:
 
     @property
     def changes(self) -> ActionService:
-        """Return the actions of this session."""
         if self._changes is None:
             # Imported lazily, so that startup does not load the code that only changes need.
             from etcdtui.runtime.actions import ActionService

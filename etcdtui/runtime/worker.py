@@ -21,7 +21,7 @@ class Worker:
 
     def __init__(
         self,
-        work: Callable[[], None],
+        work: Callable[[], object],
         failed: Callable[[str], None],
         done: Callable[[Worker], None] = lambda _: None,
         ended: Callable[[], None] = lambda: None,

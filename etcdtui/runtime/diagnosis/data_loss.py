@@ -58,7 +58,7 @@ class DataLossWatcher:
         failed: Callable[[str], None],
     ) -> None:
         self._provider, self._reader_of, self._publish = provider, reader_of, publish
-        self._worker = Worker(self._refresh, failed)
+        self._worker = Worker(lambda: self.check(self._state, "quiet"), failed)
         self._state = ClusterState(provider.name)
         self._timeout = REQUEST_TIMEOUT
         self._outline: object = None
@@ -76,9 +76,6 @@ class DataLossWatcher:
         if outline != self._outline or state.taken_at >= self._due_at:
             self._state, self._outline, self._due_at = state, outline, state.taken_at + CHECK_INTERVAL
             self._worker.wake(again=True)
-
-    def _refresh(self) -> None:
-        self.check(self._state, "quiet")
 
     def _retry_soon(self) -> None:
         self._due_at = min(self._due_at, time.monotonic() + RETRY_INTERVAL)

@@ -123,13 +123,10 @@ def _check_row(
 def _with_retries(
     read: Callable[[float], object], dial_timeout: float, timeout: float
 ) -> tuple[float, EtcdError | None]:
-    """Return the duration of a read, and its error.
+    """Call `read` with the seconds that are left, and return its duration and its error.
 
     As etcd's own client does (``client/v3/retry.go``), a read is retried until the timeout during an
     election, and until the dial timeout if the connection is refused. The duration includes the retries.
-
-    Args:
-        read: performs the read; takes the timeout in seconds.
     """
     began = time.monotonic()
     while True:

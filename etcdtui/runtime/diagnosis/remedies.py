@@ -120,11 +120,11 @@ def _refusal(remedy: Remedy, error: Exception) -> str:
 
 def _instead(remedy: Remedy, error: Exception) -> str:
     """Return the advice that replaces the manual equivalent of a refused remedy. Empty if that is safe."""
-    if isinstance(error, ManagedElsewhere) and error.is_distribution and remedy.action in PRECONDITIONS:
+    if remedy.action not in PRECONDITIONS:
+        return ""
+    if isinstance(error, ManagedElsewhere) and error.is_distribution:
         return error.advice
-    return (
-        _refusal(remedy, error) if isinstance(error, _DataAtRisk) and remedy.action in PRECONDITIONS else ""
-    )
+    return _refusal(remedy, error) if isinstance(error, _DataAtRisk) else ""
 
 
 def _without_helper_pods(provider: Provider) -> Provider:

@@ -218,11 +218,7 @@ class KeyReader:
     # -- the tree --------------------------------------------------------------------------
 
     def entries(self, prefix: bytes, start: bytes = b"") -> Iterator[Entry]:
-        """Yield the direct children of a prefix in order. Deeper keys are counted but not read.
-
-        Args:
-            start: the key to start at. Defaults to the start of the prefix.
-        """
+        """Yield a prefix's direct children in order, from `start`. Deeper keys are counted but not read."""
         cursor, limit = self._cursor(prefix, start, keys_only=True), _MIN_PAGE_KEYS
         while page := cursor.next(limit):
             left, index, beneath = cursor.left, 0, b""
@@ -390,7 +386,6 @@ class KeyReader:
         return self._session.reader(self._last).lease_ttl(lease, TIMEOUT)
 
     def has_kubernetes(self) -> bool:
-        """Return whether Kubernetes stores its objects in this cluster."""
         return any(self.read(key, keys_only=True).keys for key in _NAMESPACES)
 
     # -- live writes -----------------------------------------------------------------------

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import Executor, Future
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
 
 from etcdtui.etcd.values import KeyPage
 
@@ -149,11 +149,8 @@ UNKNOWN = 1 << 62
 """Placeholder key count for a range that has not been counted."""
 
 
-class Read(Protocol):
-    """Requests the first keys of a range from etcd."""
-
-    def __call__(self, start: bytes, end: bytes, limit: int) -> KeyPage:
-        """Return up to `limit` keys and the total number of keys in the range."""
+Read = Callable[[bytes, bytes, int], KeyPage]
+"""Takes a start, an end and a limit. Returns the first keys and the total number of keys in that range."""
 
 
 def is_before(place: bytes, end: bytes) -> bool:

@@ -141,7 +141,6 @@ class ClusterMoment:
         return first
 
     def count(self, prefix: bytes, revision: int = 0) -> int:
-        """Return the number of keys below a prefix."""
         return self._reader.read(*prefix_range(prefix), revision=revision, count_only=True).count
 
     @property
@@ -422,10 +421,7 @@ def revision_at(
 ) -> tuple[int, float]:
     """Return the revision that a cluster had at a time, and the time of that record.
 
-    Args:
-        hint: what to do if nothing was recorded then.
-
-    Raises UsageError: nothing was recorded then.
+    Raises UsageError with the hint if nothing was recorded then.
     """
     file, state = history_file(profile), None
     if at > time.time():

@@ -216,7 +216,6 @@ class Backups:
             # Only the recorder knows whether the last attempt failed.
             self._error = stored.trouble if stored is not None else ""
         else:
-            file = state_file(profile)
             state = {"format": _STATE_FORMAT, "saved_at": saved_at, "trouble": self._error}
-            paths.save_record(file, json.dumps(state), durable=True)
+            paths.save_record(state_file(profile), json.dumps(state), durable=True)
         self._session.know_backups(BackupState(self._settings.every, saved_at, sanitize(self._error, 300)))

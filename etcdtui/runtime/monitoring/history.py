@@ -191,14 +191,9 @@ class History:
 
         Age is also measured in recorded time, because the clock may have jumped ahead.
         """
-        if (
-            part := self._one(
-                _RECORDED,
-                UNCHANGED_RECORD_INTERVAL,
-                now,
-                int(HISTORY_RETENTION_PERIOD / UNCHANGED_RECORD_INTERVAL),
-            )
-        ) is None:
+        retained_parts = int(HISTORY_RETENTION_PERIOD / UNCHANGED_RECORD_INTERVAL)
+        part = self._one(_RECORDED, UNCHANGED_RECORD_INTERVAL, now, retained_parts)
+        if part is None:
             return
         oldest = min(now - HISTORY_RETENTION_PERIOD, part * UNCHANGED_RECORD_INTERVAL)
         self._db.execute("DELETE FROM snapshots WHERE at < ?", (oldest,))

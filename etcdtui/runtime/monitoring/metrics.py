@@ -17,11 +17,7 @@ RETRY_INTERVAL = 60.0
 
 
 class MetricsReader:
-    """Scrapes metrics and stores the measures of all endpoints. Each endpoint's worker calls `read`.
-
-    Args:
-        every: seconds between two scrapes of an endpoint.
-    """
+    """Scrapes each endpoint once in `every` seconds, when its worker calls `read`. Stores the measures."""
 
     def __init__(self, every: float) -> None:
         self.every = every

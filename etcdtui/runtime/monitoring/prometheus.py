@@ -29,9 +29,6 @@ def _queries(labels: str, member: int | None, window: int) -> dict[str, str]:
 
     Other processes on the same machine can export metrics with the same names, so each query is joined with
     the member's ``etcd_server_id`` series.
-
-    Args:
-        window: the ``rate()`` window in seconds.
     """
     ours = labels if member is None else f'{labels}, server_id="{member:x}"'
     own = f"and on (job, instance, pod, namespace) etcd_server_id{{{ours}}}"

@@ -60,11 +60,7 @@ class _Progress:
 
 
 class PlannedWork:
-    """Marks the rows whose state is caused by a plan. Thread-safe.
-
-    Args:
-        directory: the directory of the stored plans.
-    """
+    """Marks the rows whose state is caused by a plan that is stored in `directory`. Thread-safe."""
 
     def __init__(self, directory: Path) -> None:
         self._directory = directory
@@ -124,7 +120,7 @@ class PlannedWork:
                 _subject(r) for r in rows if r.activity and _run_state(r) is RunState.FAILED
             }
             marked = _with_rows(state, rows, stopped=self._planned_exits)
-            active = active or any(map(_changes_nodes, plans))
+            active = active or any(_is_bootstrap(plan) or any(_begun(plan)) for plan in plans)
             return replace(marked, as_planned=self._no_other_failure(marked) and active)
 
     def lower_severity(self, event: Event) -> Event:
@@ -240,10 +236,6 @@ def _begun(entry: StoredPlan) -> Iterator[tuple[Step, Cause]]:
 
 def _is_bootstrap(entry: StoredPlan) -> bool:
     return entry.plan.action == "bootstrap" and not entry.plan.undoes
-
-
-def _changes_nodes(entry: StoredPlan) -> bool:
-    return _is_bootstrap(entry) or any(_begun(entry))
 
 
 def _cause(entry: StoredPlan, row: EndpointRow) -> Cause | None:

@@ -339,11 +339,8 @@ class Poller:
             return self.refresh
         if self._unsettled_since is None:
             self._unsettled_since = now
-        return (
-            min(ELECTION_POLL_INTERVAL, self.refresh)
-            if now - self._unsettled_since < ELECTION_POLL_WINDOW
-            else self.refresh
-        )
+        is_recent = now - self._unsettled_since < ELECTION_POLL_WINDOW
+        return min(ELECTION_POLL_INTERVAL, self.refresh) if is_recent else self.refresh
 
     def _due(self, when: float) -> None:
         if self._publish_at is None or when < self._publish_at:
@@ -487,16 +484,12 @@ class Poller:
                 return
             new = make(old)
             self._known.readings[url] = new
-            changed = old.state is not new.state or (
-                old.status is not None and new.status is not None and old.status.leader != new.status.leader
-            )
-            if (
-                old.status is not None
-                and new.status is not None
-                and old.status.member_id != new.status.member_id
-            ):
-                # A load balancer has switched to another member.
-                self._match_workers()
+            changed = old.state is not new.state
+            if old.status is not None and new.status is not None:
+                changed |= old.status.leader != new.status.leader
+                if old.status.member_id != new.status.member_id:
+                    # A load balancer has switched to another member.
+                    self._match_workers()
             if changed:
                 # Publish the change without waiting for the slower endpoints of this tick.
                 self._due(time.monotonic() + 0.002)

@@ -74,14 +74,11 @@ def answered(previous: Reading, status: EndpointStatus, began: float, ended: flo
     if not previous.answered:
         # The first request includes connection setup, so it is excluded from the mean round-trip time.
         return Reading(None, status, "", rtt, ended, ended, answering_since=ended, has_failed=has_failed)
-    since = previous.answering_since if _same_member(previous, status) else ended
+    is_same_member = previous.status is not None and previous.status.member_id == status.member_id
+    since = previous.answering_since if is_same_member else ended
     mean = rtt if previous.mean_rtt is None else previous.mean_rtt + (rtt - previous.mean_rtt) / 8
     step = rtt_step(previous.rtt_step, mean)
     return Reading(None, status, "", rtt, ended, ended, mean, step, since, has_failed=has_failed)
-
-
-def _same_member(previous: Reading, status: EndpointStatus) -> bool:
-    return previous.status is not None and previous.status.member_id == status.member_id
 
 
 def lost(previous: Reading, error: EtcdtuiError, ended: float) -> Reading:

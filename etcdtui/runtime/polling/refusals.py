@@ -56,11 +56,8 @@ class Refusals:
         Raises ProviderError if the credentials cannot be read.
         """
         before, files = self._refused.get(key), self._stamp()
-        pause = (
-            max(INITIAL_BACKOFF, min(2 * before.pause, MAX_BACKOFF))
-            if before is not None
-            else INITIAL_BACKOFF
-        )
+        last_pause = before.pause if before is not None else 0.0
+        pause = max(INITIAL_BACKOFF, min(2 * last_pause, MAX_BACKOFF))
         self._refused[key] = refusal = Refusal(error, time.monotonic(), pause, files)
         outdated = self._connected_at.get(key, float("-inf")) < self._renewed_at
         self._connected_at[key] = refusal.at
