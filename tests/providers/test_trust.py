@@ -15,8 +15,9 @@ import yaml
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap.plan import ReleasePlan, Source
+from etcdtui.providers.kube.connection.access import Access
 from etcdtui.providers.kube.connection.api import Api
-from etcdtui.providers.kube.connection.kubeconfig import Access, open_access
+from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from etcdtui.providers.ssh.host.releases.versions import local_tarball
 from tests.support.etcd import TlsFiles

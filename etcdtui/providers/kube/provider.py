@@ -40,12 +40,10 @@ from etcdtui.providers.kube.siblings import (
     PartCall,
     Siblings,
     concat_unique,
-    discard_results,
     join_texts,
 )
 from etcdtui.providers.kube.statefulset.node_lock import Lease
-from etcdtui.providers.kube.statefulset.observe.facts import collect_facts
-from etcdtui.providers.kube.statefulset.observe.readiness import pod_readiness
+from etcdtui.providers.kube.statefulset.observe.facts import collect_facts, pod_readiness
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.pods.budgets import Budgets
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
@@ -97,9 +95,16 @@ class PodLogs(KubeProviderBase):
                 return ()
             raise
 
+    def _owner_of(self, node: str) -> KubeProviderBase:
+        """Return the provider for the StatefulSet of a node."""
+        del node
+        return self
+
     def node_access(self, node: str) -> NodeAccess:
+        owner = self._owner_of(node)
+
         def run(argv: Sequence[str], timeout: float) -> str:
-            result = execute(self.container(node), argv, timeout)
+            result = execute(owner.container(node), argv, timeout)
             return result.out + result.err
 
         def read_log(lines: int) -> tuple[str, ...]:
@@ -134,8 +139,9 @@ class PodLogs(KubeProviderBase):
         timeout: float = 10.0,
         stop: Callable[[], bool] | None = None,
     ) -> Iterator[str]:
-        reader = self.reader()
-        query = {"container": self.state().etcd.container, **query}
+        owner = self._owner_of(node)
+        reader = owner.reader()
+        query = {"container": owner.state().etcd.container, **query}
         try:
             for line in reader.api.lines(f"{reader.core}/pods/{node}/log", query, timeout, stop):
                 yield _COLOR.sub("", line.decode(errors="replace"))
@@ -435,9 +441,9 @@ class KubeProvider(KubePods):
     owner_remarks = _delegate(lambda kube: kube.lifecycle.owner_remarks, concat_unique)
     removal_notes = _delegate(lambda kube: kube.lifecycle.removal_notes, concat_unique)
 
-    budget_notes = _delegate(lambda kube: kube.budgets.budget_notes, lambda _: ())
-    min_available = _delegate(lambda kube: kube.budgets.min_available, discard_results)
-    plan_min_available = _delegate(lambda kube: kube.budgets.plan_min_available)
+    budget_notes = _delegate(lambda kube: Budgets(kube).budget_notes, lambda _: ())
+    min_available = _delegate(lambda kube: Budgets(kube).min_available, lambda _: None)
+    plan_min_available = _delegate(lambda kube: Budgets(kube).plan_min_available)
 
     removal_order = _delegate(lambda kube: kube.scaling.removal_order, concat_unique)
     propose_nodes = _delegate(lambda kube: kube.scaling.propose_nodes)
@@ -449,8 +455,8 @@ class KubeProvider(KubePods):
     manages_members = _delegate(lambda kube: kube.scaling.manages_members)
     registers_itself = _delegate(lambda kube: kube.scaling.registers_itself)
     join_doubt = _delegate(lambda kube: kube.scaling.join_doubt)
-    plan_halt = _delegate(lambda kube: kube.scaling.halting.plan_halt)
-    quarantine_node = _delegate(lambda kube: kube.scaling.halting.quarantine_node)
+    plan_halt = _delegate(lambda kube: kube.lifecycle.plan_halt)
+    quarantine_node = _delegate(lambda kube: kube.lifecycle.quarantine_node)
     foreign_data_reason = _delegate(lambda kube: kube.scaling.foreign_data_reason)
     plan_size = _delegate(lambda kube: kube.scaling.plan_size)
     has_old_data = _delegate(lambda kube: kube.scaling.has_old_data)
@@ -468,8 +474,8 @@ class KubeProvider(KubePods):
     settings_remarks = _delegate(lambda kube: kube.reconfiguration.settings_remarks)
     revert_settings = _delegate(lambda kube: kube.reconfiguration.restore_files)
 
-    nodes_locked = _delegate(lambda kube: kube.lease.nodes_locked)
-    lock_nodes = _delegate(lambda kube: kube.lease.lock_nodes)
+    nodes_locked = _delegate(lambda kube: Lease(kube).nodes_locked)
+    lock_nodes = _delegate(lambda kube: Lease(kube).lock_nodes)
 
     plan_archive = _delegate(lambda kube: kube.data_dir.plan_archive)
     inspect_data = _delegate(lambda kube: kube.data_dir.inspect_data)
@@ -501,13 +507,13 @@ class KubeProvider(KubePods):
 
         return Reconfiguration(self)
 
+    def _owner_of(self, node: str) -> KubeProviderBase:
+        return self.siblings.of(node)
+
     @cached_property
     def siblings(self) -> Siblings[KubeProvider]:
         """The cluster's other StatefulSets."""
         return Siblings(self, self._make_sibling)
-
-    def node_access(self, node: str) -> NodeAccess:
-        return PodLogs.node_access(self.siblings.of(node), node)
 
     def node_config(self, node: str) -> NodeConfig:
         from etcdtui.providers.kube.statefulset.settings.node_config import read_config
@@ -572,26 +578,11 @@ class KubeProvider(KubePods):
         super().close()
         self.siblings.close()
 
-    def _log(
-        self,
-        node: str,
-        query: Mapping[str, str | int],
-        timeout: float = 10.0,
-        stop: Callable[[], bool] | None = None,
-    ) -> Iterator[str]:
-        if (other := self.siblings.of(node)) is not self:
-            return other._log(node, query, timeout, stop)
-        return super()._log(node, query, timeout, stop)
-
     @cached_property
     def lifecycle(self) -> Lifecycle:
         from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 
         return Lifecycle(self)
-
-    @cached_property
-    def budgets(self) -> Budgets:
-        return Budgets(self)
 
     @cached_property
     def scaling(self) -> Scaling:
@@ -605,11 +596,6 @@ class KubeProvider(KubePods):
         from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 
         return DataDir(self, self.lifecycle, self.scaling)
-
-    @cached_property
-    def lease(self) -> Lease:
-        """Locks the pods while a plan runs."""
-        return Lease(self)
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between replicas, pods, PVCs and members."""

@@ -27,11 +27,6 @@ def concat_unique(results: Sequence[tuple[Any, ...]]) -> tuple[Any, ...]:
     return tuple(dict.fromkeys(item for result in results for item in result))
 
 
-def discard_results(results: Sequence[Any]) -> None:
-    """Return None, for values that are defined only for a single StatefulSet."""
-    del results
-
-
 class PartCall(Generic[OfSet, Method]):
     """Descriptor that delegates a provider method to one of its lazily imported components.
 

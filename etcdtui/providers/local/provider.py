@@ -46,123 +46,6 @@ from etcdtui.providers.offline import v2store
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.settings.node_config import NodeConfig
 
-
-class LocalLogs:
-    """`LocalProvider` mixin that reads node logs; see `HasLogs`."""
-
-    _cluster: LocalCluster
-
-    def log_tail(self, node: str, lines: int) -> tuple[str, ...]:
-        """Return the last lines of a node's log. Raises NodeError if it cannot be read."""
-        with self._log(node) as log:
-            return logs.tail(log, lines)
-
-    def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
-        """Return log lines starting at a point in time. Raises NodeError if the log cannot be read."""
-        with self._log(node) as log:
-            return logs.since(log, moment, lines)
-
-    def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
-        """Follow a node's log. Raises NodeError if it cannot be read."""
-        with self._log(node) as log:
-            yield from logs.follow(log, stop, lines)
-
-    @contextlib.contextmanager
-    def _log(self, node: str) -> Iterator[Path]:
-        """Yield the path of a node's log, converting OSError to NodeError."""
-        log = self._cluster.node(node).log
-        with os_errors(NodeError, f"{node}: {log}"):
-            yield log
-
-
-class LocalReleases:
-    """`LocalProvider` mixin that switches etcd versions and checks the v2 store."""
-
-    directory: Path
-    _cluster: LocalCluster
-
-    def releases(self) -> tuple[Release, ...]:
-        """Return all installed etcd versions, oldest first. Raises ProviderError for damaged files."""
-        return tuple(Release(binary.version, binary.path) for binary in self._installed().values())
-
-    def _installed(self) -> dict[str, Binary]:
-        """Return one etcd binary per version, oldest first."""
-        self._cluster.refresh()
-        binaries: dict[str, Binary] = {}
-        for binary in find_releases(self.directory, self._cluster.known_paths()):
-            binaries.setdefault(binary.version, binary)
-        return dict(sorted(binaries.items(), key=lambda item: version_key(item[0])))
-
-    def note(self) -> str:
-        """Return an empty string, because a local cluster has no provider summary; see `HasFindings`."""
-        return ""
-
-    def findings(self, state: ClusterState) -> tuple[Finding, ...]:
-        """Return a warning if the oldest etcd version in use is unsupported or has a known defect."""
-        # Imported here, so that the first frame does not wait for the checks.
-        from etcdtui.model.findings.versions import binary_defect, outdated_binary
-
-        del state
-        running = min(map(self._cluster.next_version, self._cluster.nodes), key=version_key)
-        if not binary_defect(running):
-            return ()
-        newer = [version for version in self._installed() if version_key(version) > version_key(running)]
-        return (outdated_binary(running, newer, how_to_get_newer()),)
-
-    def node_release(self, node: str) -> str:
-        self._cluster.refresh()
-        return self._cluster.next_version(node) or self._cluster.binary_for(node).version
-
-    def require_etcd(self) -> None:
-        """Raise ProviderError if no etcd binary is available for the first node."""
-        self._cluster.binary_for(next(iter(self._cluster.nodes)))
-
-    def node_config(self, node: str) -> NodeConfig:
-        has_options = bool(self._cluster.spec.options)
-        return read_config(
-            self._cluster.command(node), self.directory / CLUSTER_FILE, check_flags=has_options
-        )
-
-    def plan_v2_check(self, node: str) -> Operation:
-        data = self._cluster.node(node).data_dir
-        # Only etcdutl 3.5 has this command, so use it regardless of the node's version.
-        binaries_3_5 = [
-            binary.path for binary in self._installed().values() if minor_version(binary.version) == (3, 5)
-        ]
-        tool = str(Path(binaries_3_5[-1]).with_name("etcdutl")) if binaries_3_5 else ""
-        argv = ["sh", "-c", v2store.SCRIPT, "sh", tool, str(data), str(data / "member" / "wal")]
-
-        def perform() -> str:
-            result = subprocess.run(
-                argv, capture_output=True, text=True, errors="replace", check=False, timeout=v2store.TIMEOUT
-            )
-            return v2store.judge(node, result.returncode, result.stdout)
-
-        return Operation(f"run `etcdutl check v2store` on a copy of {data}", perform, (shlex.join(argv),))
-
-    def plan_switch(self, node: str, version: str) -> Operation:
-        """Set the etcd version for the node's future starts."""
-        self._cluster.node(node)
-        binaries = self._installed()
-        path = binaries[version].path if version in binaries else f"etcd {version}"
-        summary = f"set etcd_path of {node} in {self.directory / CLUSTER_FILE} to {path}"
-        return Operation(summary, partial(self._switch, node, version, binaries))
-
-    def _switch(self, node: str, version: str, binaries: Mapping[str, Binary]) -> str:
-        if version not in binaries:
-            installed = ", ".join(binaries) or "none"
-            raise ProviderError(f"no etcd {version} on this machine", f"put it on PATH; found: {installed}")
-        binary = binaries[version]
-        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
-            spec = self._cluster.refresh()
-            local = self._cluster.node(node)
-            if spec.next_version(local.spec) == version:
-                return f"{node}: already starts with etcd {version}"
-            check_data(spec, local.spec, version, self.directory)
-            self._cluster.save(spec.changed(replace(local.spec, etcd_path=binary.path, next_version=version)))
-        return f"{node}: starts with etcd {version} ({binary.path}) from now on"
-
-
 STARTUP_FAILURE_WINDOW = 0.3
 """Seconds within which etcd usually exits if it cannot start, e.g. with a bad flag or damaged data."""
 KILL_WAIT = 5.0
@@ -187,7 +70,7 @@ def _port_used_by_other_process(node: LocalNode) -> bool:
     return not wait_until(lambda: node.process() or not accepts(port), _PORT_RELEASE_TIMEOUT, 0.05)
 
 
-class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalArchive, LocalReleases):
+class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
     """A cluster of local etcd processes in one directory, shared with other consoles on this machine.
 
     Args:
@@ -289,14 +172,14 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalArchive, L
             errors = self._start(None, settle)
         except BaseException:
             # BaseException also covers an interruption by a signal.
-            self._stop(self.started_here, SIGTERM_WAIT)
+            self._stop(self.started_here)
             raise
         # A node that joined later may fail because its member was removed. That must not stop the other
         # nodes.
         bootstrapped = {n.name for n in self._cluster.spec.nodes if n.initial_state == "new"}
         fatal = [error for name, error in errors.items() if name in bootstrapped]
         if fatal and self._launched:
-            self._stop(self.started_here, SIGTERM_WAIT)
+            self._stop(self.started_here)
             raise fatal[0]
         self.notes += tuple(map(str, errors.values()))
 
@@ -431,17 +314,121 @@ class LocalProvider(LocalSettings, LocalLogs, LocalProvisioning, LocalArchive, L
             with contextlib.suppress(ProviderError):
                 self._cluster.refresh()
             names = self.node_names() if everything else self.started_here
-        return self._stop(names, SIGTERM_WAIT)
+        return self._stop(names)
 
-    def _stop(self, names: tuple[str, ...], patience: float) -> tuple[str, ...]:
+    def _stop(self, names: tuple[str, ...]) -> tuple[str, ...]:
         nodes = self._cluster.nodes
         running = {name: etcd for name in names if (etcd := nodes[name].known_process())}
         for name, etcd in running.items():
             nodes[name].signal(etcd, "stopped")
-        left = wait_for_exit(list(running.values()), patience)
+        left = wait_for_exit(list(running.values()), SIGTERM_WAIT)
         for etcd in left:
             send(etcd, signal.SIGKILL)
         if still := wait_for_exit(left, 2.0):
             pids = ", ".join(str(process.pid) for process in still)
             raise ProviderError(f"{self.name}: still running after SIGKILL: pid {pids}")
         return tuple(running)
+
+    # -- logs ------------------------------------------------------------------------------
+
+    def log_tail(self, node: str, lines: int) -> tuple[str, ...]:
+        with self._log(node) as log:
+            return logs.tail(log, lines)
+
+    def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
+        with self._log(node) as log:
+            return logs.since(log, moment, lines)
+
+    def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
+        with self._log(node) as log:
+            yield from logs.follow(log, stop, lines)
+
+    @contextlib.contextmanager
+    def _log(self, node: str) -> Iterator[Path]:
+        """Yield the path of a node's log, converting OSError to NodeError."""
+        log = self._cluster.node(node).log
+        with os_errors(NodeError, f"{node}: {log}"):
+            yield log
+
+    # -- versions --------------------------------------------------------------------------
+
+    def releases(self) -> tuple[Release, ...]:
+        """Return all installed etcd versions, oldest first. Raises ProviderError for damaged files."""
+        return tuple(Release(binary.version, binary.path) for binary in self._installed().values())
+
+    def _installed(self) -> dict[str, Binary]:
+        """Return one etcd binary per version, oldest first."""
+        self._cluster.refresh()
+        binaries: dict[str, Binary] = {}
+        for binary in find_releases(self.directory, self._cluster.known_paths()):
+            binaries.setdefault(binary.version, binary)
+        return dict(sorted(binaries.items(), key=lambda item: version_key(item[0])))
+
+    def note(self) -> str:
+        """Return an empty string, because a local cluster has no provider summary; see `HasFindings`."""
+        return ""
+
+    def findings(self, state: ClusterState) -> tuple[Finding, ...]:
+        """Return a warning if the oldest etcd version in use is unsupported or has a known defect."""
+        # Imported here, so that the first frame does not wait for the checks.
+        from etcdtui.model.findings.versions import binary_defect, outdated_binary
+
+        del state
+        running = min(map(self._cluster.next_version, self._cluster.nodes), key=version_key)
+        if not binary_defect(running):
+            return ()
+        newer = [version for version in self._installed() if version_key(version) > version_key(running)]
+        return (outdated_binary(running, newer, how_to_get_newer()),)
+
+    def node_release(self, node: str) -> str:
+        self._cluster.refresh()
+        return self._cluster.next_version(node) or self._cluster.binary_for(node).version
+
+    def require_etcd(self) -> None:
+        """Raise ProviderError if no etcd binary is available for the first node."""
+        self._cluster.binary_for(next(iter(self._cluster.nodes)))
+
+    def node_config(self, node: str) -> NodeConfig:
+        has_options = bool(self._cluster.spec.options)
+        return read_config(
+            self._cluster.command(node), self.directory / CLUSTER_FILE, check_flags=has_options
+        )
+
+    def plan_v2_check(self, node: str) -> Operation:
+        data = self._cluster.node(node).data_dir
+        # Only etcdutl 3.5 has this command, so use it regardless of the node's version.
+        binaries_3_5 = [
+            binary.path for binary in self._installed().values() if minor_version(binary.version) == (3, 5)
+        ]
+        tool = str(Path(binaries_3_5[-1]).with_name("etcdutl")) if binaries_3_5 else ""
+        argv = ["sh", "-c", v2store.SCRIPT, "sh", tool, str(data), str(data / "member" / "wal")]
+
+        def perform() -> str:
+            result = subprocess.run(
+                argv, capture_output=True, text=True, errors="replace", check=False, timeout=v2store.TIMEOUT
+            )
+            return v2store.judge(node, result.returncode, result.stdout)
+
+        return Operation(f"run `etcdutl check v2store` on a copy of {data}", perform, (shlex.join(argv),))
+
+    def plan_switch(self, node: str, version: str) -> Operation:
+        """Set the etcd version for the node's future starts."""
+        self._cluster.node(node)
+        binaries = self._installed()
+        path = binaries[version].path if version in binaries else f"etcd {version}"
+        summary = f"set etcd_path of {node} in {self.directory / CLUSTER_FILE} to {path}"
+        return Operation(summary, partial(self._switch, node, version, binaries))
+
+    def _switch(self, node: str, version: str, binaries: Mapping[str, Binary]) -> str:
+        if version not in binaries:
+            installed = ", ".join(binaries) or "none"
+            raise ProviderError(f"no etcd {version} on this machine", f"put it on PATH; found: {installed}")
+        binary = binaries[version]
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
+            spec = self._cluster.refresh()
+            local = self._cluster.node(node)
+            if spec.next_version(local.spec) == version:
+                return f"{node}: already starts with etcd {version}"
+            check_data(spec, local.spec, version, self.directory)
+            self._cluster.save(spec.changed(replace(local.spec, etcd_path=binary.path, next_version=version)))
+        return f"{node}: starts with etcd {version} ({binary.path}) from now on"

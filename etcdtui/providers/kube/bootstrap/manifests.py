@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from etcdtui.model.bootstrap.plan import (
@@ -19,9 +20,8 @@ from etcdtui.model.settings.etcd_config import KUBE_TLS, as_yaml, pod_settings
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.store import OPERATOR, PkiStore
+from etcdtui.providers.kube.connection.api import Json
 from etcdtui.providers.kube.statefulset.observe.resources import MANAGED_BY, MANAGER
-
-Json = dict[str, Any]
 
 TERMINATION_GRACE_PERIOD = 30
 """Termination grace period of the pods in seconds. A leadership transfer takes one or two seconds."""
@@ -29,18 +29,14 @@ _FIRST_WITH_LIVEZ = {4: (3, 4, 29), 5: (3, 5, 11)}
 """First patch release of each minor version that serves ``/livez`` and ``/readyz``."""
 
 
+@dataclass(frozen=True)
 class Manifests:
-    """Builds the Kubernetes objects of one cluster.
+    """Builds the Kubernetes objects of one cluster."""
 
-    Args:
-        plan: the bootstrap settings.
-        name: name of the StatefulSet and its headless Service, and the prefix of all other object names.
-    """
-
-    def __init__(self, plan: KubeBootstrap, name: str, namespace: str) -> None:
-        self.plan = plan
-        self.name = name
-        self.namespace = namespace
+    plan: KubeBootstrap
+    name: str
+    """The name of the StatefulSet and its headless Service, and the prefix of all other object names."""
+    namespace: str
 
     @property
     def labels(self) -> dict[str, str]:

@@ -218,7 +218,7 @@ class KubeBootstrapProvider(KubeProvider):
 
     def plan_resize(self, members: int) -> Operation:
         """The request is not shown, because it depends on the files that the earlier steps leave."""
-        made = self._manifests_for_size(members)
+        made = replace(self._offline_manifests(), plan=replace(self.boot, members=members))
         name = made.config_map(bootstrapped=True)["metadata"]["name"]
         summary = (
             f"set {_CLUSTER} to {', '.join(made.pods)} in the files of ConfigMap {made.namespace}/{name}"
@@ -243,10 +243,6 @@ class KubeBootstrapProvider(KubeProvider):
                 self._reader.invalidate()
         kept = f"; kept edited files: {', '.join(sorted(edited))}" if edited else ""
         return f"{', '.join(changed) or 'no file'} written for {plural(made.plan.members, 'member')}{kept}"
-
-    def _manifests_for_size(self, members: int) -> Manifests:
-        made = self._offline_manifests()
-        return Manifests(replace(self.boot, members=members), made.name, made.namespace)
 
     def _stuck_pods(self) -> list[str]:
         """Return the pods that have an outdated template and in which etcd never started. Raises

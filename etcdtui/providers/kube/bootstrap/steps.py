@@ -34,49 +34,27 @@ PVC_RELEASE_TIMEOUT = 30.0
 
 def pvcs_of(api: Api, manifests: Manifests) -> list[Json]:
     """Return the metadata of all PVCs that are named after a pod of the StatefulSet, with any ordinal."""
-    path, prefix = (
-        f"/api/v1/namespaces/{manifests.namespace}/persistentvolumeclaims",
-        f"data-{manifests.name}-",
-    )
+    path = f"/api/v1/namespaces/{manifests.namespace}/persistentvolumeclaims"
+    prefix = f"data-{manifests.name}-"
     claims = [claim["metadata"] for claim in api.get(path)["items"]]
     return [m for m in claims if m["name"].startswith(prefix) and m["name"].removeprefix(prefix).isdecimal()]
 
 
-def own_pvcs(api: Api, manifests: Manifests, since: str) -> dict[str, str]:
-    """Return a name-to-UID map of the PVCs that etcdtui's StatefulSet created.
-
-    Args:
-        since: creation time of the StatefulSet. If empty (no StatefulSet), PVCs are matched by label only.
-    """
-    return {
-        meta["name"]: meta["uid"]
-        for meta in pvcs_of(api, manifests)
-        if (meta.get("labels") or {}).get(MANAGED_BY) == MANAGER
-        or (since and meta["creationTimestamp"] >= since)
-    }
-
-
-def release_pvcs(api: Api, manifests: Manifests, stateful_set: Json, path: str) -> None:
+def release_pvcs(api: Api, manifests: Manifests, stateful_set: Json) -> None:
     """Prevent Kubernetes from deleting the PVCs together with the StatefulSet. A separate step deletes them.
-
-    Args:
-        path: API path of the StatefulSet.
 
     Raises ProviderError if the controller does not release the PVCs in time. Nothing is deleted in that case.
     """
     policy, uid = "persistentVolumeClaimRetentionPolicy", stateful_set["metadata"]["uid"]
     if (stateful_set["spec"].get(policy) or {}).get("whenDeleted") != "Delete":
         return
-    api.patch(path, {"spec": {policy: {"whenDeleted": "Retain"}}})
+    api.patch(path_of(manifests.stateful_set()), {"spec": {policy: {"whenDeleted": "Retain"}}})
     for _ in attempts(PVC_RELEASE_TIMEOUT, OBJECT_POLL_INTERVAL):
-        if not (bound := [m["name"] for m in pvcs_of(api, manifests) if uid in _owners(m)]):
+        owners = {pvc["name"]: pvc.get("ownerReferences") or () for pvc in pvcs_of(api, manifests)}
+        if not (bound := [name for name in owners if any(owner["uid"] == uid for owner in owners[name])]):
             return
     text = f"PVC {', '.join(bound)} would still be deleted with the StatefulSet"
     raise ProviderError(text, "try again once its pods are ready")
-
-
-def _owners(meta: Json) -> list[str]:
-    return [owner["uid"] for owner in meta.get("ownerReferences") or ()]
 
 
 DELETE_TIMEOUT = 300.0
@@ -257,7 +235,7 @@ class Installation:
         self._require_ours([live])
         if uid and live["metadata"]["uid"] != uid:
             raise _bootstrapped_again(made)
-        release_pvcs(self.api, made, live, path)
+        release_pvcs(self.api, made, live)
         self.api.delete(path, live["metadata"]["uid"], propagationPolicy="Foreground")
         if not wait_until(lambda: self.api.find(path) is None, DELETE_TIMEOUT, OBJECT_POLL_INTERVAL):
             raise ProviderError(
@@ -319,7 +297,7 @@ def with_running_image(api: Api, made: Manifests) -> Manifests:
     if existing is None or _is_marked(existing):
         return made
     image = container_of(existing).get("image")
-    return Manifests(replace(made.plan, image=image), made.name, made.namespace) if image else made
+    return replace(made, plan=replace(made.plan, image=image)) if image else made
 
 
 def _bootstrapped_again(made: Manifests) -> ProviderError:
@@ -340,7 +318,7 @@ def _with_token(manifests: Manifests, existing: Mapping[str, str]) -> Manifests:
     tokens = (str(load_or_empty(text).get("initial-cluster-token")) for text in existing.values())
     previous = next((token for token in tokens if is_token_of(token, planned)), "")
     token = previous or unique_token(planned, secrets.randbits(32))
-    return Manifests(replace(manifests.plan, token=token), manifests.name, manifests.namespace)
+    return replace(manifests, plan=replace(manifests.plan, token=token))
 
 
 def _apply_requests(*manifests: Json) -> tuple[str, ...]:
@@ -454,9 +432,8 @@ def explain_apply_error(manifest: Json, error: ApiError, profile: str) -> Provid
     return ProviderError(text, hint)
 
 
-def _format_fields(fields: Sequence[str], most: int = 3) -> str:
-    more = f" and {len(fields) - most} more" if len(fields) > most else ""
-    return ", ".join(fields[:most]) + more
+def _format_fields(fields: Sequence[str]) -> str:
+    return ", ".join(fields[:3]) + (f" and {len(fields) - 3} more" if len(fields) > 3 else "")
 
 
 # -- the steps ---------------------------------------------------------------------------------
@@ -493,8 +470,14 @@ def teardown_steps(installation: Installation, *, delete: bool) -> Iterator[Boot
     yield _step(installation, f"stop{_UID_SEPARATOR}{stateful_set.get('uid', '')}")
     yield _step(installation, "files away")
     if delete and made.plan.storage:
-        pvcs = own_pvcs(api, made, stateful_set.get("creationTimestamp", ""))
-        uids = ",".join(f"{name}={uid}" for name, uid in pvcs.items())
+        # Without a StatefulSet, only the label shows which PVCs it has created.
+        since = stateful_set.get("creationTimestamp", "")
+        uids = ",".join(
+            f"{pvc['name']}={pvc['uid']}"
+            for pvc in pvcs_of(api, made)
+            if (pvc.get("labels") or {}).get(MANAGED_BY) == MANAGER
+            or (since and pvc["creationTimestamp"] >= since)
+        )
         yield _step(installation, f"data delete{_UID_SEPARATOR}{uids}")
 
 

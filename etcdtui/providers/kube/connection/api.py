@@ -12,7 +12,7 @@ import socket
 import ssl
 import threading
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlencode, urlsplit
@@ -110,44 +110,44 @@ class ApiInterrupted(ApiError):
     """The connection closed before the response to a read request arrived."""
 
 
-class Attempts:
-    """Decides whether to retry a failed request, following the rules of client-go.
+@contextlib.contextmanager
+def api_errors(about: str = "", *, ignore: Collection[int] = ()) -> Iterator[None]:
+    """Suppress an ApiError with a status in `ignore`, and name the subject in any other."""
+    try:
+        yield
+    except ApiError as error:
+        if error.status not in ignore:
+            raise (error.about(about) if about else error) from None
+
+
+def with_retries(access: Access, send: Callable[[RequestCredentials], Any], *, is_write: bool) -> Any:
+    """Send a request with the current credentials, and retry it following the rules of client-go.
 
     A write request is retried only if the server has not started to process it.
-
-    Args:
-        changes: True for a write request.
     """
-
-    def __init__(self, access: Access, *, changes: bool) -> None:
-        self._access = access
-        self._changes = changes
-        self._renewed = self._repeated = False
-        self._retries = 0
-        self._left = MAX_WAIT
-
-    def again(self, error: ApiError, shown: RequestCredentials) -> bool:
-        """Return whether to retry, after renewing the credentials or waiting for Retry-After.
-
-        Args:
-            shown: the credentials that the failed request used.
-        """
-        if error.status == 401 or isinstance(error, ApiUntrusted):
-            # The request was not processed, and the kubeconfig may now have new credentials or a new CA.
-            renewed, self._renewed = self._renewed, True
-            return not renewed and self._access.renew(shown)
-        if isinstance(error, ApiInterrupted):
-            repeated, self._repeated = self._repeated, True
-            return not repeated
-        wait = error.retry_after
-        if wait is None or wait > self._left or self._retries == MAX_RETRIES:
-            return False
-        if self._changes and error.status != 429:
-            return False
-        self._retries += 1
-        self._left -= wait
-        time.sleep(wait)
-        return True
+    renewed = repeated = False
+    retries, left = 0, MAX_WAIT
+    while True:
+        shown = access.shown()
+        try:
+            return send(shown)
+        except ApiError as error:
+            wait = error.retry_after
+            if error.status == 401 or isinstance(error, ApiUntrusted):
+                # The request was not processed, and the kubeconfig may now have new credentials or a new CA.
+                if renewed or not access.renew(shown):
+                    raise
+                renewed = True
+            elif isinstance(error, ApiInterrupted):
+                if repeated:
+                    raise
+                repeated = True
+            elif wait is None or wait > left or retries == MAX_RETRIES or (is_write and error.status != 429):
+                raise
+            else:
+                retries += 1
+                left -= wait
+                time.sleep(wait)
 
 
 def retry_after(status: int, header: str | None) -> float | None:
@@ -217,11 +217,8 @@ class Api:
         body = {"kind": "DeleteOptions", "apiVersion": "v1", **options}
         if uid:
             body["preconditions"] = {"uid": uid}
-        try:
+        with api_errors(ignore=[404]):
             self._json("DELETE", path, None, body, timeout=API_WRITE_TIMEOUT)
-        except ApiError as error:
-            if error.status != 404:
-                raise
 
     def lines(
         self, path: str, query: Query, timeout: float, stop: Callable[[], bool] | None = None
@@ -266,11 +263,7 @@ class Api:
         timeout: float = TIMEOUT,
     ) -> Json:
         answer = self._send(method, path, query, body, kind, timeout)
-        deadline = time.monotonic() + timeout
-        try:
-            data = self._read_body(answer, deadline)
-        except connection_errors() as error:
-            raise ApiError(f"{self.where}: {reason_of(error)}") from None
+        data = self._read_body(answer, time.monotonic() + timeout)
         try:
             parsed = read_json(data)
         except ValueError:
@@ -289,6 +282,8 @@ class Api:
                     raise ApiError(f"{self.where}: sent more than {MAX_JSON_LENGTH >> 20} MiB")
                 if time.monotonic() > deadline:
                     raise ApiError(f"{self.where}: timed out while reading the response")
+        except connection_errors() as error:
+            raise ApiError(f"{self.where}: {reason_of(error)}") from None
         finally:
             answer.release_conn()
         return bytes(data)
@@ -296,14 +291,10 @@ class Api:
     def _send(
         self, method: str, path: str, query: Query, body: Json | None, kind: str, timeout: float
     ) -> Any:
-        attempts = Attempts(self.access, changes=_is_write(method, path, query))
-        while True:
-            shown = self.access.shown()
-            try:
-                return self._send_once(shown, method, path, query, body, kind, timeout)
-            except ApiError as error:
-                if not attempts.again(error, shown):
-                    raise
+        def send(shown: RequestCredentials) -> Any:
+            return self._send_once(shown, method, path, query, body, kind, timeout)
+
+        return with_retries(self.access, send, is_write=_is_write(method, path, query))
 
     def _connections(self, shown: RequestCredentials) -> Any:
         """Return the connection pools, recreating them if the certificates have changed."""
@@ -351,12 +342,10 @@ class Api:
                 return answer
             refused = answer.read(MAX_LINE)
         except connection_errors() as error:
+            text = f"{self.where}: {reason_of(error)}"
             if isinstance(error.args[0] if error.args else None, ssl.SSLCertVerificationError):
-                raise ApiUntrusted(f"{self.where}: {reason_of(error)}") from None
-            text, ended = (
-                f"{self.where}: {reason_of(error)}",
-                isinstance(error, urllib3.exceptions.ProtocolError),
-            )
+                raise ApiUntrusted(text) from None
+            ended = isinstance(error, urllib3.exceptions.ProtocolError)
             if not _is_write(method, path, query):
                 raise (ApiInterrupted if ended else ApiError)(text) from None
             sent = ended or isinstance(error, urllib3.exceptions.ReadTimeoutError)

@@ -18,7 +18,6 @@ from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import anonymous_file
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.stanzas import Stanza, parse, plain, text_of
-from etcdtui.user_files import read_user_file
 
 TIMEOUT = 60.0
 """Timeout in seconds for a plugin. It may need to contact a server or wait for a browser login."""
@@ -124,11 +123,9 @@ def _cluster_info(cluster: Stanza) -> dict[str, Any]:
     for key in ("insecure-skip-tls-verify", "disable-compression"):
         if cluster.flag(key):
             info[key] = True
-    if "certificate-authority-data" not in info and (path := cluster.path("certificate-authority")):
-        try:
-            info["certificate-authority-data"] = base64.b64encode(read_user_file(path)).decode()
-        except OSError as error:
-            raise cluster.error("certificate-authority", f"{path}: {error.strerror}") from None
+    if "certificate-authority-data" not in info and cluster.path("certificate-authority"):
+        content = cluster.read_file("certificate-authority")
+        info["certificate-authority-data"] = base64.b64encode(content).decode()
     info["config"] = next(
         (
             plain(extension.get("extension"))

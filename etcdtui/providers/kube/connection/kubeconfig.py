@@ -17,8 +17,6 @@ from etcdtui.providers.kube.connection.login import ca_file, log_in
 from etcdtui.providers.kube.connection.proxy import set_proxy
 from etcdtui.providers.kube.connection.stanzas import Stanza, Stanzas, read_stanzas, text_of
 
-__all__ = ["Access", "contexts", "namespace_of", "open_access"]
-
 IN_CLUSTER = "in-cluster"
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 

@@ -20,7 +20,7 @@ from etcdtui.providers.certs.client import ca_error, clean_pem, client_context
 from etcdtui.providers.kube.connection.exec_plugin import Credential, run_plugin
 from etcdtui.providers.kube.connection.oidc import valid_token
 from etcdtui.providers.kube.connection.stanzas import Stanza
-from etcdtui.user_files import decode_text, read_user_file
+from etcdtui.user_files import decode_text
 
 TOKEN_REREAD_INTERVAL = 50.0
 """Interval in seconds for rereading a token file, as in kubectl. The kubelet rotates these files."""
@@ -78,9 +78,9 @@ def log_in(user: Stanza, cluster: Stanza, keys: Path, refused: Login | None = No
     key_file = pem_file(user, "client-key", keys) if cert_file else ""
     if cert_file:
         _check_pair(cert_file, key_file, user, "client-key")
-    if path := user.path("tokenFile"):
+    if user.path("tokenFile"):
         try:
-            token = _token(decode_text(_read(user, "tokenFile", path)), user, "tokenFile")
+            token = _token(decode_text(user.read_file("tokenFile")), user, "tokenFile")
             return Login(
                 f"Bearer {token}", cert_file, key_file, time.time() + TOKEN_REREAD_INTERVAL, outlasts=True
             )
@@ -134,10 +134,13 @@ def pem_file(stanza: Stanza, key: str, keys: Path) -> str:
     """
     path = stanza.path(key)
     if data := stanza.text(f"{key}-data"):
-        raw = decode_data(stanza, f"{key}-data", data)
+        try:
+            raw = base64.b64decode("".join(data.split()), validate=True)
+        except ValueError:
+            raise stanza.error(f"{key}-data", "expected Base64") from None
         path = ""
     elif path:
-        raw = _read(stanza, key, path)
+        raw = stanza.read_file(key)
     else:
         return ""
     clean = clean_pem(raw)
@@ -163,14 +166,6 @@ def ca_file(cluster: Stanza, keys: Path) -> str:
     return path
 
 
-def decode_data(stanza: Stanza, key: str, text: str) -> bytes:
-    """Decode a Base64 setting, ignoring line breaks. Raises ProviderError if it is invalid."""
-    try:
-        return base64.b64decode("".join(text.split()), validate=True)
-    except ValueError:
-        raise stanza.error(key, "expected Base64") from None
-
-
 def write_key(data: bytes, keys: Path) -> str:
     """Write a certificate or key to a file that only the owner can read, and return the path.
 
@@ -181,13 +176,6 @@ def write_key(data: bytes, keys: Path) -> str:
         with os_errors(ProviderError, f"{keys}: cannot write a key"):
             replace_file(file, data.decode("utf-8", "replace"), durable=False)
     return str(file)
-
-
-def _read(stanza: Stanza, key: str, path: str) -> bytes:
-    try:
-        return read_user_file(path)
-    except OSError as error:
-        raise stanza.error(key, f"{path}: {error.strerror}") from None
 
 
 def _token(text: str, user: Stanza, key: str) -> str:

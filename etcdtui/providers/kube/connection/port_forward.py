@@ -19,8 +19,6 @@ from typing import Any, cast
 from etcdtui.errors import (
     AccessDenied,
     DeadlineExceeded,
-    EtcdError,
-    EtcdtuiError,
     ProviderError,
     TlsFailed,
     Unreachable,
@@ -337,22 +335,13 @@ def _with_forward_errors(
                 # A newer connection may already have reset `forward.error`.
                 lost = forward.error if forward.lost else forward.error_since(began)
             lost = lost or connection_error()
-            raise _choose_error(error, forward, lost) from None
+            if isinstance(error, TlsFailed):
+                raise
+            if lost:
+                # A lost tunnel does not mean that the member is down.
+                raise (AccessDenied if forward.forbidden else ProviderError)(lost) from None
+            if forward.error and isinstance(error, Unreachable):
+                raise Unreachable(forward.error, details=error.details) from None
+            raise
 
     return wrapper
-
-
-def _choose_error(error: EtcdError, forward: PortForward, lost: str) -> EtcdtuiError:
-    """Choose between the etcd error and the port-forward error. A lost tunnel does not mean that the member
-    is down.
-
-    Args:
-        lost: reason why the pod is unreachable. Empty if it is reachable.
-    """
-    if isinstance(error, TlsFailed):
-        return error
-    if lost:
-        return AccessDenied(lost) if forward.forbidden else ProviderError(lost)
-    if forward.error and isinstance(error, Unreachable):
-        return Unreachable(forward.error, details=error.details)
-    return error

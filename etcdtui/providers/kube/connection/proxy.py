@@ -58,10 +58,11 @@ def set_proxy(configuration: Any, url: str) -> None:
         context = client_context(configuration.ssl_ca_cert, verify=configuration.verify_ssl)
         context.load_default_certs()
         configuration.proxy_ssl_context = context
-    if login := _login(parts):
+    if parts.username:
         from urllib3.util import make_headers
 
-        configuration.proxy_headers = make_headers(proxy_basic_auth=":".join(login))
+        login = f"{unquote(parts.username)}:{unquote(parts.password or '')}"
+        configuration.proxy_headers = make_headers(proxy_basic_auth=login)
 
 
 def proxy_of(server: str, environ: Mapping[str, str]) -> str:
@@ -112,7 +113,3 @@ def _parts(proxy: str) -> tuple[SplitResult, str]:
     except ValueError:
         return urlsplit(""), ""
     return parts, host
-
-
-def _login(parts: SplitResult) -> tuple[str, str] | None:
-    return (unquote(parts.username), unquote(parts.password or "")) if parts.username else None

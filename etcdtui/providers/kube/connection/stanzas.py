@@ -61,6 +61,13 @@ class Stanza:
         """Return a path setting, resolved relative to the directory of the kubeconfig file."""
         return self.resolve(self.text(key))
 
+    def read_file(self, key: str) -> bytes:
+        """Return the content of the file that a setting names. Raises ProviderError."""
+        try:
+            return read_user_file(self.path(key))
+        except OSError as error:
+            raise self.error(key, f"{self.path(key)}: {error.strerror}") from None
+
     def resolve(self, path: str) -> str:
         """Resolve a path relative to the kubeconfig file. An empty path stays empty."""
         return os.path.normpath(self.file.parent.absolute() / path) if path else ""

@@ -17,7 +17,7 @@ from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.connection.access import Access, RequestCredentials
-from etcdtui.providers.kube.connection.api import ApiError, ApiUntrusted, Attempts, retry_after
+from etcdtui.providers.kube.connection.api import ApiError, ApiUntrusted, retry_after, with_retries
 from etcdtui.providers.kube.connection.transport import connected_socket, connection_errors, reason_of
 
 CONNECT_TIMEOUT = 5.0
@@ -34,14 +34,8 @@ def open_websocket(access: Access, path: str, query: Sequence[tuple[str, str]]) 
         AccessDenied: the request is forbidden.
         ProviderError: the API server rejects the request or is unreachable.
     """
-    attempts = Attempts(access, changes=True)
-    while True:
-        shown = access.shown()
-        try:
-            return _open_once(access, shown, f"{path}?{urlencode(query)}")
-        except ApiError as error:
-            if not attempts.again(error, shown):
-                raise
+    target = f"{path}?{urlencode(query)}"
+    return with_retries(access, lambda shown: _open_once(access, shown, target), is_write=True)
 
 
 def _open_once(access: Access, shown: RequestCredentials, path: str) -> Any:

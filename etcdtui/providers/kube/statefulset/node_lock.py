@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import threading
 import time
 import uuid
@@ -11,7 +10,7 @@ from typing import Any
 
 from etcdtui.errors import NodesLocked, ProviderError
 from etcdtui.providers.base import boottime
-from etcdtui.providers.kube.connection.api import ApiError, Json
+from etcdtui.providers.kube.connection.api import ApiError, Json, api_errors
 from etcdtui.providers.kube.statefulset.observe.state import timestamp_of
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 
@@ -49,12 +48,9 @@ class Lease:
             lease = self._read()
             if lease is not None and not force and self._is_held(lease):
                 raise _locked_error(lease)
-            try:
+            # 409 means that another console acquired it first.
+            with api_errors(ignore=[409]):
                 return NodeLock(self, name, self.write(body, lease))
-            except ApiError as error:
-                # 409 means that another console acquired it first.
-                if error.status != 409:
-                    raise
 
     def write(self, wanted: Json, lease: Json | None) -> Json:
         """Create the Lease, or patch it if `lease` is given.
@@ -122,13 +118,12 @@ class NodeLock:
     def _renew(self) -> None:
         while not self._ended.wait(LEASE_DURATION / RENEWALS):
             sent = boottime()
-            with contextlib.suppress(ProviderError):
-                try:
-                    self._written = self._lease.write({"spec": _renewal_spec(self._name)}, self._written)
-                    self._renewed = sent
-                except ApiError as error:
-                    if error.status == 409:
-                        self._ended.set()
+            try:
+                self._written = self._lease.write({"spec": _renewal_spec(self._name)}, self._written)
+                self._renewed = sent
+            except ProviderError as error:
+                if isinstance(error, ApiError) and error.status == 409:
+                    self._ended.set()
 
 
 def _renewal_spec(name: str) -> dict[str, Any]:

@@ -16,7 +16,7 @@ from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.model.cluster import Node
 from etcdtui.polling import attempts
 from etcdtui.providers.base import LoggedIn
-from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, ApiError, ApiRequest
+from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, ApiRequest, api_errors
 from etcdtui.providers.kube.connection.permissions import Permission, missing_permissions
 from etcdtui.providers.kube.connection.port_forward import PortForwards
 from etcdtui.providers.kube.connection.websocket import Container
@@ -157,6 +157,10 @@ class KubeProviderBase(LoggedIn):
         """Return the cached state, reading it on first use. Raises ProviderError."""
         return self._state or self.refresh()
 
+    def statefulset(self) -> dict[str, Any]:
+        """Fetch the StatefulSet's JSON. Raises ProviderError."""
+        return self.reader().api.get(self.reader().set_path)
+
     def pod_of(self, url: str) -> tuple[str, int]:
         """Return the pod and the port of a client URL. Raises ProviderError."""
         state = self.state()
@@ -237,12 +241,9 @@ class KubeProviderBase(LoggedIn):
             if not (patch := patch_for(data)):
                 return
             meta = {**patch.get("metadata", {}), "resourceVersion": data["metadata"].get("resourceVersion")}
-            try:
+            with api_errors(ignore=[409] if attempts_left else []):
                 reader.api.patch(path, {**patch, "metadata": meta}, kind=kind)
                 break
-            except ApiError as error:
-                if error.status != 409 or not attempts_left:
-                    raise
         reader.invalidate()
 
     def pod_deletion(self, node: str, **options: int) -> ApiRequest:
@@ -258,11 +259,8 @@ class KubeProviderBase(LoggedIn):
 
     def delete_object(self, what: str, path: str, uid: str, **options: Any) -> None:
         """Delete an object by UID, so that a replacement with the same name is safe. Raises ApiError."""
-        try:
+        with api_errors(what, ignore=[409]):
             self.reader().api.delete(path, uid, **options)
-        except ApiError as error:
-            if error.status != 409:
-                raise error.about(what) from None
 
     def container(self, pod: str, name: str = "") -> Container:
         """Return a container of a pod; by default the etcd container."""

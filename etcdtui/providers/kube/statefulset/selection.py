@@ -74,7 +74,9 @@ def choose(api: Api, profile: KubeProfile, of_context: str) -> tuple[str, str]:
     if profile.statefulset:
         _require_set(api, namespace, profile.statefulset)
         return namespace, profile.statefulset
-    clusters = candidates(api, namespace)
+    clusters = _statefulset_candidates(api, namespace)
+    if namespace == SYSTEM:
+        clusters += _static_pod_candidates(api)
     if not clusters and not profile.namespace:
         clusters = candidates_in_all_namespaces(api)
     if not clusters:
@@ -100,14 +102,6 @@ def _require_set(api: Api, namespace: str, name: str) -> None:
         )
         text = f"no StatefulSet {sanitize(name)!r} in namespace {sanitize(namespace)}"
         raise ProviderError(text, f"available: {available}")
-
-
-def candidates(api: Api, namespace: str) -> list[Candidate]:
-    """Return the etcd clusters in a namespace, StatefulSets first. An empty namespace searches all."""
-    clusters = _statefulset_candidates(api, namespace)
-    if namespace in ("", SYSTEM):
-        clusters += _static_pod_candidates(api)
-    return clusters
 
 
 def _statefulset_candidates(api: Api, namespace: str) -> list[Candidate]:
@@ -140,6 +134,6 @@ def is_static(pod: Mapping[str, Any]) -> bool:
 def candidates_in_all_namespaces(api: Api) -> list[Candidate]:
     """Return the etcd clusters in all namespaces, or only static pods if listing all is forbidden."""
     try:
-        return candidates(api, "")
+        return _statefulset_candidates(api, "") + _static_pod_candidates(api)
     except ApiForbidden:
         return _static_pod_candidates(api)

@@ -63,8 +63,7 @@ class DisasterRecovery:
 
     def resume(self) -> tuple[Note, ...]:
         """Turn it on again if all pods are healthy. Otherwise return a note for the operator."""
-        reader = self._client.reader()
-        if not (value := read_annotations(reader.api.get(reader.set_path)).get(SUSPENDED)):
+        if not (value := read_annotations(self._client.statefulset()).get(SUSPENDED)):
             return ()
         state = self._client.refresh_all()
         staying = [

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from pathlib import PurePosixPath
 
 from etcdtui.providers.kube.statefulset.observe.resources import Json, command_of, container_of, environment
@@ -20,31 +19,20 @@ REMOVAL_LOG = "member_removal.log"
 """A file next to the data directory. If it records a removal, Bitnami's start script deletes the data."""
 
 
-@dataclass(frozen=True, slots=True)
-class MemberScripts:
-    """The points in a pod's lifecycle at which scripts change the member list."""
-
-    at_start: bool
-    """Whether an init container, the command or the postStart hook changes it."""
-    at_end: bool
-    """Whether the preStop hook removes the member when the pod terminates."""
-
-
-def member_scripts(data: Json, files: Files | None = None) -> MemberScripts:
-    """Detect whether a StatefulSet's pods run scripts that add or remove members.
+def has_member_script(data: Json, files: Files | None, *, at_end: bool) -> bool:
+    """Return whether a StatefulSet's pods run a script that adds or removes members.
 
     Args:
         files: the contents of `script_maps`; None if they have not been read yet.
+        at_end: look at the preStop hook, instead of the init containers, the command and the postStart hook.
     """
-    texts = {end: [*_texts(data, at_end=end)] for end in (False, True)}
-    changes = {False: False, True: False}
-    for end, places in texts.items():
-        for pod, container, text in places:
-            scripts = [(files or {}).get(name, {}).get(key) for name, key in _files_in(text, pod, container)]
-            # Assume that an unreadable preStop script removes the member.
-            unread = end and files is not None and None in scripts
-            changes[end] |= unread or any(map(changes_members, (text, *filter(None, scripts))))
-    return MemberScripts(changes[False], changes[True])
+    for pod, container, text in _texts(data, at_end=at_end):
+        scripts = [(files or {}).get(name, {}).get(key) for name, key in _files_in(text, pod, container)]
+        # Assume that an unreadable preStop script removes the member.
+        unread = at_end and files is not None and None in scripts
+        if unread or any(map(changes_members, (text, *filter(None, scripts)))):
+            return True
+    return False
 
 
 def script_maps(data: Json) -> tuple[str, ...]:

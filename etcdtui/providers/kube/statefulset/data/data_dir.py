@@ -226,8 +226,7 @@ class DataDir:
         self._scaling.require_changeable()
         self._lifecycle.plan_stop_all().check()
         self._pods.place(etcd.pod(etcd.start))
-        if not self._pods.has_shell():
-            raise self._pods.no_shell_error()
+        self._pods.require_shell()
 
     def restore_findings(self) -> tuple[Finding, ...]:
         """Return a finding on whether snapshots can be restored. Does not start a helper pod."""
@@ -298,25 +297,24 @@ class DataDir:
         pvcs = self._client.state().etcd.pvc_names(node)
         if not set(pvcs) <= self._client.pvc_uids().keys():
             return StoredData(place.data_dir)
-        if not self._pods.has_shell():
-            raise self._pods.no_shell_error()
+        self._pods.require_shell()
         state = self._client.refresh()
         # The scripts of such a pod can delete its data, so it must be known before the pod restarts.
         if state.etcd.joins_itself and node in state.etcd.wanted and node in state.pods:
             return self._inspect_in_use(node, state)
-        return self._inspect(self._pods.create(node))
+        return inspect(node, self.data_files(node))
 
     def _inspect_in_use(self, node: str, state: StatefulSetState) -> StoredData:
         pod, container = state.pods[node], state.etcd.container
         status, run = pod_state(pod, container), run_of(pod, container)
         if status.run_state is RunState.RUNNING:
-            return self._inspect(Helper(node, node, self._pods.place(node), container))
+            return inspect(node, self._files(Helper(node, node, self._pods.place(node), container)))
         if status.run_state is not RunState.FAILED or status.waiting_reason in IMAGE_PULL_ERRORS:
             raise NodeError(f"{node}: its data cannot be read before its pod has started")
         if run not in self._crashed:
             helper = self._pods.create_reader(node, status.machine)
             try:
-                self._crashed[run] = self._inspect(helper)
+                self._crashed[run] = inspect(node, self._files(helper))
             finally:
                 self._client.delete_helpers(helper.pod, wait=False)
         return self._crashed[run]
@@ -353,9 +351,6 @@ class DataDir:
             data_dir or helper.place.data_dir, lambda argv: b"".join(self._pods.stream(helper, argv))
         )
 
-    def _inspect(self, helper: Helper) -> StoredData:
-        return inspect(helper.node, self._files(helper))
-
     def plan_read_database(
         self, node: str, save: Callable[[int, Iterator[bytes]], StepResult | str]
     ) -> Operation:
@@ -369,7 +364,7 @@ class DataDir:
     def _read_database(self, node: str) -> tuple[int, Iterator[bytes]]:
         helper = self._pods.create(node)
         path = f"{helper.place.data_dir}/member/snap/db"
-        if (data := self._inspect(helper)).replayed:
+        if (data := inspect(node, self._files(helper))).replayed:
             # After a SIGKILL, the WAL can contain acknowledged writes that are not in the database yet.
             self._pods.script(helper, _COPY, helper.place.data_dir, APPLIED)
             self._pods.script(helper, COMMIT, APPLIED, *commit_arguments(data.commit))

@@ -18,7 +18,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.settings.temporary import Place, temporary_flags
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.connection.api import ApiError, Json, api_errors
 from etcdtui.providers.kube.connection.websocket import (
     STATUS,
     STDOUT,
@@ -42,7 +42,6 @@ from etcdtui.providers.offline.archive import RestoreTool
 from etcdtui.providers.offline.sole_member import READY
 from etcdtui.providers.settings.node_config import settings_or_unknown
 
-Json = dict[str, Any]
 JsonView = Mapping[str, Any]
 
 NODE_LABEL = "etcdtui/node"
@@ -77,7 +76,7 @@ def name_of(node: str) -> str:
 
 
 def helper_pod(
-    data: Mapping[str, Any],
+    data: JsonView,
     node: str,
     place: DataPlace,
     image: str,
@@ -134,7 +133,7 @@ def _volume(name: str, node: str, trial: bool) -> Json:
     return {"name": name, "persistentVolumeClaim": {"claimName": f"{name}-{node}"}}
 
 
-def _containers(etcd: Mapping[str, Any], place: DataPlace, image: str) -> list[Json]:
+def _containers(etcd: JsonView, place: DataPlace, image: str) -> list[Json]:
     common = {
         "env": [{"name": "ETCDCTL_API", "value": "3"}],
         "volumeMounts": [*place.mounts, {"name": "etcdtui", "mountPath": SCRATCH}],
@@ -151,7 +150,7 @@ def _containers(etcd: Mapping[str, Any], place: DataPlace, image: str) -> list[J
     return [{**own, "command": _idle_etcd(etcd)}, tools]
 
 
-def _idle_etcd(container: Mapping[str, Any]) -> list[str]:
+def _idle_etcd(container: JsonView) -> list[str]:
     """Return a command that runs an empty, unused etcd.
 
     It keeps the container alive in images without a shell.
@@ -162,7 +161,7 @@ def _idle_etcd(container: Mapping[str, Any]) -> list[str]:
     return [binary, *temporary_flags("idle", place)]
 
 
-def pvc_of(data: Mapping[str, Any], name: str, node: str) -> Json:
+def pvc_of(data: JsonView, name: str, node: str) -> Json:
     """Return the PVC that the StatefulSet would create for a pod from the named volumeClaimTemplate."""
     template = next(c for c in data["spec"]["volumeClaimTemplates"] if c["metadata"]["name"] == name)
     labels = {
@@ -178,14 +177,14 @@ def pvc_of(data: Mapping[str, Any], name: str, node: str) -> Json:
 # -- pod status ----------------------------------------------------------------------------
 
 
-def is_running(pod: Mapping[str, Any]) -> bool:
+def is_running(pod: JsonView) -> bool:
     """Return whether all containers of a pod are running."""
     statuses = (pod.get("status") or {}).get("containerStatuses") or ()
     expected = len(pod["spec"]["containers"])
     return sum("running" in (s.get("state") or {}) for s in statuses) == expected
 
 
-def failure_reason(pod: Mapping[str, Any]) -> str:
+def failure_reason(pod: JsonView) -> str:
     """Return the reason why a pod can never start, or an empty string if it still might."""
     status = pod.get("status") or {}
     for container in status.get("containerStatuses") or ():
@@ -202,7 +201,7 @@ def failure_reason(pod: Mapping[str, Any]) -> str:
     return ""
 
 
-def pending_reason(pod: Mapping[str, Any]) -> str:
+def pending_reason(pod: JsonView) -> str:
     """Return the reason that Kubernetes reports for a pending pod."""
     for condition in (pod.get("status") or {}).get("conditions") or ():
         if condition.get("status") == "False" and condition.get("message"):
@@ -250,13 +249,10 @@ class HelperPods:
     def place(self, node: str, data: JsonView | None = None) -> DataPlace:
         """Return the location of a node's data. Raises ProviderError."""
         state = with_data_dir(self._client)
-        stateful_set = (
-            data if data is not None else self._client.reader().api.get(self._client.reader().set_path)
-        )
-        return place_of(stateful_set, state.etcd, state.config, node)
+        return place_of(data or self._client.statefulset(), state.etcd, state.config, node)
 
-    def has_shell(self) -> bool:
-        """Return whether helper pods have a shell, either from `helper_image` or from the etcd image.
+    def require_shell(self) -> None:
+        """Raise NotOffered unless helper pods have a shell, from `helper_image` or from the etcd image.
 
         The etcd image is tested in a running pod. If no pod is running, a shell is assumed. Raises
         ProviderError.
@@ -264,7 +260,7 @@ class HelperPods:
         state = self._client.state()
         image = state.etcd.image
         if self._client.profile.helper_image:
-            return True
+            return
         running = [n.name for n in state.nodes(tls=False) if n.run_state is RunState.RUNNING]
         if image not in self._shells and running:
             try:
@@ -279,9 +275,10 @@ class HelperPods:
                 self._shells[image] = False
             except ProviderError:
                 pass  # This proves nothing: the container may just have exited, for example in a crash loop.
-        return self._shells.get(image, True)
+        if not self._shells.get(image, True):
+            raise self._no_shell_error()
 
-    def no_shell_error(self) -> NotOffered:
+    def _no_shell_error(self) -> NotOffered:
         return NotOffered(
             f"image {sanitize(self._client.state().etcd.image, 120)} has no shell for helper pods",
             "set helper_image in the profile, or --helper-image, to an image with a shell (busybox)",
@@ -300,8 +297,7 @@ class HelperPods:
             NodeError: the node is not stopped, its pod still exists, or the helper pod does not start.
             ProviderError: the API server rejects a request.
         """
-        reader = self._client.reader()
-        data = reader.api.get(reader.set_path)
+        data = self._client.statefulset()
         etcd = read_set(data)
         self._client.ordinal_of(node)
         if node in etcd.wanted:
@@ -318,8 +314,7 @@ class HelperPods:
 
     def create_trial(self) -> Helper:
         """Start a helper pod without PVCs to check that helper pods can run. Raises ProviderError."""
-        reader = self._client.reader()
-        data = reader.api.get(reader.set_path)
+        data = self._client.statefulset()
         etcd = read_set(data)
         node = etcd.pod(etcd.start)
         place = self.place(node, data)
@@ -329,8 +324,7 @@ class HelperPods:
 
     def create_reader(self, node: str, machine: str) -> Helper:
         """Start a helper pod that mounts the PVCs of an existing pod, read-only. Raises ProviderError."""
-        reader = self._client.reader()
-        data = reader.api.get(reader.set_path)
+        data = self._client.statefulset()
         place = self.place(node, data)
         manifest = helper_pod(data, node, place, self._client.profile.helper_image)
         manifest["metadata"]["name"] += "-reader"
@@ -369,7 +363,7 @@ class HelperPods:
                 if self._client.profile.helper_image:
                     raise NodeError(f"{node}: {sanitize(why)}")
                 self._shells[self._client.state().etcd.image] = False
-                raise self.no_shell_error()
+                raise self._no_shell_error()
             if why or time.monotonic() > deadline:
                 reason = why or (pending_reason(pod) if pod is not None else "it does not exist")
                 self._client.delete_helpers(name)
@@ -382,11 +376,8 @@ class HelperPods:
         existing = self._client.pvc_uids()
         for template, name in zip(etcd.pvcs, etcd.pvc_names(node), strict=True):
             if name not in existing:
-                try:
+                with api_errors(f"{node}: PVC {name}", ignore=[409]):
                     self._client.reader().api.post(path, pvc_of(data, template, node))
-                except ApiError as error:
-                    if error.status != 409:
-                        raise error.about(f"{node}: PVC {name}") from None
 
     # -- commands --------------------------------------------------------------------------
 
@@ -497,8 +488,6 @@ def _is_hostname(host: str) -> bool:
 
 def _is_reusable(existing: JsonView, manifest: JsonView) -> bool:
     """Return whether an existing helper pod has the desired spec and has not failed."""
-    meta = existing["metadata"]
-    same = (meta.get("annotations") or {}).get(SPEC_HASH_ANNOTATION) == manifest["metadata"]["annotations"][
-        SPEC_HASH_ANNOTATION
-    ]
+    meta, digest = existing["metadata"], manifest["metadata"]["annotations"][SPEC_HASH_ANNOTATION]
+    same = (meta.get("annotations") or {}).get(SPEC_HASH_ANNOTATION) == digest
     return same and not meta.get("deletionTimestamp") and not failure_reason(existing)

@@ -101,7 +101,8 @@ class KubernetesEvents:
         if not of.owns(str(about.get("kind", "")), subject):
             return None
         uid, count = item["metadata"].get("uid", ""), item.get("count") or 1
-        at = _event_time(item)
+        when = item.get("lastTimestamp") or item.get("eventTime") or item["metadata"].get("creationTimestamp")
+        at = timestamp_of(when) or 0.0
         reason, message = item.get("reason", ""), " ".join(str(item.get("message", "")).split())
         with self._lock:
             if reason == "SuccessfulCreate" and (created := _CREATED.match(message)):
@@ -128,8 +129,3 @@ def _list_events(api: Api, path: str) -> Iterator[Mapping[str, Any]]:
         query["continue"] = (page.get("metadata") or {}).get("continue") or ""
         if not query["continue"]:
             return
-
-
-def _event_time(item: Mapping[str, Any]) -> float:
-    text = item.get("lastTimestamp") or item.get("eventTime") or item["metadata"].get("creationTimestamp")
-    return timestamp_of(text) or 0.0

@@ -1,14 +1,25 @@
-"""Reduces the Kubernetes objects of a cluster to the facts that the drift check judges."""
+"""Reduces the Kubernetes objects of a cluster to facts: for the drift check, and on the readiness of pods."""
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator, Mapping, Sequence
 
-from etcdtui.model.cluster import ClusterState, Member
+from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.kubernetes.statefulset import Budget, Claim, StatefulSet
+from etcdtui.model.state.dependents import POD, Dependent, Readiness
 from etcdtui.providers.kube.statefulset.observe.resources import Json
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state, timestamp_of
+from etcdtui.providers.kube.statefulset.observe.state import (
+    StatefulSetState,
+    pod_state,
+    run_of,
+    started_at,
+    timestamp_of,
+)
 from etcdtui.providers.kube.statefulset.pods.budgets import count_other_pods, is_ours, min_pods_kept_by
+
+STATUS_DELAY = 5.0
+"""Seconds that the kubelet gets to report the result of a probe."""
 
 
 def collect_facts(
@@ -80,3 +91,36 @@ def _pod_of(workload: StatefulSetState, member: Member, state: ClusterState) -> 
     # A pod of another StatefulSet or namespace may have the same name.
     elsewhere = any("svc" in host.split(".") for host in hosts)
     return member.name if not elsewhere and workload.etcd.ordinal(member.name) is not None else ""
+
+
+def pod_readiness(state: StatefulSetState, node: str) -> tuple[Dependent, ...]:
+    """Return the readiness of a pod, which may not exist yet. Empty if no probe delays its readiness.
+
+    It is a dependent of its member, because a Service sends clients only to ready pods.
+    """
+    pod, container = state.pods.get(node), state.etcd.container
+    delay = max(map(_probe_time, (state.etcd.template, *(pod["spec"]["containers"] if pod else ()))))
+    if not delay or state.etcd.ordinal(node) is None:
+        return ()
+    delay, check = delay + STATUS_DELAY, "watch the pod's Ready condition"
+    status = pod_state(pod, container) if pod else None
+    if pod is None or status is None or status.deleted_at or status.run_state is not RunState.RUNNING:
+        detail = status.summary if status else "it does not exist"
+        return (Dependent(POD, node, Readiness.NOT_READY, detail, check, probe_time=delay),)
+    run = run_of(pod, container)
+    if status.ready:
+        return (Dependent(POD, node, Readiness.READY, "", check, run, probe_time=delay),)
+    is_new = time.time() - started_at(pod, container) < delay
+    detail = "its readiness probe has not passed"
+    return (Dependent(POD, node, Readiness.NOT_READY, detail, check, run, probe_time=delay, is_new=is_new),)
+
+
+def _probe_time(container: Json) -> float:
+    """Return the seconds that a healthy container may need to pass its probes, with one failure of each."""
+    probes = filter(None, (container.get("startupProbe"), container.get("readinessProbe")))
+    return sum(
+        float(probe.get("initialDelaySeconds", 0))
+        + int(probe.get("periodSeconds", 10) * (probe.get("successThreshold", 1) + 1))
+        + int(probe.get("timeoutSeconds", 1))
+        for probe in probes
+    )

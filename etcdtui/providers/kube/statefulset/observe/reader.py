@@ -50,31 +50,21 @@ class PodWatch:
         self._changed = changed
         self._lock = threading.Lock()
         self._pods: dict[str, dict[str, Any]] = {}
-        self._live = False
+        self.live = False
+        """Whether the watch is connected and the cache is current. Clear it to list the pods again."""
         self._closed = threading.Event()
-        self._thread: threading.Thread | None = None
 
     def start(self) -> None:
         """Start the watch in a background thread."""
-        self._thread = threading.Thread(target=self._run, name="etcdtui-pods", daemon=True)
-        self._thread.start()
-
-    @property
-    def live(self) -> bool:
-        """Whether the watch is connected, which means that the cache is current."""
-        return self._live
+        threading.Thread(target=self._run, name="etcdtui-pods", daemon=True).start()
 
     def close(self) -> None:
         """Stop the watch without waiting."""
         self._closed.set()
 
-    def mark_stale(self) -> None:
-        """Mark the cache as possibly outdated, so that the pods are listed again before it is used."""
-        self._live = False
-
     def pods(self) -> dict[str, dict[str, Any]]:
         """Return the pods by name, listing them if the watch is not connected. Raises ProviderError."""
-        if not self._live:
+        if not self.live:
             return self._by_name(self._list()["items"])
         with self._lock:
             return dict(self._pods)
@@ -92,18 +82,18 @@ class PodWatch:
                 pod_list = self._list()
                 with self._lock:
                     self._pods = self._by_name(pod_list["items"])
-                self._live = True
+                self.live = True
                 self._changed("")
                 self._follow(pod_list["metadata"]["resourceVersion"])
             except (ProviderError, ValueError, KeyError, TypeError):
                 # After any failure, the cache may be outdated.
-                self._live = False
+                self.live = False
                 self._changed("")
                 self._closed.wait(WATCH_RETRY_INTERVAL)
 
     def _follow(self, version: str) -> None:
         """Watch until the server reports an error (an expired version, for example) or the cache is stale."""
-        while not self._closed.is_set() and self._live:
+        while not self._closed.is_set() and self.live:
             query: dict[str, str | int] = {
                 "watch": "true",
                 "labelSelector": self._selector,
@@ -195,7 +185,9 @@ class StatefulSetReader:
         if not self._tls_secret:
             return
         try:
-            self.tls, self.lacking = _tls_of_secret(self.api, self.namespace, self._tls_secret), ""
+            data = self.api.get(f"{self.core}/secrets/{self._tls_secret}").get("data") or {}
+            what = f"Secret {sanitize(self.namespace)}/{sanitize(self._tls_secret)}"
+            self.tls, self.lacking = tls_in_secret(data, what), ""
         except ApiForbidden as error:
             self.lacking = error.message
 
@@ -215,10 +207,6 @@ class StatefulSetReader:
     @property
     def set_path(self) -> str:
         return f"/apis/apps/v1/namespaces/{self.namespace}/statefulsets/{self.name}"
-
-    @property
-    def autoscalers_path(self) -> str:
-        return f"/apis/autoscaling/v2/namespaces/{self.namespace}/horizontalpodautoscalers"
 
     @property
     def budgets_path(self) -> str:
@@ -283,7 +271,7 @@ class StatefulSetReader:
             etcd = self.read_set()
             pods = {name: pod for name, pod in self._watch.pods().items() if etcd.owns(pod)}
         except ProviderError:
-            self._watch.mark_stale()
+            self._watch.live = False
             self.invalidate()
             raise
         now = time.monotonic()
@@ -349,6 +337,7 @@ class StatefulSetReader:
             name: (read("get configmaps", f"{self.core}/configmaps/{name}") or {}).get("data") or {}
             for name in etcd.script_maps
         }
+        autoscalers = f"/apis/autoscaling/v2/namespaces/{self.namespace}/horizontalpodautoscalers"
         return StatefulSetState(
             etcd,
             {},
@@ -356,14 +345,14 @@ class StatefulSetReader:
             tuple(budgets["items"]) if budgets is not None else None,
             tuple(dict.fromkeys(notes)),
             config,
-            autoscaler_of(self._get_if_permitted(self.autoscalers_path).get("items") or (), self.name),
+            autoscaler_of(self._get_if_permitted(autoscalers).get("items") or (), self.name),
             self._namespace_deletion_note(),
             immutable,
         )
 
     def _namespace_deletion_note(self) -> str:
         """Return a note if the namespace is being deleted; empty if it is not or cannot be read."""
-        namespace = self._get_if_permitted(f"/api/v1/namespaces/{self.namespace}")
+        namespace = self._get_if_permitted(self.core)
         terminating = "deletionTimestamp" in (namespace.get("metadata") or {})
         return f"namespace {sanitize(self.namespace)} is being deleted" if terminating else ""
 
@@ -399,9 +388,3 @@ def _with_config(etcd: EtcdSet, config: Mapping[str, str]) -> EtcdSet:
         client_port=port_in(urls["client"]) or etcd.client_port,
         peer_port=port_in(urls["peer"]) or etcd.peer_port,
     )
-
-
-def _tls_of_secret(api: Api, namespace: str, name: str) -> ClientTls:
-    """Return the CA, certificate and key from a Secret. Raises ProviderError."""
-    data = api.get(f"/api/v1/namespaces/{namespace}/secrets/{name}").get("data") or {}
-    return tls_in_secret(data, f"Secret {sanitize(namespace)}/{sanitize(name)}")

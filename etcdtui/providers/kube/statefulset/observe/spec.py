@@ -13,9 +13,9 @@ from etcdtui.model.formats import read_annotations
 from etcdtui.providers.kube.statefulset.bitnami.scripts import (
     Files,
     file_at,
+    has_member_script,
     initial_size,
     joins_by_script,
-    member_scripts,
     script_maps,
 )
 from etcdtui.providers.kube.statefulset.observe.resources import (
@@ -212,7 +212,8 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
     """
     meta, spec, status = data["metadata"], data["spec"], data.get("status") or {}
     pod = spec["template"]["spec"]
-    container, scripts = resolve_container(data), member_scripts(data, files)
+    container = resolve_container(data)
+    at_start, at_end = (has_member_script(data, files, at_end=end) for end in (False, True))
     ports = ports_of(container)
     config_map, config_file = file_at(next(iter(options(container, "config-file")), "/"), pod, container)
     annotations = read_annotations(data)
@@ -239,11 +240,11 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
         client_port=ports.get("client", CLIENT),
         peer_port=ports.get("peer", PEER),
         tls=has_tls(container),
-        scripted=scripts.at_start or scripts.at_end,
-        registers_at_start=scripts.at_start,
+        scripted=at_start or at_end,
+        registers_at_start=at_start,
         joins_itself=joins_by_script(container),
         initial_size=initial_size(container),
-        leaves_at_end=scripts.at_end,
+        leaves_at_end=at_end,
         script_maps=script_maps(data),
         config_map=config_map,
         config_file=config_file,

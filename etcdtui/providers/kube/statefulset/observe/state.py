@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import ClassVar
@@ -69,19 +69,13 @@ def _container_state(state: Json, phase: str, status: Json) -> tuple[RunState, s
     reason = str((state.get("waiting") or {}).get("reason") or "")
     if reason in ("", "ContainerCreating", "PodInitializing"):
         if phase in ("Failed", "Succeeded"):
-            return RunState.FAILED, " ".join((phase, *_reason_and_message(status)))
+            words = (str(status[key]) for key in ("reason", "message") if status.get(key))
+            return RunState.FAILED, " ".join((phase, *words))
         return RunState.STARTING, " ".join((phase, *(_unscheduled(status) or (reason,)))).strip()
     message = str((state.get("waiting") or {}).get("message") or "")
     if reason in IMAGE_PULL_ERRORS:
         return RunState.FAILED, f"image pull failed: {reason}: {message}"
     return RunState.FAILED, f"{reason}: {message}" if message and reason != "CrashLoopBackOff" else reason
-
-
-def _reason_and_message(status: Json) -> Iterator[str]:
-    """Yield the pod's status reason (e.g. ``Evicted``) and message."""
-    for key in ("reason", "message"):
-        if status.get(key):
-            yield str(status[key])
 
 
 def _unscheduled(status: Json) -> tuple[str, ...]:

@@ -1,4 +1,7 @@
-"""Locates the data directory of a StatefulSet pod and checks whether it survives the pod's deletion."""
+"""Locates the data directory of a StatefulSet pod and checks whether it survives the pod's deletion.
+
+`config` is always the files in the StatefulSet's ConfigMap.
+"""
 
 from __future__ import annotations
 
@@ -36,11 +39,7 @@ def mount_above(mounts: tuple[Mount, ...], path: str) -> Mount | None:
 
 
 def data_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
-    """Return the data directory of a pod, or an empty string if it is not known yet.
-
-    Args:
-        config: the files in the StatefulSet's ConfigMap.
-    """
+    """Return the data directory of a pod, or an empty string if it is not known yet."""
     # With a configuration file etcd ignores flags and environment variables.
     text = (
         settings_of(config.get(etcd.config_file.format(pod=pod), "")).get("data-dir", "")
@@ -69,11 +68,7 @@ def data_mount(etcd: EtcdSet, path: str) -> Mount | None:
 
 
 def loss_with_pod(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
-    """Return the reason why deleting the pod may lose its data, or an empty string if the data persists.
-
-    Args:
-        config: the files in the StatefulSet's ConfigMap.
-    """
+    """Return the reason why deleting the pod may lose its data, or an empty string if the data persists."""
     path = data_dir_of(etcd, config, pod)
     mount, where = data_mount(etcd, path), f"{path or 'the data directory'} is"
     if mount is None:
@@ -89,9 +84,6 @@ def stays_with_volume(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str
     """Return the reason why a recreated pod may still see its old data.
 
     Returns an empty string if the data is deleted with the pod or is on the pod's own PVC.
-
-    Args:
-        config: the files in the StatefulSet's ConfigMap.
     """
     path = data_dir_of(etcd, config, pod)
     mount = data_mount(etcd, path)
@@ -114,10 +106,6 @@ class DataPlace:
 
 def place_of(data: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> DataPlace:
     """Return the location of a pod's data directory.
-
-    Args:
-        data: the StatefulSet as JSON.
-        config: the files in the StatefulSet's ConfigMap.
 
     Raises NotOffered if the directory is unknown or not on the pod's own PVC.
     """

@@ -9,7 +9,7 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.notes import Note, task
 from etcdtui.polling import attempts
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
+from etcdtui.providers.kube.connection.api import ApiForbidden, api_errors
 from etcdtui.providers.kube.statefulset.observe.resources import Json, referenced_objects
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.ownership.field_owners import is_bootstrapped, release_patch
@@ -52,12 +52,9 @@ def hand_over(client: KubeProviderBase) -> tuple[Note, ...]:
     secret = client.profile.tls_secret
     names = (*referenced_objects(data), *([f"secrets/{secret}"] if secret else ()))
     for name in names:
-        try:
+        # This account cannot have changed an object that it may not read or patch.
+        with api_errors(ignore=[403, 404]):
             client.update_object(f"{reader.core}/{name}", release_patch)
-        except ApiError as error:
-            # This account cannot have changed an object that it may not read or patch.
-            if error.status not in (403, 404):
-                raise
     _release_budgets(client)
     return tuple(tasks)
 
@@ -94,12 +91,9 @@ def _restore_strategy(client: KubeProviderBase, strategy: Json) -> None:
                     "until all pods are ready, its partition would bring back the old template"
                 )
             meta = {**_FORGET_STRATEGY["metadata"], "resourceVersion": etcd.version}
-            try:
+            with api_errors(ignore=[409]):
                 reader.api.patch(reader.set_path, {"metadata": meta, "spec": {"updateStrategy": strategy}})
                 return
-            except ApiError as error:
-                if error.status != 409:
-                    raise
     raise ProviderError(f"its controller has not observed the change after {CONTROLLER_TIMEOUT:g} s")
 
 

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import json
-from typing import Any
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.notes import Note, effect
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
+from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, api_errors, lines_of
 from etcdtui.providers.kube.statefulset.observe.resources import MANAGED_BY, MANAGER, Json
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.operation import Operation
@@ -34,7 +33,7 @@ class Budgets:
         """Set ``minAvailable`` of etcdtui's budget, unless it already has that value."""
         reader, known = self._client.reader(), self._own_budget()
         name = sanitize(known["metadata"]["name"]) if known is not None else self._client.state().etcd.name
-        request = ApiRequest("PATCH", f"{reader.budgets_path}/{name}", _budget_patch(nodes))
+        request = ApiRequest("PATCH", f"{reader.budgets_path}/{name}", {"spec": {"minAvailable": nodes}})
 
         def perform() -> str:
             if self._client.refresh_all().budgets is None:
@@ -45,10 +44,8 @@ class Budgets:
                 return "etcdtui's PodDisruptionBudget no longer exists"
             if (now := budget["spec"]["minAvailable"]) == nodes:
                 return f"PodDisruptionBudget {name} keeps {nodes} already"
-            try:
+            with api_errors(f"PodDisruptionBudget {name}"):
                 reader.api.patch(request.path, request.body, {"fieldManager": MANAGER})
-            except ApiError as error:
-                raise error.about(f"PodDisruptionBudget {name}") from None
             reader.invalidate()
             return f"PodDisruptionBudget {name} keeps {nodes} pods instead of {now}"
 
@@ -78,7 +75,7 @@ class Budgets:
             if count_other_pods(budget, state.etcd.replicas):
                 remarks.append(f"{text}: it covers other pods too, so give etcd a budget of its own")
                 continue
-            patch = json.dumps(_budget_patch(quorum))
+            patch = json.dumps({"spec": {"minAvailable": quorum}})
             remarks.append(
                 f"{text}: kubectl -n {state.etcd.namespace} patch pdb {name} --type merge -p '{patch}'"
             )
@@ -126,7 +123,3 @@ def is_ours(budget: Json) -> bool:
     """Return whether etcdtui manages a budget: it has our label and an integer ``minAvailable``."""
     labels, spec = budget["metadata"].get("labels") or {}, budget.get("spec") or {}
     return labels.get(MANAGED_BY) == MANAGER and isinstance(spec.get("minAvailable"), int)
-
-
-def _budget_patch(nodes: int) -> dict[str, Any]:
-    return {"spec": {"minAvailable": nodes}}

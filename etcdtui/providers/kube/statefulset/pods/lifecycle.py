@@ -1,34 +1,41 @@
-"""Starts, stops, restarts and kills pods, and changes the etcd image."""
+"""Starts, stops, restarts, kills and halts pods, and changes the etcd image."""
 
 from __future__ import annotations
 
+import contextlib
 import re
 from collections.abc import Mapping
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
-from etcdtui.model.formats import with_format
+from etcdtui.model.cluster import RunState
+from etcdtui.model.formats import read_annotations, with_format
+from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX
 from etcdtui.model.notes import Note, StepResult, effect
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.text import plural, sanitize
+from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
+from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError, ApiRequest, lines_of
 from etcdtui.providers.kube.statefulset.bitnami.disaster_recovery import DisasterRecovery
 from etcdtui.providers.kube.statefulset.bitnami.image_scripts import ImageScripts
 from etcdtui.providers.kube.statefulset.bitnami.pre_stop import PreStop
 from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_dir
-from etcdtui.providers.kube.statefulset.observe.resources import mentions_etcd
-from etcdtui.providers.kube.statefulset.observe.spec import DATA_DIR, STOPPED_FROM, EtcdSet
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
+from etcdtui.providers.kube.statefulset.observe.resources import Json, mentions_etcd
+from etcdtui.providers.kube.statefulset.observe.spec import DATA_DIR, FOREIGN_VOLUMES, STOPPED_FROM, EtcdSet
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state
 from etcdtui.providers.kube.statefulset.provider_base import (
     MAX_PATCH_ATTEMPTS,
+    OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
     KubeProviderBase,
 )
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import RECOVER_HINT
 
+KUBELET_TIMEOUT = 20.0
+"""Seconds beyond the grace period to wait until the kubelet reports that the container has stopped."""
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
 
 
@@ -57,9 +64,9 @@ class Lifecycle:
 
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
-        self.scripts = ImageScripts(client)
-        self.pre_stop = PreStop(client, self.scripts)
-        self._disaster_recovery = DisasterRecovery(client, self.scripts)
+        scripts = ImageScripts(client)
+        self.pre_stop = PreStop(client, scripts)
+        self._disaster_recovery = DisasterRecovery(client, scripts)
 
     def resume_scripts(self) -> tuple[Note, ...]:
         """Let the image's scripts act again after a plan, and return notes for the operator."""
@@ -228,6 +235,57 @@ class Lifecycle:
             f"Kubernetes recreates {node} only when {', '.join(first)} is ready "
             f"(podManagementPolicy OrderedReady of StatefulSet {state.etcd.name})"
         )
+
+    def plan_halt(self, node: str) -> Operation:
+        """Stop a pod's etcd container until the pod is deleted, and wait for that.
+
+        A StatefulSet recreates deleted pods and scales down only from the end. But a pod's image can be
+        changed: with an invalid image name, the kubelet stops the container and does not start it again.
+        """
+        etcd, reader = self._client.state().etcd, self._client.reader()
+        containers = [{"name": etcd.container, "image": etcd.image + HALTED_SUFFIX}]
+        request = ApiRequest("PATCH", self._client.pod_path(node), {"spec": {"containers": containers}})
+
+        def perform() -> str:
+            if node in reader.pods():
+                reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
+            for _ in attempts(etcd.grace + KUBELET_TIMEOUT, OBJECT_POLL_INTERVAL):
+                pod = reader.pods().get(node)
+                if pod is None or pod_state(pod, etcd.container).run_state is not RunState.RUNNING:
+                    return f"halted {node}"
+            raise NodeError(f"{node}: the kubelet has not stopped its container")
+
+        summary = f"give pod {node} an invalid image name, so that its scripts do not run again"
+        return Operation(summary, perform, lines_of(request))
+
+    def quarantine_node(self, node: str) -> str:
+        """Stop a pod that runs another cluster, and mark its PVCs. Raises ProviderError if it still runs."""
+        state = self._client.refresh_all()
+        etcd, pvcs = state.etcd, state.existing_pvcs(node)
+        uids = {(state.pvcs or {})[name]["metadata"]["uid"] for name in pvcs}
+
+        def mark(data: Json) -> Json:
+            marked = {*read_annotations(data).get(FOREIGN_VOLUMES, "").split(), *uids}
+            return {"metadata": {"annotations": with_format({FOREIGN_VOLUMES: " ".join(sorted(marked))})}}
+
+        with contextlib.suppress(ProviderError):
+            self._client.update_object(self._client.reader().set_path, mark)
+        kept = f"PVC {', '.join(pvcs)} is kept" if pvcs else "its volume is kept"
+        # A halted pod would run again after an eviction, so scale down as well where that keeps the data.
+        can_scale = node in etcd.wanted[-1:] and not etcd.deletes_pvcs and not state.loss_with_pod(node)
+        try:
+            self.plan_halt(node).perform()
+        except ProviderError:
+            if not can_scale:
+                raise
+        if not can_scale:
+            return f"its etcd is stopped until the pod is deleted, and {kept}"
+        etcd = self._client.reader().read_set()
+        request = self.scale_request(etcd.count_with(node) - 1)
+        self.scale(etcd, request, stopped_from=etcd.size)
+        self.end_pods(self.deletions(node))
+        self._client.wait_until_gone(node, etcd.grace + KUBELET_TIMEOUT)
+        return f"it was stopped, and {kept}"
 
     # -- all nodes -------------------------------------------------------------------------
 

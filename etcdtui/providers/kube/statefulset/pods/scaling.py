@@ -20,13 +20,12 @@ from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
+from etcdtui.providers.kube.connection.api import ApiRequest, api_errors, lines_of
 from etcdtui.providers.kube.statefulset.bitnami.join_command import bypass_blocked_reason
 from etcdtui.providers.kube.statefulset.observe.resources import POD, options
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.observe.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.observe.volumes import stays_with_volume
-from etcdtui.providers.kube.statefulset.pods.halting import Halting
 from etcdtui.providers.kube.statefulset.pods.joining import Joining, bypasses_scripts, has_image_scripts
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle, require_creation, require_next
 from etcdtui.providers.kube.statefulset.provider_base import (
@@ -51,7 +50,6 @@ class Scaling:
         self._client = client
         self._lifecycle = lifecycle
         self._joining = Joining(client)
-        self.halting = Halting(client, lifecycle)
 
     def removal_order(self) -> tuple[str, ...]:
         """Return the nodes, highest ordinal first."""
@@ -217,8 +215,8 @@ class Scaling:
             return as_yaml(_settings_for_pod(named, other, pod, initial_cluster))
         raise NodeError(f"{pod}: ConfigMap {etcd.config_map} has no file to copy")
 
-    def write_file(self, key: str, text: str | None) -> None:
-        """Write a file to the ConfigMap, or delete it if `text` is None. Raises ProviderError."""
+    def write_file(self, key: str, text: str) -> None:
+        """Write a file to the ConfigMap. Raises ProviderError."""
         self.require_changeable()
         self._patch_files(self._file_patch(key, text))
 
@@ -228,10 +226,8 @@ class Scaling:
         return ApiRequest("PATCH", path, {"data": {key: text}})
 
     def _patch_files(self, request: ApiRequest) -> None:
-        try:
+        with api_errors(f"ConfigMap {self._client.state().etcd.config_map}"):
             self._client.reader().api.patch(request.path, request.body)
-        except ApiError as error:
-            raise error.about(f"ConfigMap {self._client.state().etcd.config_map}") from None
         self._client.reader().invalidate()
 
     def require_changeable(self) -> None:
