@@ -269,7 +269,6 @@ class HasLogs(Protocol):
 
         Args:
             moment: ``YYYY-MM-DD HH:MM:SS`` on the node's clock, as used in its log lines.
-            lines: maximum number of lines.
         """
 
     def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:

@@ -104,7 +104,6 @@ class EndpointsProvider(LoggedIn):
     """A cluster that is known only by its client URLs, so its nodes cannot be managed.
 
     Args:
-        name: the profile's name.
         urls: one or more endpoints as the user wrote them; see `normalize`.
         tls: None for plain text. Also used for members discovered later that advertise an https URL.
         credentials: the etcd user; None without authentication.

@@ -35,8 +35,7 @@ def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "")
 
     Args:
         ca: file with trusted CA certificates. Empty to use the system's CAs.
-        cert: client certificate file. Requires `key`.
-        key: unencrypted private key file.
+        cert: client certificate file. Requires an unencrypted `key`.
         server_name: name to verify in the server's certificate, instead of the hostname that is dialed.
 
     Raises UsageError if a file is missing, unreadable or has the wrong content.
@@ -68,7 +67,6 @@ def client_context(ca: str | None = None, data: str | None = None, *, verify: bo
     Args:
         ca: file with trusted CA certificates.
         data: trusted CA certificates as PEM text. Without `ca` or `data`, the system's CAs are trusted.
-        verify: whether to verify the server's certificate.
 
     Raises OSError if the file cannot be read or contains no certificates.
     """

@@ -121,7 +121,6 @@ def public_key_of(private_key: bytes) -> TlsFile:
 
 
 def pem(*certificates: x509.Certificate) -> bytes:
-    """Return the content of a certificate file."""
     return b"".join(certificate.public_bytes(serialization.Encoding.PEM) for certificate in certificates)
 
 

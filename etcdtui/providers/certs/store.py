@@ -40,9 +40,6 @@ class PkiStore:
     certificate.
 
     Valid certificates are reused, so that resuming a bootstrap does not change them.
-
-    Args:
-        now: returns the current time.
     """
 
     def __init__(self, directory: Path, cluster: str, now: Callable[[], datetime.datetime] = utc_now) -> None:

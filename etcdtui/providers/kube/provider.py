@@ -73,21 +73,14 @@ _COLOR = re.compile(r"\x1b\[[\d;]*m")
 
 
 class PodLogs(KubeProviderBase):
-    """Reads the etcd container's log in each pod."""
+    """Reads the etcd container's log in each pod. Raises NodeError without the pod or its log."""
 
     def log_tail(self, node: str, lines: int) -> tuple[str, ...]:
-        """Return the last log lines, oldest first. If the log is empty, use the log of the previous
-        container.
-
-        Raises NodeError if the pod does not exist or its log cannot be read.
-        """
+        """Return the last log lines; those of the previous container if the log is empty."""
         return tuple(self._log(node, {"tailLines": lines})) or self.log_previous(node, lines)
 
     def log_previous(self, node: str, lines: int) -> tuple[str, ...]:
-        """Return the last log lines of the previous container, or nothing if it has never restarted.
-
-        Raises the same errors as `log_tail`.
-        """
+        """Return the last log lines of the previous container, or nothing if it has never restarted."""
         try:
             return tuple(self._log(node, {"tailLines": lines, "previous": "true"}))
         except NodeError as error:
@@ -115,18 +108,12 @@ class PodLogs(KubeProviderBase):
         return NodeAccess(run, read_log, is_pod=True)
 
     def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
-        """Return the first log lines at or after `moment`, which is in UTC like container clocks.
-
-        Raises the same errors as `log_tail`.
-        """
+        """Return the first log lines at or after `moment`, which is in UTC like container clocks."""
         since = f"{moment.replace(' ', 'T')}Z"
         return tuple(islice(self._log(node, {"sinceTime": since}), lines))
 
     def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
-        """Yield the last log lines, then follow the log until `stop()` is true or the container exits.
-
-        Raises the same errors as `log_tail`.
-        """
+        """Yield the last log lines, then follow the log until `stop()` is true or the container exits."""
         for line in self._log(node, {"follow": "true", "tailLines": lines}, FOLLOW_IDLE_TIMEOUT, stop):
             if stop():
                 return
@@ -163,13 +150,10 @@ class KubePods(PodLogs):
         self.profile = replace(self.profile, timeout=seconds)
 
     def connect(self, timeout: float = CONNECT_TIMEOUT) -> str:
-        """Connect to the API server, find the pods and open port-forwards to them.
+        """Connect to the API server, find the pods, open port-forwards to them, and return a summary.
 
         Args:
             timeout: seconds to wait for the port-forwards. Slower ones are opened on demand.
-
-        Returns:
-            A one-line summary of the pods.
 
         Raises ProviderError, see `StatefulSetReader`.
         """
@@ -391,11 +375,9 @@ class KubePods(PodLogs):
         return why
 
     def on_change(self, callback: Callable[[], None]) -> None:
-        """Register a callback that runs whenever a pod is created, changed or deleted."""
         self._callbacks.append(callback)
 
     def new_events(self) -> tuple[Event, ...]:
-        """Return the Kubernetes events for the StatefulSet and its pods since the last call."""
         return self.events.take()
 
     def note(self) -> str:
@@ -502,7 +484,6 @@ class KubeProvider(KubePods):
 
     @cached_property
     def reconfiguration(self) -> Reconfiguration:
-        """Changes settings, ConfigMaps and Secrets."""
         from etcdtui.providers.kube.statefulset.settings.reconfigure import Reconfiguration
 
         return Reconfiguration(self)
@@ -574,7 +555,6 @@ class KubeProvider(KubePods):
         return (*nodes, *(node for sibling in self.siblings.found.values() for node in sibling.nodes()))
 
     def close(self) -> None:
-        """Close all connections without waiting."""
         super().close()
         self.siblings.close()
 

@@ -126,6 +126,5 @@ class Siblings(Generic[OfSet]):
             return False
 
     def close(self) -> None:
-        """Close the siblings' connections without waiting."""
         for sibling in self.found.values():
             sibling.close()

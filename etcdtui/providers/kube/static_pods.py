@@ -43,15 +43,12 @@ class StaticSet(EtcdSet):
     """etcdctl flags for each pod that point to the certificates inside that pod."""
 
     def pod(self, ordinal: int) -> str:
-        """Return the pod name at this index of `names`."""
         return self.names[ordinal]
 
     def ordinal(self, pod: str) -> int | None:
-        """Return the index of a pod in `names`, or None if it is not listed."""
         return self.names.index(pod) if pod in self.names else None
 
     def host(self, pod: str) -> str:
-        """Return the host of the pod's client URL."""
         return urlsplit(self.urls[pod]).hostname or ""
 
     def client_url(self, pod: str, *, tls: bool | None = None) -> str:
@@ -167,7 +164,6 @@ class StaticPods(KubePods):
         return etcdctl_endpoint(self.container(pod), url, options, HINT)
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
-        """Return a finding that explains the limits of static pods and the alternative."""
         del state
         return (unmanaged_nodes(REASON, HINT),)
 

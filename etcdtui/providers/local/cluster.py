@@ -180,11 +180,7 @@ class LocalCluster:
         return frozenset(name for name, node in self.nodes.items() if node.process())
 
     def command(self, name: str, path: str = "") -> list[str]:
-        """Return the command line for the node's next start.
-
-        Args:
-            path: an etcd binary to use instead of the node's own.
-        """
+        """Return the command line for the node's next start, with the etcd at `path` if that is given."""
         own = self.node(name).spec
         if not path:
             path = own.etcd_path or self.spec.etcd_path or "etcd"

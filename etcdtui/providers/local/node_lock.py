@@ -34,7 +34,6 @@ class NodeLock:
         os.pwrite(self._descriptor, holder.encode(), 0)
 
     def lost(self) -> bool:
-        """Return whether the lock has been released."""
         return self._descriptor is None
 
     def release(self) -> None:

@@ -300,10 +300,7 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
         Args:
             everything: stop all nodes, including nodes started elsewhere.
 
-        Returns:
-            The names of the nodes that were stopped.
-
-        Raises ProviderError if a process is still running after SIGKILL.
+        Returns the stopped nodes. Raises ProviderError if a process is still running after SIGKILL.
         """
         self._closing = True
         with contextlib.ExitStack() as stack:

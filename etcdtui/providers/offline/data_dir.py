@@ -144,7 +144,6 @@ class Gap:
     """Whether the node with those entries would win an election in which all nodes take part."""
 
     def sentence(self) -> str:
-        """Describe how many entries each node lacks."""
         lacks = ", ".join(f"{sanitize(name)} lacks {count}" for name, count in self.lacks.items())
         return f"of the raft log entries that {sanitize(self.keeper)} has and were committed, {lacks}"
 

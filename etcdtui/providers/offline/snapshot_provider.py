@@ -24,7 +24,6 @@ class SnapshotEndpoint:
         self.target = Target(_URL, _URL)
 
     def status(self, _timeout: float) -> EndpointStatus:
-        """Return a status with the file's size and revision."""
         size = self._file.path.stat().st_size
         return EndpointStatus(0, _MEMBER, self._file.revision, 0, "", size, _MEMBER, 0)
 
@@ -113,7 +112,6 @@ class SnapshotProvider:
         self._file = file
 
     def seeds(self) -> tuple[str, ...]:
-        """Return a placeholder URL for the file."""
         return (_URL,)
 
     def dial(self, _url: str) -> EtcdWriter:

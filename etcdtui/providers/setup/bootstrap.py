@@ -116,7 +116,6 @@ _FIRST_START_SETTINGS = frozenset(
 
 
 def is_bootstrapped(settings: Settings) -> bool:
-    """Return whether ``initial-cluster-state`` is ``existing``."""
     return settings.get(_STATE) == "existing"
 
 

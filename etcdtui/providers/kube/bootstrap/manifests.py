@@ -114,7 +114,6 @@ class Manifests:
         return self.object("v1", "ConfigMap", f"{self.name}-config", data=data)
 
     def file(self, pod: str, pods: Sequence[str], *, bootstrapped: bool) -> str:
-        """Return the configuration file of one pod."""
         return as_yaml(
             pod_settings(self.plan, pod, pods, self.domain, self.cluster, bootstrapped=bootstrapped)
         )

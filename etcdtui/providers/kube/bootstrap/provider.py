@@ -107,7 +107,6 @@ class KubeBootstrapProvider(KubeProvider):
         return super().dial(url)
 
     def close(self) -> None:
-        """Close all connections without waiting."""
         super().close()
         if self._own is not None:
             self._own.close()
@@ -165,7 +164,6 @@ class KubeBootstrapProvider(KubeProvider):
         return tuple(sentence(problem) for problem in problems(self.boot))
 
     def bootstrap_steps(self) -> tuple[BootstrapStep, ...]:
-        """Return the steps of a bootstrap. Raises ProviderError."""
         return steps.bootstrap_steps(self._installation())
 
     def _installation(self) -> steps.Installation:

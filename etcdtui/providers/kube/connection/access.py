@@ -46,7 +46,6 @@ class Access:
     """Connection settings and current credentials for an API server. Thread-safe.
 
     Args:
-        opened: the context to use.
         read: rereads the kubeconfig when the credentials have expired or were rejected.
 
     Raises ProviderError if the exec plugin fails.
@@ -69,7 +68,6 @@ class Access:
 
     @property
     def configuration(self) -> Any:
-        """`kubernetes.client.Configuration`: server, CA, client certificate and proxy."""
         return self._opened.configuration
 
     @property
@@ -90,11 +88,7 @@ class Access:
             return self._shown
 
     def renew(self, refused: RequestCredentials) -> bool:
-        """Reload the credentials from the kubeconfig and return whether they have changed.
-
-        Args:
-            refused: the credentials that the server rejected.
-        """
+        """Reload the credentials after the server has `refused` them, and return whether they changed."""
         with self._renewing:
             if self._shown != refused:
                 return True

@@ -131,11 +131,7 @@ _APPLY = ("get", "create", "patch")
 
 
 def for_bootstrap(*, secrets: bool) -> tuple[Permission, ...]:
-    """Return the permissions that a bootstrap and a teardown need.
-
-    Args:
-        secrets: whether the bootstrap generates certificates.
-    """
+    """Return the permissions for a bootstrap and a teardown; with `secrets`, for certificates too."""
     created = (*_CREATED, *((("", "secrets"),) if secrets else ()))
     return (
         *(
@@ -182,11 +178,7 @@ def check_permissions(
     reading: Sequence[Permission] = READING,
     additional: Sequence[Permission] = (),
 ) -> tuple[Finding, ...]:
-    """Return a finding for each permission, granted or not. With `read_only`, skip the write permissions.
-
-    Args:
-        additional: extra permissions that actions need.
-    """
+    """Return a finding for each permission. With `read_only`, skip those to write and `additional`."""
     acting = (*ACTING, *RESTORING)
     listed = {(entry.verb, entry.group, entry.resource) for entry in (*reading, *acting)}
     extra = [entry for entry in additional if (entry.verb, entry.group, entry.resource) not in listed]

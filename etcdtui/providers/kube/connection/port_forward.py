@@ -40,7 +40,6 @@ class PortForward:
 
     Args:
         path: API path of the pod, such as ``/api/v1/namespaces/x/pods/etcd-0``.
-        address: path of the unix socket.
     """
 
     def __init__(self, access: Access, path: str, port: int, address: Path) -> None:

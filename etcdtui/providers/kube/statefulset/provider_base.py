@@ -47,7 +47,6 @@ class KubeProviderBase(LoggedIn):
     """Holds the connection to the API server and the latest state of a StatefulSet.
 
     Args:
-        profile: selects the StatefulSet.
         tls: certificates loaded from files; None to use the profile's Secret, if it names one.
         credentials: the etcd user, if authentication is enabled.
     """
@@ -268,11 +267,7 @@ class KubeProviderBase(LoggedIn):
         return Container(reader.access, reader.namespace, pod, name or self.state().etcd.container)
 
     def remember(self, pods: Iterable[str], former: Iterable[str] = ()) -> None:
-        """Record the pods that are now desired, to detect scaling by another client.
-
-        Args:
-            former: the pods that were desired before.
-        """
+        """Record the pods that are desired now and the `former` ones, to detect scaling by others."""
         self._started = dict.fromkeys(pods, time.monotonic())
         self.stopped = frozenset(former) - self._started.keys()
 

@@ -32,7 +32,6 @@ class Candidate:
 
     @property
     def static(self) -> bool:
-        """Whether the cluster runs in static pods."""
         return not self.statefulset
 
     @property
@@ -47,11 +46,7 @@ class Candidate:
 
 
 class AmbiguousTarget(ProviderError):
-    """The profile matches several clusters, or only static pods, which need a different provider.
-
-    Args:
-        candidates: the clusters to choose from.
-    """
+    """The profile matches several clusters, or only static pods, which need a different provider."""
 
     def __init__(self, message: str, hint: str, candidates: Sequence[Candidate]) -> None:
         super().__init__(message, hint)
@@ -59,7 +54,6 @@ class AmbiguousTarget(ProviderError):
 
     @property
     def question(self) -> str:
-        """The prompt that asks the user to choose."""
         return "Select an etcd cluster" if len(self.candidates) > 1 else "Open this cluster?"
 
 

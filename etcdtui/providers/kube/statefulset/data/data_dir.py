@@ -320,7 +320,6 @@ class DataDir:
         return self._crashed[run]
 
     def data_files(self, node: str) -> ShellFiles:
-        """Return the database and WAL files on a stopped pod's volume; see `ManagesNodes`."""
         return self._files(self._pods.create(node))
 
     def write_data_file(self, node: str, name: str, content: bytes) -> None:

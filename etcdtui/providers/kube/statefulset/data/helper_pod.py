@@ -202,7 +202,6 @@ def failure_reason(pod: JsonView) -> str:
 
 
 def pending_reason(pod: JsonView) -> str:
-    """Return the reason that Kubernetes reports for a pending pod."""
     for condition in (pod.get("status") or {}).get("conditions") or ():
         if condition.get("status") == "False" and condition.get("message"):
             return str(condition["message"])

@@ -55,7 +55,6 @@ class PodWatch:
         self._closed = threading.Event()
 
     def start(self) -> None:
-        """Start the watch in a background thread."""
         threading.Thread(target=self._run, name="etcdtui-pods", daemon=True).start()
 
     def close(self) -> None:

@@ -40,7 +40,6 @@ class Autoscaler:
         return replicas > 0 and not self.least <= replicas <= self.most
 
     def sentence(self) -> str:
-        """Describe the autoscaler's replica range."""
         return f"HorizontalPodAutoscaler {self.name} keeps {self.least} to {self.most} replicas"
 
 

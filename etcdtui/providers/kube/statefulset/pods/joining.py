@@ -71,7 +71,6 @@ def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Ch
     """Return the change that applies these settings to pods created from now on.
 
     Args:
-        data: the StatefulSet's JSON.
         files: contents of the ConfigMaps listed by `config_maps_of`.
         settings: new values by flag name.
 

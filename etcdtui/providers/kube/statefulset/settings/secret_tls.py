@@ -19,11 +19,7 @@ _NON_CLIENT_WORDS = ("kubelet", "front-proxy", "peer")
 
 
 def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
-    """Return the CA, certificate and key from a Secret.
-
-    Args:
-        data: the Secret's base64-encoded data.
-        what: the Secret's name, for error messages.
+    """Return the CA, certificate and key from the base64 `data` of the Secret that is named `what`.
 
     Raises ProviderError if they are missing or a value is not base64.
     """
