@@ -123,11 +123,9 @@ class NodeLock(Protocol):
 
     def lost(self) -> bool:
         """Return whether the lock has been lost. Must not block."""
-        ...
 
     def release(self) -> None:
         """Release the lock. Raises ProviderError."""
-        ...
 
 
 _BOOTTIME = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
@@ -150,7 +148,6 @@ class Lockable(Protocol):
 
     def nodes_locked(self) -> NodesLocked | None:
         """Return the lock's holder, or None if it is free. Changes nothing. Raises ProviderError."""
-        ...
 
     def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
         """Lock the nodes.
@@ -163,7 +160,6 @@ class Lockable(Protocol):
             NodesLocked: if another console holds the lock.
             ProviderError: if locking fails, for example because of missing permissions.
         """
-        ...
 
 
 @runtime_checkable

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import re
 import shutil
 import subprocess
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 from etcdtui import paths
 from etcdtui.errors import ProviderError
@@ -43,34 +41,38 @@ def find_etcd(cache_dir: Path, search_path: str | None = None) -> Binary:
 
     Raises ProviderError if no etcd is found.
     """
-    cache = _Cache(cache_dir)
-    binaries: list[Binary] = []
-    broken: list[str] = []
-    for path in paths.find_binaries("etcd", search_path):
-        try:
-            binaries.append(Binary(str(path), cache.version(path)))
-        except ProviderError as error:
-            broken.append(error.message)
-    cache.save()
+    binaries, broken = _identify(cache_dir, map(str, paths.find_binaries("etcd", search_path)))
     if not binaries:
         raise ProviderError("; ".join(broken) or "no etcd found on this machine", _how_to_install())
     return max(binaries, key=lambda binary: version_key(binary.version))
 
 
 def find_releases(cache_dir: Path, additional: Sequence[str] = ()) -> tuple[Binary, ...]:
-    """Return all working etcd binaries, starting with the paths in `additional`.
-
-    Args:
-        cache_dir: see `find_etcd`.
-    """
-    cache = _Cache(cache_dir)
+    """Return all working etcd binaries, starting with the paths in `additional`."""
     search = os.pathsep.join((os.environ.get("PATH", ""), "/usr/bin"))
-    binaries: list[Binary] = []
-    for path in dict.fromkeys([*additional, *map(str, paths.find_binaries("etcd", search))]):
-        with contextlib.suppress(ProviderError, OSError):
-            binaries.append(Binary(path, cache.version(Path(path))))
-    cache.save()
-    return tuple(binaries)
+    return tuple(_identify(cache_dir, [*additional, *map(str, paths.find_binaries("etcd", search))])[0])
+
+
+def _identify(cache_dir: Path, candidates: Iterable[str]) -> tuple[list[Binary], list[str]]:
+    """Return the working binaries, and the errors of the others.
+
+    The cache maps a path to ``[mtime_ns, size, version]``. Entries for all other binaries are dropped.
+    """
+    cached, entries = JsonFile(cache_dir / CACHE_FILE).read() or {}, {}
+    broken = []
+    for path in dict.fromkeys(candidates):
+        try:
+            info, entry = Path(path).stat(), cached.get(path)
+            stamp = [info.st_mtime_ns, info.st_size]
+            is_current = isinstance(entry, list) and entry[:2] == stamp
+            entries[path] = cached[path] if is_current else [*stamp, version_of(Path(path))]
+        except ProviderError as error:
+            broken.append(error.message)
+        except OSError:
+            continue
+    if entries != cached and cache_dir.is_dir():
+        write_json(cache_dir / CACHE_FILE, entries)
+    return [Binary(path, str(entry[2])) for path, entry in entries.items()], broken
 
 
 def how_to_get_newer() -> str:
@@ -98,27 +100,3 @@ def version_of(path: Path) -> str:
         return match.group(1)
     output = sanitize((result.stdout + result.stderr).strip(), 80)
     raise ProviderError(f"{path}: is not etcd: --version printed {output!r}", _how_to_install())
-
-
-class _Cache:
-    """A cache of binary versions: ``path -> [mtime_ns, size, version]``."""
-
-    def __init__(self, directory: Path) -> None:
-        self._file = JsonFile(directory / CACHE_FILE)
-        self._old: Mapping[str, Any] = self._file.read() or {}
-        self._new: dict[str, Any] = {}
-
-    def version(self, path: Path) -> str:
-        info = path.stat()
-        cached = self._old.get(str(path))
-        if isinstance(cached, list) and cached[:2] == [info.st_mtime_ns, info.st_size]:
-            self._new[str(path)] = cached
-            return str(cached[2])
-        version = version_of(path)
-        self._new[str(path)] = [info.st_mtime_ns, info.st_size, version]
-        return version
-
-    def save(self) -> None:
-        """Save the versions that were looked up. Entries for all other binaries are dropped."""
-        if self._new != self._old and self._file.path.parent.is_dir():
-            write_json(self._file.path, self._new)

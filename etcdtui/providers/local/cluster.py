@@ -131,34 +131,22 @@ class LocalCluster:
         """The nodes by name, in order. The dictionary is replaced, never modified."""
         self._binary = binary
         self._spec_file = SpecFile(directory)
-        self.spec = self._read()
-        self._apply_spec(self.spec)
+        self.spec = ClusterSpec("", "", ())
+        self.refresh()
 
     def refresh(self) -> ClusterSpec:
         """Reload ``cluster.json`` if it has changed, and return the current spec.
 
         Raises ProviderError if the file is missing or damaged.
         """
-        spec = self._read()
-        if spec is not self.spec:
-            self._apply_spec(spec)
-        return spec
-
-    def _read(self) -> ClusterSpec:
         spec = self._spec_file.read()
         if spec is None:
             raise ProviderError(f"{self.directory}: there is no {CLUSTER_FILE}", "run etcdtui demo")
+        if spec is not self.spec:
+            kept = {name: node for name, node in self.nodes.items() if node.spec in spec.nodes}
+            self.nodes = {n.name: kept.get(n.name) or LocalNode(self.directory, n) for n in spec.nodes}
+            self.spec = spec
         return spec
-
-    def _apply_spec(self, spec: ClusterSpec) -> None:
-        previous = self.nodes
-        self.nodes = {
-            node.name: previous[node.name]
-            if node.name in previous and previous[node.name].spec == node
-            else LocalNode(self.directory, node)
-            for node in spec.nodes
-        }
-        self.spec = spec
 
     def save(self, spec: ClusterSpec) -> None:
         """Write and reload ``cluster.json``. The caller must hold the directory lock.

@@ -8,10 +8,9 @@ import shutil
 import signal
 import subprocess
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass, replace
 from pathlib import Path
-from typing import Any
 
 import psutil
 
@@ -47,15 +46,6 @@ class Run:
     """``stopped`` or ``killed``, written before the signal is sent. Empty if etcdtui sent no signal."""
     exit_code: int | None = None
     """The `subprocess.Popen.returncode`, once the parent process has recorded it."""
-
-    @classmethod
-    def from_json(cls, raw: Mapping[str, Any], path: Path) -> Run:
-        """Parse the contents of a run file. Raises ProviderError if it is damaged or too new."""
-        require_known_format(raw, path)
-        try:
-            return cls(**{key: value for key, value in raw.items() if key != "format"})
-        except TypeError as error:
-            raise ProviderError(f"{path}: damaged: {error}", "delete the file") from None
 
 
 def spawn(argv: Sequence[str], log: Path, data_dir: Path) -> tuple[subprocess.Popen[bytes], float]:
@@ -228,7 +218,11 @@ class LocalNode:
         raw = self._run_file.read()
         # The process keeps running if the directory is deleted, so fall back to the last run that was read.
         if raw is not None:
-            self._last = Run.from_json(raw, self.run_file)
+            require_known_format(raw, self.run_file)
+            try:
+                self._last = Run(**{key: value for key, value in raw.items() if key != "format"})
+            except TypeError as error:
+                raise ProviderError(f"{self.run_file}: damaged: {error}", "delete the file") from None
         return self._last
 
     def process(self) -> psutil.Process | None:

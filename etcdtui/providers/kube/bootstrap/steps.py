@@ -87,35 +87,12 @@ class Installation:
             if result.wrong:
                 raise ProviderError("; ".join(result.wrong))
             summary = "; ".join((result.summary, *(f"advice: {text}" for text in result.advice)))
-        self._dry_run(self._objects())
+        self._dry_run(self.objects())
         return summary
-
-    def plan_secrets(self) -> Operation:
-        """The requests contain private keys, so they are not shown."""
-        summary = f"{self.store.describe()}; apply {_listed(_secret_paths(self.manifests))}"
-        return Operation(summary, lambda: self._apply(tls_secrets(self.manifests, self.store)))
-
-    def plan_objects(self) -> Operation:
-        """Apply all objects except the Secrets and the StatefulSet."""
-        summary = f"apply {_listed(_object_paths(self.manifests))}; the ConfigMap gets the cluster token"
-        requests = _apply_requests(*self._small_objects())
-        return Operation(summary, lambda: self._apply(self._objects()[:-1]), requests)
-
-    def plan_stateful_set(self) -> Operation:
-        plan, manifest = self.manifests.plan, self.manifests.stateful_set()
-        summary = f"apply {_listed([path_of(manifest)])} with {plan.members} replicas of {plan.image}"
-        return Operation(summary, lambda: self._apply([manifest]), _apply_requests(manifest))
-
-    def plan_finalize(self) -> Operation:
-        manifest = self.manifests.config_map(bootstrapped=True)
-        summary = f"set initial-cluster-state to existing in {_listed([path_of(manifest)])}"
-        return Operation(
-            f"{summary}; remove the annotations {MARK}", self.finalize, _apply_requests(manifest)
-        )
 
     def finalize(self) -> str:
         """Set `initial-cluster-state: existing` in the config files and remove the bootstrap annotations."""
-        result = self._apply([self._config_map(bootstrapped=True)])
+        result = self.apply([self._config_map(bootstrapped=True)])
         for paths in CREATED.values():
             for path in paths(self.manifests):
                 existing = self.api.find(path)
@@ -123,11 +100,11 @@ class Installation:
                     self.api.patch(path, {"metadata": {"annotations": with_format({MARK: None})}})
         return result
 
-    def _objects(self) -> list[Json]:
+    def objects(self) -> list[Json]:
         """Return all objects except the Secrets, with the StatefulSet last."""
-        return [*self._small_objects(), self._config_map(bootstrapped=False), self.manifests.stateful_set()]
+        return [*self.small_objects(), self._config_map(bootstrapped=False), self.manifests.stateful_set()]
 
-    def _small_objects(self) -> list[Json]:
+    def small_objects(self) -> list[Json]:
         return [o for o in self.manifests.all() if o["kind"] not in ("StatefulSet", "ConfigMap")]
 
     def _config_map(self, *, bootstrapped: bool) -> Json:
@@ -175,7 +152,7 @@ class Installation:
             hint = "; ".join(dict.fromkeys(filter(None, hints)))
             raise ProviderError(f"nothing was applied: {'; '.join(problems)}", hint)
 
-    def _apply(self, objects: Sequence[Json]) -> str:
+    def apply(self, objects: Sequence[Json]) -> str:
         """Validate all objects, apply them in order, and return a summary."""
         self._dry_run(objects)
         applied: list[str] = []
@@ -322,7 +299,7 @@ def _with_token(manifests: Manifests, existing: Mapping[str, str]) -> Manifests:
 
 
 def _apply_requests(*manifests: Json) -> tuple[str, ...]:
-    """Return the server-side applies of `Installation._apply`, which adds the bootstrap annotation."""
+    """Return the server-side applies of `Installation.apply`, which adds the bootstrap annotation."""
     return lines_of(*(ApiRequest("PATCH", path_of(manifest), manifest) for manifest in manifests))
 
 
@@ -503,13 +480,22 @@ def plan_step(installation: Installation, step: str) -> Operation:
             summary = "namespace, StorageClass, nodes, earlier PVCs; a server-side dry run of all objects"
             return Operation(summary, installation.check)
         case "secrets":
-            return installation.plan_secrets()
+            # The requests contain private keys, so they are not shown.
+            summary = f"{installation.store.describe()}; apply {_listed(_secret_paths(made))}"
+            return Operation(summary, lambda: installation.apply(tls_secrets(made, installation.store)))
         case "objects":
-            return installation.plan_objects()
+            summary = f"apply {_listed(_object_paths(made))}; the ConfigMap gets the cluster token"
+            requests = _apply_requests(*installation.small_objects())
+            return Operation(summary, lambda: installation.apply(installation.objects()[:-1]), requests)
         case "start":
-            return installation.plan_stateful_set()
+            plan, manifest = made.plan, made.stateful_set()
+            summary = f"apply {_listed([path_of(manifest)])} with {plan.members} replicas of {plan.image}"
+            return Operation(summary, lambda: installation.apply([manifest]), _apply_requests(manifest))
         case "settle":
-            return installation.plan_finalize()
+            manifest = made.config_map(bootstrapped=True)
+            summary = f"set initial-cluster-state to existing in {_listed([path_of(manifest)])}"
+            summary += f"; remove the annotations {MARK}"
+            return Operation(summary, installation.finalize, _apply_requests(manifest))
         case "undo secrets" | "undo objects" | "undo start":
             undone = name.removeprefix("undo ")
             kept = "; PVCs and their data are kept" if undone == "start" and made.plan.storage else ""

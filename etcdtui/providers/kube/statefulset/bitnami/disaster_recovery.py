@@ -11,7 +11,7 @@ import contextlib
 from etcdtui.errors import ProviderError
 from etcdtui.model.formats import read_annotations, with_format
 from etcdtui.model.notes import Note, task
-from etcdtui.polling import attempts
+from etcdtui.polling import wait_until
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.statefulset.bitnami.image_scripts import (
     EXEC_TIMEOUT,
@@ -88,7 +88,6 @@ class DisasterRecovery:
         request = self._client.template_patch({"env": [{"name": DISASTER_RECOVERY, "value": value}]})
         self._client.patch_template(request, with_format({SUSPENDED: previous}))
         # Until the controller has seen the change, it recreates a deleted pod from the old template.
-        if not any(
-            self._client.reader().read_set().revision for _ in attempts(EXEC_TIMEOUT, OBJECT_POLL_INTERVAL)
-        ):
+        reader = self._client.reader()
+        if not wait_until(lambda: reader.read_set().revision, EXEC_TIMEOUT, OBJECT_POLL_INTERVAL):
             raise ProviderError("the StatefulSet controller does not react", "check kube-controller-manager")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import re
 from collections.abc import Mapping
+from functools import partial
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.cluster import RunState
@@ -474,9 +475,7 @@ class Lifecycle:
         etcd = self._client.state().etcd
         image = self._image(etcd, version)
         request = self._client.template_patch({"image": image})
-
-        def check() -> None:
-            self._client.require_permissions(permissions.PATCH_SET)
+        check = partial(self._client.require_permissions, permissions.PATCH_SET)
 
         def perform() -> str:
             now = self._client.reader().read_set()
