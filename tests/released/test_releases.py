@@ -23,6 +23,7 @@ from etcdtui.cli.target import default_keys
 from etcdtui.config.load import load
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import Member, RunState, State
+from etcdtui.model.notes import task
 from etcdtui.model.state.events import Severity
 from etcdtui.model.views.tables import member_objects, printed_columns, status_objects
 from etcdtui.ops.backups.snapshots import Origin
@@ -129,7 +130,10 @@ def test_released_json_fields_keep_their_types(release: Path, capsys: pytest.Cap
     check = Check("quorum")
     step = Step("wait", {}, "", "", (check,), check, undo=Step("wait", {}, "", "", (check,), check))
     plan = Plan("1", "stop-node", "", "c", 1, (step,), ("so",), (1,), members=(1,), clusters=(1,))
-    verdicts, summary = [asdict(Verdict(check, True, ""))], asdict(Summary("", "", ("a",), ("b",), ("c",)))
+    verdicts, summary = (
+        [asdict(Verdict(check, True, ""))],
+        Summary("", "", ("a",), (task("b"),), (task("c"),)).to_json(),
+    )
     print_outcome("planned", "", plan=plan, verdicts=verdicts, refused=False, file="f", summary=summary)
     outcome = fields(json.loads(capsys.readouterr().out))
     members = members_of(snapshot)

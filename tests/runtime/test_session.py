@@ -240,7 +240,7 @@ def test_health_report_marks_a_killed_member_unhealthy(local: LocalProvider, tmp
         wait_until(lambda: session.check_health().healthy, "the check finds it healthy")
         report = session.check_health()
         assert [e.name for e in report.endpoints] == ["n1", "n2", "n3"]
-        local.kill_node("n2")
+        local.plan_kill("n2").run()
         after = session.check_health()
         assert not after.healthy
         assert [e.health for e in after.endpoints] == [True, False, True]
@@ -251,7 +251,7 @@ def test_fresh_polls_while_the_session_is_paused(local: LocalProvider, tmp_path:
         watch.until(ready(3))
         session.paused = True
         _, shot = watch.until(lambda s: s.paused)
-        local.kill_node("n3")
+        local.plan_kill("n3").run()
         fresh = session.fresh(5)
         assert not row_named(fresh, "n3").reading.answered
         assert shot.paused

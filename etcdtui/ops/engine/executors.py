@@ -88,7 +88,7 @@ A = TypeVar("A", bound=StepArgs)
 Done = Operation | StepResult | str
 """What an executor returns: an operation to run, or its result. A string is a result with only a text."""
 R = TypeVar("R", bound=Done)
-Executor = Callable[[Args, Context], Done]
+Executor = Callable[[Args, Context], StepResult | str]
 """Executes a step, given its stored arguments."""
 
 
@@ -120,12 +120,15 @@ def executor(verb: type[StepArgs] | str, lock: Lock = Lock.NODES) -> Callable[[A
         lock: the lock that a named verb needs, by default the strongest. A class declares its own.
     """
 
+    name = verb if isinstance(verb, str) else verb.verb
+
     def enter(function: Callable[[Any, Context], Done]) -> Any:
-        if isinstance(verb, str):
-            EXECUTORS[verb], _LOCKS[verb] = function, lock
-        else:
-            EXECUTORS[verb.verb] = wraps(function)(lambda args, context: function(verb.read(args), context))
-            _LOCKS[verb.verb] = verb.lock
+        @wraps(function)
+        def run(args: Args, context: Context) -> StepResult | str:
+            done = function(args if isinstance(verb, str) else verb.read(args), context)
+            return done.run() if isinstance(done, Operation) else done
+
+        EXECUTORS[name], _LOCKS[name] = run, lock if isinstance(verb, str) else verb.lock
         return function
 
     return enter
@@ -137,8 +140,7 @@ def execute(step: Step, context: Context, table: Mapping[str, Executor] = EXECUT
     if other := other_member(step, context.state()):
         text = f"{sanitize(step.node)} belongs to member {sanitize(other.label)} ({other.hex_id}) now"
         raise PlanStale(f"{text}, not to {step.member:x}", "make a new plan")
-    result = table[step.verb](step.args, context)
-    return result.run() if isinstance(result, Operation) else StepResult.of(result)
+    return StepResult.of(table[step.verb](step.args, context))
 
 
 def other_member(step: Step, state: ClusterState) -> Member | None:

@@ -234,7 +234,7 @@ class NodeData(ABC):
                     raise self._error(conflict)
             return result
 
-        summary = f"move {self.data_dir}/member to {archive.data}/, and keep the empty node from starting"
+        summary = f"move {self.data_dir}/member to {archive.data}/, and keep the node from bootstrapping"
         return self.operation(summary, perform, self.move_out_command(archive))
 
     def plan_archive_old_data(self, stamp: str = "") -> Operation:

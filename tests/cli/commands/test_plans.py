@@ -74,13 +74,13 @@ def only(cli: Cli) -> dict[str, object]:
 
 
 def test_failed_plan_names_the_resume_command_that_finishes_it(demo: Cli) -> None:
-    def fail(hint: str, *args: str) -> str:
-        with patch.object(LocalProvider, "start_node", Mock(side_effect=NodeError("no start", hint))):
+    def fail(*args: str, final: bool = False) -> str:
+        with patch.object(LocalProvider, "start_node", Mock(side_effect=NodeError("no start", final=final))):
             return demo.here(*args, "demo", "--yes").stderr
 
-    assert 0 < (error := fail("", "restart", "n2")).index("`etcdtui resume ") < error.index("to undo")
-    assert "etcdtui resume" not in fail("make a new plan", "resume")
-    command = shlex.split(fail("", "resume").split("`")[1])
+    assert 0 < (error := fail("restart", "n2")).index("`etcdtui resume ") < error.index("to undo")
+    assert "etcdtui resume" not in fail("resume", final=True)
+    command = shlex.split(fail("resume").split("`")[1])
     assert command[-1] == "demo" and demo(*command[1:], "--yes").returncode == 0
     assert demo("plans", "demo").returncode == 0
 

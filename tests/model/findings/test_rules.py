@@ -23,7 +23,7 @@ OWN = {"clients", "drift", "performance", "rights", "restore"}
 
 
 def test_every_check_has_a_rule() -> None:
-    sources = [p.read_text(encoding="utf-8") for p in (ROOT / "etcdtui").rglob("*.py")]
+    sources = [p.read_text(encoding="utf-8") for p in (ROOT / "etcdtui/model/findings").rglob("*.py")]
     pattern = r'(?:\bFinding|\b_?ok|\b_?warning|\b_?critical)\(\s*"([a-zA-Z ]+)"'
     names = {name for text in sources for name in re.findall(pattern, text)}
     names |= {code.check for code in Code} - {""}

@@ -10,6 +10,7 @@ import pytest
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import UsageError
+from etcdtui.model.notes import StepResult
 from etcdtui.ops.backups.actions import SNAPSHOT_SAVE
 from etcdtui.ops.backups.snapshots import origin_of
 from etcdtui.ops.backups.store import SnapshotStore
@@ -17,6 +18,7 @@ from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
+from etcdtui.providers.operation import Operation
 from tests.model.build import snapshot, up
 from tests.ops.backups.conftest import SavedMember
 from tests.support.object_storage import BUCKET
@@ -55,11 +57,16 @@ def test_action_saves_to_an_address_and_prunes(any_s3: None, saved: Path) -> Non
 def test_database_of_a_stopped_node_is_saved_with_a_record(saved: Path, tmp_path: Path, monkeypatch) -> None:
     """The provider is a fake. tests/labs/kube/test_restore.py reads a real volume."""
     database = saved.with_name("copy.db").read_bytes()
-    provider = SimpleNamespace(read_database=lambda _node: (len(database), [database]))
+    provider = SimpleNamespace(
+        plan_read_database=lambda _node, save: Operation("", lambda: save(len(database), [database]))
+    )
     monkeypatch.setattr(statefulset, "orchestrated", lambda _provider: provider)
     path = tmp_path / "n1.db"
     args = {"node": "n1", "path": str(path), "cluster": "prod", "cluster_id": "c1"}
     for _ in range(2):
-        assert "SHA-256 verified" in EXECUTORS["data.salvage"](args, SimpleNamespace(provider=None))
+        assert (
+            "SHA-256 verified"
+            in StepResult.of(EXECUTORS["data.salvage"](args, SimpleNamespace(provider=None))).text
+        )
     origin = origin_of(path)
     assert (origin.member, origin.revision, origin.number) == ("n1", 41, 1)

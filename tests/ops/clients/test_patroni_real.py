@@ -11,6 +11,7 @@ import pytest
 from etcdtui.etcd import patroni
 from etcdtui.ops.clients.patroni import interrupts_quorum
 from etcdtui.ops.engine.plan import Step
+from tests.ops.stored_args import stored_args
 from tests.ops.worlds import simple
 from tests.providers.local.support import wait_until
 from tests.support.aged_state import Gateway, agreed_state
@@ -47,7 +48,8 @@ def put(api, values):
 def test_quorum_is_followed_through_the_steps(size, down, steps, interrupts):
     pairs = (word.split(":") for word in steps.split())
     plan = [
-        Step(verb, {"node": f"n{n}", "restart": "rolling", "learner": False}, "", "") for verb, n in pairs
+        Step(verb, stored_args(verb, node=f"n{n}", restart="rolling", learner=False), "", "")
+        for verb, n in pairs
     ]
     assert interrupts_quorum(plan, simple(size, down)) is interrupts
 

@@ -11,8 +11,8 @@ import pytest
 
 from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale
 from etcdtui.model.cluster import RunState
+from etcdtui.model.notes import StepResult
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import Changed
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
@@ -193,12 +193,12 @@ def test_stale_plan_is_refused_at_the_first_step_and_fails_later(
     assert run(planned(cluster), cluster).outcome is outcome
 
 
-@pytest.mark.parametrize("said", [Changed("switched on"), "it was on already"])
+@pytest.mark.parametrize("said", [StepResult("switched on", args={"own": True}), "it was on already"])
 def test_undo_only_covers_changes_that_the_plan_made_itself(
     cluster: Cluster, tmp_path: Path, said: str
 ) -> None:
     """Models a setting that someone else may already have enabled, such as authentication."""
-    own = isinstance(said, Changed)
+    own = isinstance(said, StepResult)
     switch = Step(
         "switch", {"own": False}, "switch it on", "on", undo=Step("off", {}, "switch it off", "off")
     )

@@ -157,7 +157,7 @@ def test_impossible_undo_suggests_the_next_command() -> None:
         left = InterruptedPlan(StoredPlan(plan, states, "lab", "paper", store.current(), {}, ""), "")
         with pytest.raises(UsageError, match="nothing was changed yet") as caught:
             resume.undo_plan(left, world(3), "p2")
-        assert caught.value.hint == f"etcdtui forget {left.id}, or resume it"
+        assert caught.value.advice == "finish it with `etcdtui resume p1`, or dismiss it: `etcdtui forget p1`"
     gone = make("remove-member", world(3), "n3")
     states = (
         StepState(StepStatus.DONE),

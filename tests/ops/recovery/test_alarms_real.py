@@ -59,7 +59,7 @@ def test_restore_fails_with_the_fix_if_the_keys_fill_the_quota(tmp_path):
         done(do(session, "settings-set", override=provider.name, settings="quota-backend-bytes=3MB"))
         result = do(session, "restore", override=provider.name, snapshot=str(file))
         assert result.outcome is Outcome.FAILED and result.message.startswith("the cluster rejects writes")
-        assert "quota-backend-bytes" in " ".join(result.summary.next_steps)
+        assert "quota-backend-bytes" in " ".join(result.summary.to_json()["next_steps"])
 
 
 @pytest.mark.timeout(120)
@@ -68,7 +68,7 @@ def test_corrupt_alarm_in_a_snapshot_is_disarmed_with_a_warning(tmp_path):
         raise_alarm(provider.seeds()[0], ready(session, 1).leader_id, "CORRUPT")
         review, result = restored(provider, session, tmp_path / "corrupt.db")
         assert "warning: the snapshot has a CORRUPT alarm" in review
-        assert "CORRUPT" in " ".join(done(result).summary.warnings)
+        assert "CORRUPT" in " ".join(done(result).summary.to_json()["warnings"])
         assert etcdctl(provider, "put", "again", "1").strip() == "OK"
 
 

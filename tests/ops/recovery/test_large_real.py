@@ -6,7 +6,7 @@ import pytest
 
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.storage.database import fnv
-from etcdtui.providers.local import recovery
+from etcdtui.providers.local import data_dir
 from tests.ops.recovery.test_real import value
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster
@@ -32,7 +32,7 @@ def no_tool(_binary):
 
 @pytest.mark.usefixtures("patched_etcd")
 def test_replay_raises_no_alarm_below_the_quota_of_the_node(tmp_path, monkeypatch):
-    monkeypatch.setattr(recovery, "restore_tool", no_tool)
+    monkeypatch.setattr(data_dir, "restore_tool", no_tool)
     with cluster(tmp_path, 1, options=(f"--quota-backend-bytes={8 << 30}",)) as provider:
         database = tmp_path / "n1/member/snap/db"
         provider.stop_node("n1", 30)

@@ -12,7 +12,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.state.quorum import transferee
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import evaluate
-from etcdtui.ops.engine.plan import Check, Plan, read_plan
+from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling import steps
 from etcdtui.ops.rolling.actions import ROLLING_RESTART
@@ -40,7 +40,7 @@ def test_followers_first_and_the_leader_last_after_moving_leadership() -> None:
     assert verbs(plan) == ["stop n2", "start n2", "stop n3", "start n3", "move 2", "stop n1", "start n1"]
     assert "leadership is transferred to n2" in plan.consequences[1]
     assert plan.member_ids == (2, 3, 1)
-    assert read_plan(plan.to_json()) == plan
+    assert Plan.from_json(plan.to_json()) == plan
     assert all(s.verify is not None for s in plan.steps)
     assert [s.undo.verb if s.undo else "" for s in plan.steps[:2]] == ["node.start", ""]
 

@@ -54,6 +54,9 @@ class Pods(Releases, OrchestratedProvider):
     def plan_upgrade(self, node, version):
         return shown(f"restart {node} with {version}")
 
+    def plan_pull(self, node, image, version):
+        return shown(f"pull {image}")
+
     def node_image(self, node: str, version: str = "") -> str:
         return f"etcd:{version or self.release}"
 
@@ -140,7 +143,7 @@ def test_rolling_change_needs_managed_nodes_and_a_capable_provider() -> None:
 
 def test_review_and_step_name_the_same_image() -> None:
     planned = steps(Pods(), plan_order(seen(1)), "3.5.9", image="mirror/etcd:3.5.9")
-    (step,), (pull,) = planned, pull_steps(planned)
+    (step,), (pull,) = planned, pull_steps(Pods(), planned)
     assert step.args["image"] == pull.args["image"] == "mirror/etcd:3.5.9"
     assert step.call == "restart n1 with mirror/etcd:3.5.9"
     assert (step.undo.args["image"], step.undo.call) == ("etcd:3.5.1", "restart n1 with etcd:3.5.1")

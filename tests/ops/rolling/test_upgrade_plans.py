@@ -17,7 +17,7 @@ from etcdtui.model.settings.setting import Setting
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.guards import GUARDS, evaluate
-from etcdtui.ops.engine.plan import Check, read_plan
+from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling import actions
@@ -80,7 +80,7 @@ def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> N
     assert "authentication" in plan.consequences[1]
     undo = [step.undo.verb for step in plan.steps[:3] if step.undo]
     assert undo == ["node.start", "release.switch", "node.stop"]
-    assert read_plan(plan.to_json()) == plan
+    assert Plan.from_json(plan.to_json()) == plan
 
 
 def test_partial_upgrade_continues_with_the_remaining_nodes() -> None:

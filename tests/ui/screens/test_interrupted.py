@@ -7,6 +7,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from etcdtui.model.notes import archived
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ui.screens.action import InterruptedScreen, Review
@@ -104,13 +105,13 @@ async def test_message_is_shown_when_there_are_no_interrupted_plans() -> None:
 async def test_dismissing_a_plan_with_archived_data_needs_confirmation() -> None:
     entry = RESTART.entry
     steps = (replace(entry.plan.steps[0], verb="data.shelve"), *entry.plan.steps[1:])
-    states = (replace(entry.states[0], result="n2: its data is in /a/n2-p1"), *entry.states[1:])
+    states = (replace(entry.states[0], notes=(archived("n2", "/a/n2-p1"),)), *entry.states[1:])
     moved = replace(RESTART, entry=replace(entry, plan=replace(entry.plan, steps=steps), states=states))
     session = left_session(moved)
     async with console(session) as (app, pilot):
         await opened(app, pilot, session)
         await pilot.press("D")
-        await shows(app, pilot, "n2: its data is in /a/n2-p1", "y: dismiss")
+        await shows(app, pilot, "the old data of n2 is archived in /a/n2-p1", "y: dismiss")
         await pilot.press("escape")
         await until(pilot, lambda: isinstance(app.screen, MainScreen))
         assert session.left == (moved,)

@@ -13,9 +13,11 @@ from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import Alarm
 from etcdtui.model.findings import findings
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+from etcdtui.model.notes import task
 from etcdtui.model.state.events import Severity
 from etcdtui.ops.engine.cancelling import End
 from etcdtui.ops.engine.plan import Outcome, Plan, Step, Summary
+from etcdtui.suggestions import Command
 from etcdtui.ui.screens.action import ProgressPanel, QuitPanel, Review
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.reports import HealthScreen, details, report_lines
@@ -80,14 +82,16 @@ async def test_summary_stays_in_the_panel_if_it_is_too_long_for_a_toast(monkeypa
     session, sizes = ScriptedSession(healthy()), tuple(f"[b]n{n}: 24 MB -> 10 MB" for n in range(count))
     execute, summary = (
         session.execute,
-        Summary("Changed.", "1 voter.", sizes, (), ("etcdtui scale 3 PROFILE",)),
+        Summary("Changed.", "1 voter.", sizes, (), (task("grow", Command("scale", ("3",))),)),
     )
     monkeypatch.setattr(session, "execute", lambda *a, **k: replace(execute(*a, **k), summary=summary))
     async with console(session) as (app, pilot):
         await pilot.press("x")
         await shows(app, pilot, "y: run")
         await pilot.press("y")
-        text = await shows(app, pilot, "Done", "Changed. 1 voter.", "Next: etcdtui scale 3 demo", *sizes)
+        text = await shows(
+            app, pilot, "Done", "Changed. 1 voter.", "Next: grow: `etcdtui scale 3 demo`", *sizes
+        )
         assert "so it ended" not in text and on_main(app) == is_toast
 
 
@@ -208,7 +212,12 @@ async def test_cancel_shows_the_remaining_steps_and_the_reason() -> None:
 async def test_remaining_tasks_stay_on_the_screen(monkeypatch) -> None:
     session = ScriptedSession(healthy())
     execute, tasks = session.execute, ("run `kubectl delete node [b]n3`",)
-    monkeypatch.setattr(session, "execute", lambda *a, **k: replace(execute(*a, **k), next_steps=tasks))
+    notes = tuple(map(task, tasks))
+    monkeypatch.setattr(
+        session,
+        "execute",
+        lambda *a, **k: replace(execute(*a, **k), notes=notes, summary=Summary("Done.", tasks=notes)),
+    )
     async with console(session) as (app, pilot):
         await pilot.press("x")
         await shows(app, pilot, "y: run")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from etcdtui.model.notes import warning
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.safety.service import check_service
 from tests.providers.local.support import etcdctl
@@ -39,8 +40,8 @@ def test_failed_closing_check_offers_the_undo_and_is_repeated_by_resume(tmp_path
         result = session.execute(plan, progress=fill)
         assert (result.outcome, result.exit_code) == (Outcome.FAILED, 1)
         assert result.summary.changed.startswith(f'Failed: after "{plan.title}", the cluster rejects')
-        way_back, fix, again = result.summary.next_steps
-        assert f"`etcdtui undo {plan.id} PROFILE`" in way_back and "free-space" in fix and "resume" in again
+        way_back, fix, again = result.summary.to_json(["p"])["next_steps"]
+        assert f"`etcdtui undo {plan.id} p`" in way_back and "free-space" in fix and "resume" in again
 
         # The resumed plan is still judged by what worked before the first one.
         rest = session.changes.resume(session.changes.interrupted()[0])
@@ -48,6 +49,8 @@ def test_failed_closing_check_offers_the_undo_and_is_repeated_by_resume(tmp_path
         assert session.execute(rest).outcome is Outcome.FAILED
 
         undone = done(session.execute(session.changes.undo(session.changes.interrupted()[0])))
-        assert undone.summary.warnings == ("the cluster rejects writes: the alarm NOSPACE is active",)
+        assert undone.summary.warnings == (
+            warning("the cluster rejects writes: the alarm NOSPACE is active"),
+        )
         assert len(ready(session).answers) == 3 and session.changes.interrupted() == ()
         assert done(do(session, "disarm-alarm")).summary.warnings == ()

@@ -151,7 +151,10 @@ def test_stop_is_refused_if_scaling_down_deletes_pvcs(provider: KubeProvider) ->
 def test_immutable_config_map_is_refused_before_the_first_step(provider: KubeProvider) -> None:
     seen(provider, read_set(manifest("config-files")), immutable=True)
     new = NewNode("etcd-3", "http://a:2380", "http://a:2379")
-    for describe in (lambda: checked(provider.plan_prepare(new, {})), provider.describe_dry_run):
+    for describe in (
+        lambda: checked(provider.plan_prepare(new, {})),
+        lambda: checked(provider.plan_dry_run()),
+    ):
         with pytest.raises(NotOffered, match="with the pods' files is immutable"):
             describe()
 

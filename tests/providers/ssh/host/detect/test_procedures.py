@@ -8,7 +8,7 @@ import pytest
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import GuardRefused
 from etcdtui.model.findings import findings
-from etcdtui.model.findings.rules import ranked
+from etcdtui.model.findings.rules import manual_of, ranked
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import ACTIONS
@@ -70,4 +70,4 @@ def test_diagnosis_advises_the_procedure_of_the_distribution_and_not_etcdctl():
 
     state = failed("walpb: crc mismatch")
     first = ranked(RemedyPlanner(state, K3s(), Snapshots()).choose_all(findings(state)))[0]
-    assert first.manual == hint("k3s", "replace-member")
+    assert manual_of(first) == hint("k3s", "replace-member")
