@@ -10,17 +10,17 @@ from etcdtui.ops.backups import actions as backup_actions
 from etcdtui.ops.certs import actions as certs_actions
 from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.keys import actions as keys
+from etcdtui.ops.keys import changes as keys
 from etcdtui.ops.maintenance import actions as maintenance_actions
 from etcdtui.ops.members import add, peer_urls, remove, scale
-from etcdtui.ops.nodes import actions as nodes
 from etcdtui.ops.nodes import start_all
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.purge import actions as purge_actions
 from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage
 from etcdtui.ops.rolling import actions as rolling_actions
-from etcdtui.ops.settings import actions as settings
 from etcdtui.ops.settings import addresses, harden
+from etcdtui.ops.settings import set_unset as settings
 from etcdtui.ops.undelete import plan as undelete
 from etcdtui.providers.base import Provider
 

@@ -35,7 +35,7 @@ from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.members.host_setup import adds_on_hosts, learner_removal
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.nodes.restart_check import check_resumed
 from etcdtui.ops.reach import plan_within_reach, require_nodes
 from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo

@@ -27,7 +27,7 @@ from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import readable as readable_file
 from etcdtui.ops.backups.files import verified_keys
 from etcdtui.ops.backups.snapshots import directory_for, list_snapshots
-from etcdtui.ops.keys.actions import to_bytes, to_text
+from etcdtui.ops.keys.changes import to_bytes, to_text
 from etcdtui.ops.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.ops.undelete.compare import Moment, Source, TracksRecreation, differences
 from etcdtui.ops.undelete.deletions import Deletion, before_terminating, deletion_json, format_time

@@ -306,7 +306,7 @@ def _snapshots(commands: Subparsers) -> None:
 
 def _settings(commands: Subparsers) -> None:
     from etcdtui.cli.parsing.action_arguments import add_action
-    from etcdtui.ops.settings.actions import SET, UNSET
+    from etcdtui.ops.settings.set_unset import SET, UNSET
 
     settings = add_command(commands, "settings", "show or change etcd's settings on all members")
     settings.examples = ("settings prod",)

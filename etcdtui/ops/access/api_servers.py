@@ -26,8 +26,8 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.maintenance.executors import voter
-from etcdtui.ops.settings.actions import review_lines
 from etcdtui.ops.settings.reconfigure import NodeChange, Restart, change_steps
+from etcdtui.ops.settings.set_unset import review_lines
 from etcdtui.providers.base import Authenticated, Provider
 from etcdtui.providers.capabilities import HasApiClients, has_hosts, managed
 from etcdtui.providers.settings.node_config import HasNodeConfig

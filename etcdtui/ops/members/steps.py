@@ -40,7 +40,7 @@ from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step, checks, wait_step
 from etcdtui.ops.engine.safety.data_checks import check_removal
 from etcdtui.ops.members import executors  # noqa: F401 - registers the executors of these steps
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.ops.statefulset import members as pods

@@ -21,7 +21,7 @@ from etcdtui.ops.engine.safety.data_checks import (
     data_without_leader,
     quorum_to_elect,
 )
-from etcdtui.ops.nodes.actions import (
+from etcdtui.ops.nodes.start_stop import (
     START_TIMEOUT,
     can_start,
     start_all_step,

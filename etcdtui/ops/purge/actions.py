@@ -5,14 +5,12 @@ from __future__ import annotations
 import time
 
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.durations import spell_duration
 from etcdtui.model.health import Remedy
 from etcdtui.model.state.space import defrag_order
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.keys import DeletePurged, PurgeIsSafe, SavePurged, WritesAccepted
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.keys import deleted_keys
 from etcdtui.ops.purge.executors import BATCH_KEYS, count_keys, describe_risks
@@ -70,14 +68,6 @@ def plan_purge(request: Request) -> Plan:
         dangerous=True,
         closing=f"Purged {what}",
     )
-
-
-@guard(PurgeIsSafe)
-def _is_safe(args: PurgeIsSafe, _state: ClusterState) -> Answer:
-    """Refuse a purge that can damage more than its keys."""
-    if args.risks:
-        return Answer(False, "; ".join(args.risks), True)
-    return Answer(True, "no protected kinds, finalizers or dependents")
 
 
 def _filter(name: str, label: str, text: str, kind: Kind = Kind.TEXT) -> Field:

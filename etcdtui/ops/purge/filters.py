@@ -12,7 +12,7 @@ from etcdtui.model.kubernetes.keys import KubernetesKey
 from etcdtui.model.kubernetes.objects import Metadata, encryption
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Args
-from etcdtui.ops.keys.actions import to_text
+from etcdtui.ops.keys.changes import to_text
 from etcdtui.ops.undelete.scope import OWN_PREFIX, matches
 
 _LABEL = re.compile(r"(!?)([\w./-]+)|([\w./-]+)\s*(==?|!=)\s*([\w.-]*)", re.ASCII)

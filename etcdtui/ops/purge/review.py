@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, warning
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.ops.arguments.keys import PurgeIsSafe
+from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.purge.executors import count_keys
 from etcdtui.ops.purge.selection import Selection
 from etcdtui.ops.undelete.review import join_names
@@ -52,3 +55,11 @@ def _effects(selection: Selection) -> Iterator[Note | str]:
     if selection.leased:
         yield f"{count_keys(selection.leased)} with a lease: after it expires, undelete needs --leased"
     yield "keys that are written after this review are kept"
+
+
+@guard(PurgeIsSafe)
+def _is_safe(args: PurgeIsSafe, _state: ClusterState) -> Answer:
+    """Refuse a purge that can damage more than its keys."""
+    if args.risks:
+        return Answer(False, "; ".join(args.risks), True)
+    return Answer(True, "no protected kinds, finalizers or dependents")

@@ -15,7 +15,7 @@ from etcdtui.model.kubernetes.keys import CLAIMS, DEFINITIONS, NAMESPACES, SERVI
 from etcdtui.model.kubernetes.objects import Metadata, encryption, is_binary_object, read_metadata
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Scan
 from etcdtui.ops.engine.plan import Args
-from etcdtui.ops.keys.actions import to_bytes, to_text
+from etcdtui.ops.keys.changes import to_bytes, to_text
 from etcdtui.ops.purge.filters import Filters
 from etcdtui.ops.purge.layout import Layout
 from etcdtui.ops.undelete.key_map import temporary_file_errors

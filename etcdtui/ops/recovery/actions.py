@@ -31,7 +31,7 @@ from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.safety.data_checks import quorum_to_elect, unmounted
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step, count_step
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.recovery import checks, executors  # noqa: F401  # registers them
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS, alarm_notes

@@ -26,7 +26,7 @@ from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
 from etcdtui.ops.engine.safety.data_checks import quorum_to_elect
 from etcdtui.ops.maintenance.compare import compare_step, count_step
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery import steps as recovery_steps

@@ -26,7 +26,7 @@ from etcdtui.ops.arguments.recovery import (
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Step, wait_step
 from etcdtui.ops.engine.safety.data_checks import read_data, unmounted
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS
 from etcdtui.ops.recovery.executors import plan_restore, plan_stage
 from etcdtui.ops.recovery.v2_keys import V2Transfer

@@ -38,7 +38,7 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.nodes.start_all import plan_start_all
 from etcdtui.ops.rolling import steps as rolling_steps

@@ -31,7 +31,7 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.engine.action import Field, Kind, require_member_list
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step, checks
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import executors  # noqa: F401  # registers the verbs of these steps
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.rolling.installations import Commands

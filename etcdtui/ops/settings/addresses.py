@@ -31,7 +31,7 @@ from etcdtui.ops.members.peer_urls import plan_update_peer_urls
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.actions import find_survivor, force_new_cluster, mount_guards
 from etcdtui.ops.recovery.v2_keys import plan_transfer
-from etcdtui.ops.settings import actions as settings_actions
+from etcdtui.ops.settings import set_unset as settings_actions
 from etcdtui.ops.settings.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import HasControlPlane, HasHosts, NewNode, has_hosts, managed, on_hosts

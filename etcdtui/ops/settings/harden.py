@@ -17,8 +17,8 @@ from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_
 from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.engine.safety.data_checks import stored_data
 from etcdtui.ops.nodes.restart_check import check_restart
-from etcdtui.ops.settings.actions import diff_notes, read_settings
 from etcdtui.ops.settings.reconfigure import NodeChange, change_steps
+from etcdtui.ops.settings.set_unset import diff_notes, read_settings
 from etcdtui.providers.capabilities import has_hosts, managed
 from etcdtui.providers.settings.node_files import FileEdit
 

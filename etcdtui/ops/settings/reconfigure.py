@@ -28,7 +28,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor, report_progress, startable, stop
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.executors import start_again
 from etcdtui.ops.statefulset import rolling as pods

@@ -16,7 +16,7 @@ from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import Check, Step
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated

@@ -12,7 +12,7 @@ from etcdtui.ops.arguments.rolling import PullImage, RestartWithVersion, SwitchV
 from etcdtui.ops.engine.action import Field, Kind, Request
 from etcdtui.ops.engine.executors import Context, executor, startable
 from etcdtui.ops.engine.plan import AnyCheck, Step
-from etcdtui.ops.nodes import actions as nodes
+from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import Orchestrated, orchestrated

@@ -16,7 +16,7 @@ from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.keys.actions import to_text
+from etcdtui.ops.keys.changes import to_text
 from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.ops.undelete.chosen import ChosenKeys, delete_abandoned, delete_values

@@ -9,7 +9,7 @@ from typing import Any
 
 from etcdtui.model.notes import Note, effect
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.keys.actions import to_text
+from etcdtui.ops.keys.changes import to_text
 from etcdtui.ops.undelete import risks
 from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.deletions import Group, deletion_json, format_time, group_deletions

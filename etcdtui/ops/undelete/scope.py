@@ -10,7 +10,7 @@ from functools import cache
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import ENDPOINTS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import identity
-from etcdtui.ops.keys.actions import to_text
+from etcdtui.ops.keys.changes import to_text
 from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.compare import Moment, Source
 from etcdtui.ops.undelete.deletions import Deletions

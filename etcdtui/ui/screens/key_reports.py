@@ -13,7 +13,7 @@ from etcdtui.etcd.values import KeyEvent, KeyEvents
 from etcdtui.model.kubernetes.objects import last_write
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.views.key_tree import Writes
-from etcdtui.ops.keys.actions import to_text
+from etcdtui.ops.keys.changes import to_text
 from etcdtui.ops.purge.actions import PURGE
 from etcdtui.runtime.keys.browser import KeyReader, Space, count_writes
 from etcdtui.ui.rendering.spans import Span

@@ -16,7 +16,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.model.views.stored_values import StoredValue, compare, describe
 from etcdtui.ops.engine.plan import Outcome, Result
-from etcdtui.ops.keys.actions import kubernetes_warning, plan_delete, plan_put, to_bytes, to_text
+from etcdtui.ops.keys.changes import kubernetes_warning, plan_delete, plan_put, to_bytes, to_text
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Line, Span

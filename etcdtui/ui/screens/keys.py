@@ -19,7 +19,7 @@ from etcdtui.model.views.key_tree import Entry, Size, ordered, parent_of
 from etcdtui.model.views.tables import Cell
 from etcdtui.model.views.tables import Sheet as Table
 from etcdtui.ops.engine.plan import Outcome, Result
-from etcdtui.ops.keys.actions import kubernetes_warning, plan_delete, to_bytes, to_text
+from etcdtui.ops.keys.changes import kubernetes_warning, plan_delete, to_bytes, to_text
 from etcdtui.runtime.keys.browser import ROWS, Found, KeyReader, was_compacted
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.cluster import Slot

@@ -15,7 +15,7 @@ from etcdtui.model.text import has_words, plural, sanitize, si_bytes
 from etcdtui.model.views.tables import Cell
 from etcdtui.model.views.tables import Sheet as Table
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ops.keys.actions import to_text
+from etcdtui.ops.keys.changes import to_text
 from etcdtui.ops.undelete.compare import Source, differences
 from etcdtui.ops.undelete.deletions import Deletion, format_time
 from etcdtui.ops.undelete.plan import discard, prepare

@@ -11,7 +11,7 @@ from etcdtui.errors import OutcomeUnknown
 from etcdtui.etcd.rpc import dial
 from etcdtui.ops.arguments.keys import DeleteKey, PutKey
 from etcdtui.ops.engine.executors import put_secret
-from etcdtui.ops.keys import actions as keys
+from etcdtui.ops.keys import changes as keys
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import running
 
