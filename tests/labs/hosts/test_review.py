@@ -53,6 +53,6 @@ def test_reviewed_commands_reach_the_hosts_and_no_others_change_them(hosts, tmp_
         assert "--bump-revision 1000000000" in review
         archives = [own.archive for own in result.step_results if own.archive]
         assert len(archives) == 3 and all(archive in review for archive in archives)
-        plan, result = compare("replace-member", "n2")
+        plan, result = compare("replace-member", "n2", diverged=True)
         (archive,) = [own.archive for own in result.step_results if own.archive]
         assert any(archive in step.call for step in plan.steps)

@@ -177,4 +177,4 @@ def test_suggested_commands_select_this_host_again(monkeypatch):
     monkeypatch.setenv("SUDO_USER", "ops")
     remember_invocation(build_parser("plans").parse_args(["plans", "--this-host", "--ssh", "b,c"]))
     error = UsageError("interrupted", "finish it", command=Command("resume", ("0123",)))
-    assert str(error) == "interrupted (finish it: `sudo etcdtui resume 0123 --ssh b,c --this-host`)"
+    assert str(error) == "interrupted (finish it: `sudo etcdtui resume 0123 --this-host --ssh b,c`)"
