@@ -167,7 +167,7 @@ def test_impossible_undo_suggests_the_next_command() -> None:
     left = InterruptedPlan(StoredPlan(gone, states, "lab", "paper", store.current(), {}, ""), "")
     with pytest.raises(UsageError, match=r"nothing of 'remove n3' can be undone") as caught:
         resume.undo_plan(left, world(3), "p2")
-    assert caught.value.hint == f"etcdtui resume {left.id}, or etcdtui forget {left.id}"
+    assert caught.value.advice == "finish it with `etcdtui resume p1`, or dismiss it: `etcdtui forget p1`"
 
 
 def test_repeated_steps_are_undone_in_reverse_order_of_their_first_run() -> None:

@@ -11,6 +11,7 @@ from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.rolling import actions, executors
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from tests.ops.rolling.test_upgrade_plans import Packaged, ReleasesProvider, versions
 from tests.ops.worlds import simple
@@ -18,7 +19,10 @@ from tests.ops.worlds import simple
 
 class WithCommands(Packaged):
     def installation(self, node):
-        return Mock(describe_command=str, runs_installed_binary=lambda: False)
+        return Mock(
+            plan_command=lambda command, *_: Operation(command, lambda: "installed"),
+            runs_installed_binary=lambda: False,
+        )
 
 
 @pytest.mark.parametrize(
