@@ -95,7 +95,10 @@ class InterruptedPlan:
     @property
     def archives(self) -> tuple[Note, ...]:
         """The archives of data that the plan has created and that only this plan can move back."""
-        return tuple(note for note in (*self.entry.plan.notes, *self.notes) if note.topic is Topic.ARCHIVE)
+        notes = (
+            (*self.entry.plan.notes, *self.notes) if any(step.is_a(ArchiveData) for step in self.done) else ()
+        )
+        return tuple(note for note in notes if note.topic is Topic.ARCHIVE)
 
     def command(self, name: str) -> Command:
         """Return ``resume``, ``undo`` or ``forget`` for this plan."""
