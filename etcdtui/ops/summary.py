@@ -43,13 +43,13 @@ def summarize(result: Result, before: ClusterState, after: ClusterState) -> Summ
 def next_steps(result: Result) -> tuple[Note, ...]:
     """Return everything that a plan has left to the operator, most urgent first."""
     resume, undo = (Command(name, (result.plan.id,)) for name in ("resume", "undo"))
-    back = [task("to go back", undo)] if result.offers_undo else []
+    back = [task("undo the plan", undo)] if result.offers_undo else []
     fixes = [condition.fix for condition in (*result.broken, *result.remaining) if condition.fix]
     if result.broken:
         again = [task("once it is fixed, check again", resume)] if result.can_resume else []
         return _unique((*back, *fixes, *result.notes, *again))
     if result.can_resume:
-        back.insert(0, task("to finish", resume))
+        back.insert(0, task("finish the plan", resume))
     elif result.rollback is Rollback.FAILED:
         back.insert(0, task("fix the cause, then continue the interrupted plan", Command("plans")))
     return _unique((*back, *result.notes, *fixes))

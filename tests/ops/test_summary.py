@@ -57,7 +57,7 @@ def test_summary_names_the_change(closing, result, changed):
             "failed",
             {"can_resume": True},
             'Failed "restart n1" at step 1 of 1.',
-            ("to finish: `etcdtui resume 3f9c prod`",),
+            ("finish the plan: `etcdtui resume 3f9c prod`",),
         ),
     ],
 )
@@ -100,8 +100,8 @@ def test_notes_are_sorted_by_kind_and_never_taken_from_texts():
 
 
 def test_suggestion_is_shown_only_while_it_applies_and_no_task_is_left():
-    result = ended(notes=(suggestion("to start again", Command("start", ("n3",)), topic=Topic.START_AGAIN),))
-    assert summary(result, simple(down=(3,))).next_steps == ("to start again: `etcdtui start n3 prod`",)
+    result = ended(notes=(suggestion("start it again", Command("start", ("n3",)), topic=Topic.START_AGAIN),))
+    assert summary(result, simple(down=(3,))).next_steps == ("start it again: `etcdtui start n3 prod`",)
     assert summary(result).next_steps == ()
     assert summary(replace(result, notes=(task("mount it"),)), simple(down=(3,))).next_steps == ("mount it",)
 

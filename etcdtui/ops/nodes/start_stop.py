@@ -250,7 +250,7 @@ def _start_again(state: ClusterState, stopping: Iterable[Node]) -> Note:
     names = {*(node.name for node in stopping), *stopped_nodes(state)}
     is_one = len(names) == 1 and is_plain_word(min(names))
     command = Command("start", tuple(names)) if is_one else Command("start-all")
-    return suggestion("to start again", command, topic=Topic.START_AGAIN)
+    return suggestion("start it again" if is_one else "start them again", command, topic=Topic.START_AGAIN)
 
 
 def start_sentence(state: ClusterState, starting: list[Node]) -> str:

@@ -74,7 +74,7 @@ def test_kill_the_leader_then_restart_and_start(demo: Cli) -> None:
     done, summary, task = killed.stdout.splitlines()[-3:]
     assert done.startswith("done: ")
     assert summary.startswith(f"summary: Killed {first}. 2 of 3 voters ") and f"leader {first}" not in summary
-    assert task == f"next: to start again: `etcdtui start {first} demo`"
+    assert task == f"next: start it again: `etcdtui start {first} demo`"
     assert states(demo)[first] == "down"
     assert leader(demo) != first
     assert demo("start", first, "demo", "--yes").returncode == 0
