@@ -47,7 +47,7 @@ from etcdtui.ops.statefulset import members as pods
 from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.providers.base import STOP_TIMEOUT, Provider, StartStop
 from etcdtui.providers.capabilities import ManagesNodes, NewNode, is_managed, managed
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.traits import traits
 
 T = TypeVar("T")
@@ -318,11 +318,19 @@ def joined_step(
 def decommission_step(provider: Provider, node: str, who: OfMember, *, is_undo: bool = False) -> Step:
     """Return the step that decommissions a node that is not a voter. Its data is archived or its PVC kept."""
     data = "keep" if traits(provider).has_volumes else "archive"
-    call = plan_or(lambda: managed(provider).plan_decommission(node), f"decommission {node}")
+
+    def plan() -> Operation:
+        operation = managed(provider).plan_decommission(node)
+        if operation.commands and not traits(provider).starts_in_order:
+            # The executor stops the node once more, because its service manager may have restarted it.
+            stop = replace(startable(provider).plan_stop(node), summary="stop etcd if it still runs")
+            operation = joined((stop, operation))
+        return operation.unchecked() if is_undo else operation
+
     return Step.of(
         DecommissionNode(node, who.member, who.peer_urls),
         f"decommission {sanitize(node)} and {data} its data",
-        call.unchecked() if is_undo and isinstance(call, Operation) else call,
+        plan_or(plan, f"decommission {node}"),
         guards=(HoldsNoVote(**who.ref),),
         verify=NodeDecommissioned(node),
         verify_timeout=CHANGE_TIMEOUT,

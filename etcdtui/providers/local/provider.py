@@ -256,7 +256,7 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
 
     def _describe(self, name: str, node: str) -> str:
         process = self._cluster.node(node).process()
-        return f"kill -{name} {process.pid}  (etcd {node})" if process else f"nothing: {node} is not running"
+        return f"send SIG{name} to etcd (pid {process.pid})" if process else f"nothing: {node} is not running"
 
     def _end(self, node: str, how: str, timeout: float) -> str:
         local = self._cluster.node(node)

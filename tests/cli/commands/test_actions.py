@@ -91,7 +91,7 @@ def test_unconfirmed_action_changes_nothing(demo: Cli) -> None:
     done = demo("stop", "n1", "demo")
     assert done.returncode == 2
     assert "1. " in done.stderr
-    assert "kill -TERM" in done.stderr
+    assert "send SIGTERM" in done.stderr
     assert done.stderr.splitlines()[-1].startswith("etcdtui: no terminal for the prompt")
     dry = demo.json("stop", "n1", "demo", "--dry-run", "-o", "json")
     assert dry["refused"] is False

@@ -113,8 +113,8 @@ def test_commands_shown_are_the_commands_used(tmp_path: Path) -> None:
     with demo(root, 1) as provider:
         pid = node(provider, "n1").pid
         assert shlex.split(provider.describe_start("n1")) == psutil.Process(pid).cmdline()
-        assert provider.describe_stop("n1") == f"kill -TERM {pid}  (etcd n1)"
-        assert provider.plan_kill("n1").summary == f"kill -KILL {pid}  (etcd n1)"
+        assert provider.describe_stop("n1") == f"send SIGTERM to etcd (pid {pid})"
+        assert provider.plan_kill("n1").summary == f"send SIGKILL to etcd (pid {pid})"
         provider.plan_kill("n1").run()
         assert provider.describe_stop("n1") == "nothing: n1 is not running"
         with pytest.raises(NodeError, match=r"n9: there is no such node \(the nodes are n1\)"):
