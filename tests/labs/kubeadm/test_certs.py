@@ -138,7 +138,7 @@ def test_interrupted_renewal_can_be_undone(cluster, cli):
     with subprocess.Popen(
         argv, env=cli.environ(), text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT
     ) as process:
-        assert any("kill -TERM" in line for line in process.stdout)
+        assert any("send SIGTERM" in line for line in process.stdout)
         process.send_signal(signal.SIGINT)
         print(process.stdout.read())
     assert node.run("sha1sum", ADMIN) not in before
