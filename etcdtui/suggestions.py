@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 
 class Invocation:
-    """How this process was started. The command line sets it for `sudo etcdtui --this-host`."""
+    """The words that started this process. They are set only for `sudo etcdtui --this-host`."""
 
     program: Sequence[str] = ("etcdtui",)
     target: Sequence[str] = ()

@@ -106,7 +106,7 @@ class StepResult:
     args: Mapping[str, Any] = field(default_factory=dict)
     """Replaces arguments of the stored step, for its undo and for later checks."""
     closing: str = ""
-    """Replaces `Plan.closing`, if the step knows better what the plan has changed."""
+    """Replaces `Plan.closing`, if the real change differs from the planned one."""
 
     @classmethod
     def of(cls, result: StepResult | str) -> StepResult:

@@ -44,7 +44,7 @@ class Operation:
 
 
 def joined(parts: Sequence[Operation | str]) -> Operation:
-    """Combine operations into one that performs them in order. A string only adds to the summary."""
+    """Combine operations, to be performed in order. A string only adds to the summary."""
     operations = [part for part in parts if isinstance(part, Operation)]
 
     def check() -> None:

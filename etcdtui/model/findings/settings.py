@@ -64,27 +64,27 @@ def permissions(state: ClusterState) -> Iterator[Finding]:
 
 
 def _fatal_settings(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
-    latent: dict[tuple[Code, str], list[EndpointRow]] = {}
+    latent: dict[tuple[Code, str, str], list[EndpointRow]] = {}
     for row in (row for row in state.rows if row.name in facts.settings):
         own = facts.settings[row.name]
         runs = row.node is None or row.node.run_state in (RunState.RUNNING, RunState.FROZEN)
-        for text in own.problems:
-            flaw = own.flaws.get(text)
+        for problem in own.problems:
+            text, flaw, terms = problem.text, problem.flaw, problem.terms
             if (flaw is Flaw.MOVED_PEER_URL and _has_moved(row)) or (flaw is Flaw.LOST_ADDRESS and own.moved):
                 # The check "peer URLs" reports this.
                 continue
             code = Code.SETTINGS_FILE_EMPTY if flaw is Flaw.EMPTY_FILE else None
             if row.reading.answered or runs:
-                latent.setdefault((code or Code.SETTING_BLOCKS_RESTART, text), []).append(row)
+                latent.setdefault((code or Code.SETTING_BLOCKS_RESTART, text, terms), []).append(row)
             else:
                 yield critical(
                     code or Code.SETTING_BLOCKS_START, f"{names([row])} does not start: {text}", row=row,
-                    manual="correct that, then start the member", repair="correct that", terms=[text],
+                    manual="correct that, then start the member", repair="correct that", terms=[terms],
                 )  # fmt: skip
-    for (code, text), rows in latent.items():
+    for (code, text, terms), rows in latent.items():
         message = f"{names(rows)} would not rejoin after a restart: {text}"
         manual = "correct that before the next restart or reboot"
-        yield warning(code, message, about=rows, manual=manual, terms=[text])
+        yield warning(code, message, about=rows, manual=manual, terms=[terms])
 
 
 def _addresses(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
-from etcdtui.model.observed.facts import Flaw, MemberSettings
+from etcdtui.model.observed.facts import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.config_file import load, load_or_empty, of_file, settings_of
 from etcdtui.model.settings.environment import parse_variables
@@ -57,17 +57,20 @@ class Launch:
         )
 
     def effective(self) -> MemberSettings:
-        given, problems, path = self.given, self.problems, sanitize(self.config_path, 200)
-        flaws = {}
+        given, path = self.given, sanitize(self.config_path, 200)
+        problems = [SettingProblem(text) for text in self.problems]
         if path and not self.config_text and self.is_complete:
-            flaws[f"the configuration file {path} is missing or empty"] = Flaw.EMPTY_FILE
+            text = f"the configuration file {path} is missing or empty"
+            problems.append(SettingProblem(text, (), (path,), Flaw.EMPTY_FILE))
         try:
             given = of_file(load(self.config_text), self.config_path) if path else given
         except ValueError as error:
-            given = ()
-            problems += (f"{path} is invalid: {sanitize(str(error), 200)}",) * self.is_complete
+            given, reason = (), sanitize(str(error), 200)
+            problems += [
+                SettingProblem(f"{path} is invalid: {reason}", (), (path, reason))
+            ] * self.is_complete
         settings = resolve(given, is_complete=self.is_complete and bool(given or not path))
-        return replace(settings, problems=(*problems, *flaws, *settings.problems), flaws=flaws)
+        return replace(settings, problems=(*problems, *settings.problems))
 
 
 def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSettings:
@@ -83,8 +86,11 @@ def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSett
     for setting in given:
         (flags if setting.is_flag else others)[setting.name] = setting
     conflicts = tuple(
-        f"{describe(flags[name])} is also set as a variable ({sanitize(others[name].where, 120)}), "
-        "and etcd refuses to start with both"
+        SettingProblem.of(
+            flags[name],
+            f"is also set as a variable ({sanitize(others[name].where, 120)}), "
+            "and etcd refuses to start with both",
+        )
         for name in flags
         if name in others and is_complete
     )
@@ -109,46 +115,48 @@ def listen_addresses(settings: MemberSettings) -> dict[str, Setting]:
     return addresses
 
 
-def startup_problems(settings: MemberSettings) -> Iterator[str]:
+def startup_problems(settings: MemberSettings) -> Iterator[SettingProblem]:
     """Yield the values with which etcd exits at startup (``embed.Config.Validate``)."""
     values = settings.values
     for name in _INTEGERS:
         if name in values and not _INTEGER.fullmatch(values[name].value):
-            yield f"{describe(values[name])} is not an integer"
+            yield SettingProblem.of(values[name], "is not an integer")
     retention = values.get("auto-compaction-retention")
     if retention and not (retention.value.isdecimal() or GO_DURATION.fullmatch(retention.value or "0s")):
-        yield f"{describe(retention)} is neither a number nor a duration such as 72h"
+        yield SettingProblem.of(retention, "is neither a number nor a duration such as 72h")
     for name, choices in _CHOICES.items():
         if settings.get(name) not in ("", *choices):
-            yield f"{describe(values[name])} must be {' or '.join(choices)}"
+            yield SettingProblem.of(values[name], f"must be {' or '.join(choices)}")
     if not all(re.fullmatch(r"(TLS_[A-Z0-9_]+)?", name) for name in settings.get("cipher-suites").split(",")):
-        yield f"{describe(values['cipher-suites'])} must be cipher names, without quotes or spaces"
+        yield SettingProblem.of(values["cipher-suites"], "must be cipher names, without quotes or spaces")
     for name in _LISTENERS:
         for scheme, host, _ in _split(settings.get(name)):
             if scheme.startswith("http") and host not in ("", "localhost") and parse_ip(host) is None:
-                yield f"{describe(values[name])} must use an IP address, not a host name"
+                yield SettingProblem.of(values[name], "must use an IP address, not a host name")
     if settings.is_complete:
         yield from _timeout_problems(settings)
         yield from _missing_tls_files(settings)
 
 
-def _timeout_problems(settings: MemberSettings) -> Iterator[str]:
+def _timeout_problems(settings: MemberSettings) -> Iterator[SettingProblem]:
     heartbeat, election = settings.get("heartbeat-interval", "100"), settings.get("election-timeout", "1000")
     if not heartbeat.isdecimal() or not election.isdecimal():
         return
-    given = filter(None, map(settings.values.get, ("election-timeout", "heartbeat-interval")))
+    names = ("election-timeout", "heartbeat-interval")
+    given = tuple(filter(None, map(settings.values.get, names)))
     if not 0 < MIN_HEARTBEATS_PER_ELECTION * int(heartbeat) <= int(election) <= MAX_ELECTION_TIMEOUT_MS:
-        yield (
+        text = (
             f"{', '.join(map(describe, given))}: the election timeout must be at least "
             f"{MIN_HEARTBEATS_PER_ELECTION} heartbeat intervals and at most {MAX_ELECTION_TIMEOUT_MS} ms"
         )
+        yield SettingProblem(text, given, names)
 
 
-def _missing_tls_files(settings: MemberSettings) -> Iterator[str]:
+def _missing_tls_files(settings: MemberSettings) -> Iterator[SettingProblem]:
     for prefix, listen in (("", "listen-client-urls"), ("peer-", "listen-peer-urls")):
         missing = [prefix + name for name in ("cert-file", "key-file") if not settings.get(prefix + name)]
         if missing and "https://" in settings.get(listen) and not is_enabled(settings, f"{prefix}auto-tls"):
-            yield f"{describe(settings.values[listen])} needs {' and '.join(missing)}"
+            yield SettingProblem.of(settings.values[listen], f"needs {' and '.join(missing)}", *missing)
 
 
 def moved_peer_urls(settings: MemberSettings, listed: Sequence[str]) -> tuple[str, ...]:
@@ -179,12 +187,14 @@ def with_rejoin_problems(settings: MemberSettings, peer_urls: Sequence[str], mem
     if members < 2:
         return settings
     if is_enabled(settings, "force-new-cluster"):
-        text = f"{describe(settings.values['force-new-cluster'])} would split it from the cluster"
-        settings = settings.with_problems([text])
+        forced = settings.values["force-new-cluster"]
+        settings = settings.with_problems(SettingProblem.of(forced, "would split it from the cluster"))
     if moved_peer_urls(settings, peer_urls):
-        listed = sanitize(", ".join(peer_urls), 120)
-        text = f"{describe(settings.values['listen-peer-urls'])} does not match the member list ({listed})"
-        settings = settings.with_problems([text], Flaw.MOVED_PEER_URL)
+        text = f"does not match the member list ({sanitize(', '.join(peer_urls), 120)})"
+        moved = SettingProblem.of(
+            settings.values["listen-peer-urls"], text, *peer_urls, flaw=Flaw.MOVED_PEER_URL
+        )
+        settings = settings.with_problems(moved)
     return settings
 
 

@@ -224,8 +224,8 @@ def change_problems(
             is_renamed = other in TYPES and not refused([Setting(other, value, "", is_flag=True)], version)
             instead = f"; use {other}" if is_renamed else ""
             yield f"etcd {'.'.join(map(str, version))} does not support {name}={value}{instead}"
-    before = set(startup_problems(replace(settings, is_complete=True)))
-    yield from (problem for problem in startup_problems(after) if problem not in before)
+    before = list(startup_problems(replace(settings, is_complete=True)))
+    yield from (problem.text for problem in startup_problems(after) if problem not in before)
     if changes.keys() & {RETENTION, MODE}:
         yield from _compaction_problems(after.get(RETENTION, "0"), after.get(MODE), MODE in new)
     for name in ("max-request-bytes", "max-txn-ops"):

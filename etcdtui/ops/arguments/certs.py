@@ -96,7 +96,7 @@ class RestartNeighbor(StepArgs, frozen=True):
 class CertificateDiffers(CheckArgs, frozen=True):
     check = "certs-differ"
     reason: str
-    """Why other clients may reject a supplied certificate."""
+    """The reason why other clients may reject a supplied certificate."""
 
 
 # -- kubeadm -------------------------------------------------------------------------------

@@ -58,7 +58,7 @@ class ResetDependents(StepArgs, frozen=True):
 
 
 class SameCluster(CheckArgs, frozen=True):
-    """The fields are those of `Plan`."""
+    """See `Plan` for the fields."""
 
     check = "same-cluster"
     cluster_id: int | None

@@ -196,7 +196,7 @@ class JoinIsCertain(CheckArgs, frozen=True):
     check = "join-is-certain"
     traits = Trait.UPFRONT
     reason: str
-    """Why the pod may bootstrap its own cluster, as found at planning time."""
+    """The reason why the pod may bootstrap its own cluster, as found at planning time."""
 
 
 class NoMember(CheckArgs, frozen=True):
@@ -249,7 +249,7 @@ class JoinedByScript(OfMember, CheckArgs, frozen=True, kw_only=True):
 
 
 class StaysHealthy(CheckArgs, frozen=True):
-    """The fields are those of `Joined`."""
+    """See `Joined` for the fields."""
 
     check = "steady"
     hold: float

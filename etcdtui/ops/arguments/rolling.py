@@ -133,7 +133,7 @@ class CanSwitchBack(CheckArgs, frozen=True):
 class SharesBinary(CheckArgs, frozen=True):
     check = "shared-binary"
     reason: str
-    """Why another etcd on the host would fail with the new binary."""
+    """The reason why another etcd on the host would fail with the new binary."""
 
 
 class VersionSwitched(CheckArgs, frozen=True):

@@ -111,7 +111,9 @@ def restart_steps(
 
 def _config_problem(provider: Provider, node: str) -> str:
     return (
-        "; ".join(provider.node_config(node).settings.problems) if isinstance(provider, HasNodeConfig) else ""
+        "; ".join(problem.text for problem in provider.node_config(node).settings.problems)
+        if isinstance(provider, HasNodeConfig)
+        else ""
     )
 
 

@@ -86,7 +86,7 @@ class Context(Protocol):
 
 A = TypeVar("A", bound=StepArgs)
 Done = Operation | StepResult | str
-"""What an executor returns: an operation to run, or its result. A string is a result with only a text."""
+"""The return value of an executor: an operation to run, or a result. A string is a result's text."""
 R = TypeVar("R", bound=Done)
 Executor = Callable[[Args, Context], StepResult | str]
 """Executes a step, given its stored arguments."""

@@ -102,7 +102,7 @@ class Step:
     """Whether to repeat the step after an interruption even if its verification passes, which it may anyway.
     """
     commands: tuple[str, ...] = ()
-    """The `Operation.commands`, for the details of the review. The runner compares them with what it runs."""
+    """The `Operation.commands`, for the details of the review. The runner reports other commands."""
 
     @classmethod
     def of(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import ContextVar
 from dataclasses import replace
@@ -12,7 +12,7 @@ from dataclasses import replace
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, effect, warning
-from etcdtui.model.observed.facts import CertificateFact, Role, Unchecked, shared_problems
+from etcdtui.model.observed.facts import CertificateFact, Role, SettingProblem, Unchecked, shared_problems
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import sanitize
@@ -68,19 +68,20 @@ def check_restart(
     needed = [fact for fact in facts.certificates if _is_needed(fact, names, peers, len(state.members))]
     reasons = [
         *(problem.message for problem in shared_problems(needed, state.wall_time) if problem.is_fatal),
-        *(
-            problem
-            for problem in _setting_problems(
-                {name: own.problems for name, own in facts.settings.items() if name in names}, changes_version
-            )
-            if not any(re.search(rf"[ -]{re.escape(name)}(?![\w-])", problem) for name in changed or ())
+        *_setting_problems(
+            {name: own.problems for name, own in facts.settings.items() if name in names},
+            changed or (),
+            changes_version,
         ),
     ]
     if not reasons and _may_try.get() and isinstance(provider, CanTrySettings):
         rejections, untried = _ask_etcd(
             provider, [row for row in rows if row.name in facts.settings], changed or {}
         )
-        reasons = _setting_problems(rejections, changes_version)
+        errors = {
+            name: [SettingProblem(text, (), (text,)) for text in own] for name, own in rejections.items()
+        }
+        reasons = _setting_problems(errors, (), changes_version)
         facts = replace(facts, unchecked=(*facts.unchecked, *untried))
         if reasons and changed:
             raise UsageError("; ".join(reasons[:MAX_REASONS]), "nothing was changed")
@@ -143,12 +144,18 @@ def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], memb
     return fact.member in restarted or (fact.role.is_peer and fact.member in peers)
 
 
-def _setting_problems(problems: Mapping[str, Sequence[str]], changes_version: bool) -> list[str]:
+def _setting_problems(
+    problems: Mapping[str, Sequence[SettingProblem]], changed: Collection[str], changes_version: bool
+) -> list[str]:
+    """Describe the problems that the plan does not repair by changing these settings."""
     members_by_problem: dict[str, list[str]] = {}
     for name, own in problems.items():
         for problem in own:
+            is_changed = any(
+                re.search(rf"(?<!\w){re.escape(key)}(?![\w-])", problem.terms) for key in changed
+            )
             # The flags were parsed by the current binary, but the next one may know more.
-            flag = _UNKNOWN_FLAG.search(problem)  # text of etcd
-            if not (changes_version and flag and is_version_specific(flag[1])):
-                members_by_problem.setdefault(problem, []).append(sanitize(name, 60))
+            flag = _UNKNOWN_FLAG.search(problem.terms)
+            if not (is_changed or (changes_version and flag and is_version_specific(flag[1]))):
+                members_by_problem.setdefault(problem.text, []).append(sanitize(name, 60))
     return [f"{', '.join(members)}: {problem}" for problem, members in members_by_problem.items()]

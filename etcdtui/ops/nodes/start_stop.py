@@ -246,7 +246,7 @@ def budget_note(state: ClusterState, row: EndpointRow, then: str = "then") -> No
 
 
 def _start_again(state: ClusterState, stopping: Iterable[Node]) -> Note:
-    """Suggest the command that starts these nodes and those that are stopped already."""
+    """Suggest the command that starts these nodes and any other stopped nodes."""
     names = {*(node.name for node in stopping), *stopped_nodes(state)}
     is_one = len(names) == 1 and is_plain_word(min(names))
     command = Command("start", tuple(names)) if is_one else Command("start-all")

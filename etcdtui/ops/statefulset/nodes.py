@@ -23,7 +23,7 @@ def has_member_scripts(provider: object) -> bool:
 
 
 def require_stoppable(provider: object, node: str) -> None:
-    """Raise UsageError if the node cannot be stopped by itself."""
+    """Raise UsageError if the node cannot be stopped alone."""
     if isinstance(provider, Orchestrated) and (why := provider.stop_blocked_reason(node)):
         raise UsageError(why)
 

@@ -144,7 +144,7 @@ def _read_port(provider: Provider, member: _Member, role: Role, url: str, timeou
 
 def _settings(config: NodeConfig, row: EndpointRow, state: ClusterState) -> MemberSettings:
     settings, peer_urls = config.settings, row.member.peer_urls if row.member else ()
-    settings = settings.with_problems(startup_problems(settings))
+    settings = settings.with_problems(*startup_problems(settings))
     return with_rejoin_problems(settings, peer_urls, len(state.members))
 
 

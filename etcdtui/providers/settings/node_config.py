@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.observed.facts import Defect, MemberSettings
+from etcdtui.model.observed.facts import Defect, Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS
 from etcdtui.model.settings.tls import FILE_KINDS
@@ -66,12 +66,15 @@ def tls_paths(settings: MemberSettings) -> dict[str, str]:
     return {name: path for name in FILE_KINDS if (path := settings.get(name))}
 
 
-def flag_problems(output: str, where: str) -> tuple[str, ...]:
+def flag_problems(output: str, where: str) -> tuple[SettingProblem, ...]:
     """Return the error in the output of ``etcd --version FLAGS``, which parses the flags and exits."""
-    error = _FLAG_ERROR.search(output)
-    return (f"etcd rejects its flags ({sanitize(where, 120)}): {sanitize(error[0], 200)}",) if error else ()
+    if (error := _FLAG_ERROR.search(output)) is None:
+        return ()
+    reason = sanitize(error[0], 200)
+    return (SettingProblem(f"etcd rejects its flags ({sanitize(where, 120)}): {reason}", (), (reason,)),)
 
 
-def missing_address(address: str, setting: Setting) -> str:
+def missing_address(address: str, setting: Setting, flaw: Flaw | None = None) -> SettingProblem:
     """Describe a listen URL whose IP address the host does not have."""
-    return f"{describe(setting)}: the host does not have the address {sanitize(address, 60)}"
+    text = f"{describe(setting)}: the host does not have the address {sanitize(address, 60)}"
+    return SettingProblem(text, (setting,), (address,), flaw)

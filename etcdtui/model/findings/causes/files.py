@@ -50,7 +50,7 @@ def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
     node, settings = incident.node(row), incident.settings(row)
     identity, defect, related = ("name", "initial-advertise-peer-urls"), "", []
     path = settings.values["name"].where if "name" in settings.values else "".join(node.sources[:1])
-    if Flaw.EMPTY_FILE in settings.flaws.values():
+    if any(problem.flaw is Flaw.EMPTY_FILE for problem in settings.problems):
         defect, related = "is missing or empty", incident.with_code(Code.SETTINGS_FILE_EMPTY)
     for other in incident.rows:
         own = incident.settings(other)

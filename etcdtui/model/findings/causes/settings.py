@@ -64,7 +64,7 @@ def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     settings, unusual = incident.settings(row), differences(incident, row)
     # Each error to show comes with the text that may name a setting.
-    errors = {} if is_running(row) else {own: own for own in (*settings.problems, incident.exit_error(row))}
+    errors = {} if is_running(row) else _errors(incident, row)
     invalid = (own for own in incident.problems("certificates") if own.code is not Code.CERTIFICATE_EXPIRING)
     errors |= {finding.message: _terms(finding) for finding in invalid}
     for error, terms in errors.items():
@@ -204,8 +204,8 @@ def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     settings, error = incident.settings(row), incident.exit_error(row)
     if not _is_edited(incident, row) or is_running(row):
         return None
-    for text in (*settings.problems, error):
-        named = [own for own in settings.values.values() if _is_named(text, own.name, own.value)]
+    for text, terms in _errors(incident, row).items():
+        named = [own for own in settings.values.values() if _is_named(terms, own.name, own.value)]
         optional = [own for own in named if not _REQUIRED.fullmatch(own.name)]
         if chosen := optional or named:
             suspects = [Difference(own.name, own.value, None, "") for own in chosen]
@@ -250,6 +250,12 @@ def _is_broken(incident: Incident, row: EndpointRow, url: str) -> bool:
 
 def _is_edited(incident: Incident, row: EndpointRow) -> bool | None:
     return incident.has_changed(row, *incident.node(row).sources)
+
+
+def _errors(incident: Incident, row: EndpointRow) -> dict[str, str]:
+    """Return the reasons why a member does not start, each with the terms that may name a setting."""
+    error = incident.exit_error(row)
+    return {own.text: own.terms for own in incident.settings(row).problems} | {error: error}
 
 
 def _terms(finding: Finding) -> str:

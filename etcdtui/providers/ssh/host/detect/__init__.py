@@ -1,1 +1,1 @@
-"""Finds out what runs etcd on a host, and in which state it is."""
+"""Detects the service manager and the state of a host's etcd."""

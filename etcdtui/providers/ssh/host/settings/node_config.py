@@ -8,11 +8,11 @@ import re
 from dataclasses import replace
 
 from etcdtui.errors import NodeError
-from etcdtui.model.observed.facts import Flaw
+from etcdtui.model.observed.facts import Flaw, SettingProblem
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import Launch, listen_addresses, resolve
 from etcdtui.model.settings.environment import of_environment, parse_environment_file
-from etcdtui.model.settings.setting import Setting, describe
+from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import sanitize
 from etcdtui.providers.settings.node_config import NodeConfig, flag_problems, missing_address, tls_paths
@@ -138,28 +138,25 @@ def read_config(host: Host) -> NodeConfig:
         name: tls_file(path, status, text, paths_are_known)
         for (name, path), (status, _, text) in zip(paths.items(), sections, strict=False)
     }
-    problems, flaws = list(settings.problems), dict(settings.flaws)
+    problems = list(settings.problems)
     writable: dict[str, str] = {}
     for (kind, value), (status, _, text) in zip(items, sections, strict=True):
         if kind == "address" and status == "missing":
-            problems.append(missing_address(value, addresses[value]))
-            flaws[problems[-1]] = Flaw.LOST_ADDRESS
+            problems.append(missing_address(value, addresses[value], Flaw.LOST_ADDRESS))
             settings = replace(settings, moved=settings.moved or _moved(host, value))
         elif kind == "binary" and status == "missing":
-            problems.append(f"the binary {sanitize(value, 200)} does not exist")
+            problems.append(SettingProblem(f"the binary {sanitize(value, 200)} does not exist", (), (value,)))
         elif kind == "binary":
             problems += flag_problems(text, service.unit or "command line")
         elif kind == "mode":
             writable |= {path: mode for mode, path in re.findall(r"^(\d+) (.+)", text, re.MULTILINE)}
         elif kind == "data" and status in ("missing", "denied"):
             reason = "has no member data" if status == "missing" else "is not writable for etcd's account"
-            problems.append(f"{describe(settings.values['data-dir'])} {reason}")
+            problems.append(SettingProblem.of(settings.values["data-dir"], reason))
     is_verified = any(kind == "binary" for kind, _ in items) and all(
         status != "hidden" for status, *_ in sections
     )
-    settings = replace(
-        settings, problems=tuple(problems), flaws=flaws, is_verified=is_verified, writable=writable
-    )
+    settings = replace(settings, problems=tuple(problems), is_verified=is_verified, writable=writable)
     return NodeConfig(settings, files, parse_pki(sections[-1][2]) if ca else None)
 
 
