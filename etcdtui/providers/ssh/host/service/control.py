@@ -169,6 +169,9 @@ class Service:
         if self.is_static_pod:
             return self._static_pod(Action.START).plan_start(self.start)
         control = self.command("start", self._latest_pid())
+        if self.host.available:
+            # Preparing the host may give it another unit than the one that its package has installed.
+            return self.host.shell.operation("start etcd with the prepared settings", self.start)
         return self._plan(control, partial(self.start, control.summary))
 
     def plan_stop(self, timeout: float = STOP_TIMEOUT) -> Operation:
