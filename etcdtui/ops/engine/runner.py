@@ -28,6 +28,7 @@ from etcdtui.etcd.errors import may_have_happened
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.notes import Note, NoteKind, StepResult, Topic, archived, task, warning
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.cancelling import (
@@ -245,7 +246,7 @@ class _Run:
         """Return the result of a plan that stops at the current step."""
         done = self.plan.steps[: self.index]
         # Skip undo steps that the plan has already run, such as starting a node that it stopped.
-        ran = {(step.verb, step.node) for step in done}
+        ran = {(step.verb, step.node) for step in done if step.has(Trait.STARTS | Trait.STOPS)}
         undos = [
             undo for step in reversed(done) if (undo := step.own_undo) and (undo.verb, undo.node) not in ran
         ]

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.findings.rules import ranked
+from etcdtui.model.findings.rules import manual_of, ranked
 from etcdtui.providers.ssh.host.detect import mounts
 from tests.providers.ssh.stage import Stage, run_to_its_end
 from tests.support.consoles import do, done
@@ -31,8 +31,10 @@ def test_unmounted_disk_is_named_and_gets_no_new_member(stage: Stage, monkeypatc
 
     fstab.write_text(f"LABEL=etcd {data} ext4 defaults,nofail 0 2\n")
     first, *others = ranked(session.diagnose().findings)
-    assert (first.check, first.remedy) == ("mounts", "") and f"run `mount {data}`" in first.manual
-    assert not any("member remove" in other.manual or other.remedy == "replace-member" for other in others)
+    assert (first.check, first.remedy) == ("mounts", "") and f"run `mount {data}`" in manual_of(first)
+    assert not any(
+        "member remove" in manual_of(other) or other.remedy == "replace-member" for other in others
+    )
     row = session.state().find("m2")
     for action, target, options in (
         ("replace-member", row, {}),
