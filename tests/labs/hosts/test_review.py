@@ -6,6 +6,8 @@ from collections import defaultdict
 
 import pytest
 
+from etcdtui.ops.arguments.members import RemoveMember
+from etcdtui.ops.arguments.nodes import StopNode
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.runner import StepPhase
 from etcdtui.providers.offline.archive import MOVE
@@ -39,7 +41,11 @@ def test_reviewed_commands_reach_the_hosts_and_no_others_change_them(hosts, tmp_
             reviewed = tuple(command.removeprefix("sudo ") for command in step.commands)
             # The iterator is shared, so the commands must arrive in the reviewed order.
             arriving = iter(sent[index])
-            assert all(any(line.endswith(own) for line in arriving) for own in reviewed), step.title
+            has_arrived = all(any(line.endswith(own) for line in arriving) for own in reviewed)
+            # The etcd of a removed member usually exits before its stop, which then sends nothing.
+            assert has_arrived or (step.is_a(StopNode) and plan.steps[index - 1].is_a(RemoveMember)), (
+                step.title
+            )
             others = [line for line in sent[index] if not line.endswith(reviewed)]
             assert not [line for line in others if CHANGES.search(line.replace(MOVE, ""))], step.title
         return plan, result
