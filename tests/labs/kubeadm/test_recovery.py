@@ -35,7 +35,7 @@ def assert_controllers_work(cluster, node):
 
 
 def assert_archived(cluster, output, names):
-    archives = dict(re.findall(r"^next: the old data of (\S+) is archived in (\S+);", output, re.MULTILINE))
+    archives = dict(re.findall(r"^  the old data of (\S+) is archived in (\S+)$", output, re.MULTILINE))
     assert sorted(archives) == names
     for name, path in archives.items():
         cluster[name].run("test", "-s", f"{path}/member/snap/db")
