@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 import unicodedata
 from collections.abc import Sequence
 
@@ -77,6 +78,12 @@ def has_words(text: str, words: str) -> bool:
     """Return whether a text contains all of the words, ignoring case. All filters use this."""
     low = text.lower()
     return all(word in low for word in words.lower().split())
+
+
+def natural_order(text: str) -> tuple[tuple[str, int, str], ...]:
+    """Return a sort key that compares numbers by value, so that n2 comes before n10."""
+    parts = re.findall(r"(\D*)0*(\d*)", text, re.ASCII)
+    return (*((word.casefold(), len(number), number) for word, number in parts), (text, 0, ""))
 
 
 def as_sentence(text: str) -> str:

@@ -114,6 +114,12 @@ class AppActions(Console):
     def begin(self, action: Action, options: dict[str, str]) -> None:
         self.flow.begin(action, None, options)
 
+    def offers(self, action_id: str) -> bool:
+        return any(action.id == action_id for action in self.actions)
+
+    def start(self, remedy: Remedy) -> None:
+        self.action_perform(remedy.action, remedy.row, (remedy,))
+
     def change(self, title: str, make: Callable[[], Plan], ended: Callable[[Result], object]) -> None:
         self.flow.change(title, make, ended)
 
@@ -290,25 +296,15 @@ class AppActions(Console):
 
         self.push_screen(KeysScreen(self.session))
 
+    def action_list(self, name: str) -> None:
+        from etcdtui.ui.screens.lists.registry import LISTS
+
+        self.push_screen(LISTS[name](self.session))
+
     def action_undelete(self) -> None:
         from etcdtui.ui.screens.undelete import UndeleteScreen
 
         self.push_screen(UndeleteScreen(self.session, b""))
-
-    def action_member_settings(self) -> None:
-        from etcdtui.ui.screens.member_config import SettingsScreen
-
-        member = row.name if (row := self.main.selected) else ""
-        self.push_screen(SettingsScreen(self.session, self.remedies(), member), self._begin_remedy)
-
-    def action_certificates(self) -> None:
-        from etcdtui.ui.screens.member_config import CertificatesScreen
-
-        self.push_screen(CertificatesScreen(self.session, self.remedies()), self._begin_remedy)
-
-    def _begin_remedy(self, remedy: Remedy | None) -> None:
-        if remedy is not None:
-            self.action_perform(remedy.action, offered=(remedy,))
 
     def action_past(self, seconds: int) -> None:
         """Go back or forward in time."""
@@ -360,16 +356,6 @@ class AppActions(Console):
     def open_cluster(self, session: Session) -> None:
         """Switch the console to another cluster."""
         raise NotImplementedError
-
-    def action_audit(self) -> None:
-        from etcdtui.ui.screens.audit import AuditScreen
-
-        def start() -> None:
-            audit = self.session.audit
-            run(self, lambda: list(audit.read()), screen.show_records, lambda e: screen.show_error(str(e)))
-
-        screen = AuditScreen(start)
-        self.push_screen(screen)
 
     def action_unfinished(self) -> None:
         self.flow.show_interrupted()
@@ -434,7 +420,7 @@ class AppActions(Console):
 
     def action_copy_value(self) -> None:
         """Open a list of values to copy, from the selected member or the timeline."""
-        from etcdtui.ui.screens.reports import ValuesScreen
+        from etcdtui.ui.screens.values import ValuesScreen
 
         if self.main.pane == "timeline":
             self.push_screen(ValuesScreen("Timeline", self.main.timeline.texts()))

@@ -15,6 +15,7 @@ from etcdtui.ui.input import InputApp
 from etcdtui.ui.screens.main import MainScreen
 
 if TYPE_CHECKING:
+    from etcdtui.model.health import Remedy
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.plan import Plan, Result
 
@@ -65,6 +66,14 @@ class Console(InputApp[int]):
         """Start an action on the cluster, with initial values for its form."""
         raise NotImplementedError
 
+    def offers(self, action_id: str) -> bool:
+        """Return whether an action is available for this cluster."""
+        raise NotImplementedError
+
+    def start(self, remedy: Remedy) -> None:
+        """Start an action with its target and options. Its form or review opens above the current screen."""
+        raise NotImplementedError
+
     def change(self, title: str, make: Callable[[], Plan], ended: Callable[[Result], object]) -> None:
         """Review and run a plan that does not belong to an action.
 
@@ -72,6 +81,12 @@ class Console(InputApp[int]):
             ended: called with the result if the plan was run.
         """
         raise NotImplementedError
+
+    def plan_ended(self) -> None:
+        """Let the open screens read again what a plan may have changed."""
+        for screen in self.screen_stack:
+            if (reload := getattr(screen, "plan_ended", None)) is not None:
+                reload()
 
     @property
     def busy(self) -> bool:

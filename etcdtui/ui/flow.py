@@ -296,6 +296,7 @@ class ActionFlow:
         self._leaving = False
         if self._on_result is not None:
             self._on_result(result)
+        self._app.plan_ended()
 
     def _offer_after(self, result: Result | None) -> Remedy | None:
         from etcdtui.ops.registry import follow_up

@@ -37,6 +37,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.prompter import ChoicePanel, HostKeyPanel, SecretPanel
 from etcdtui.ui.screens.action import DismissPanel, InterruptedScreen, QuitPanel
+from etcdtui.ui.screens.lists.base import ListScreen
 from etcdtui.ui.screens.quit import LeavePanel
 from tests.model.views.test_stored_values import POD
 from tests.support.timeouts import scaled_timeout
@@ -118,8 +119,10 @@ class Operator:
 
     def keys(self) -> list[str]:
         """Return the keys of the current screen: one for each of its actions, and the unbound ones."""
-        bound = {active.binding.action: key for key, active in self.app.screen.active_bindings.items()}
-        return list(dict.fromkeys([*UNBOUND_KEYS, *bound.values()]))
+        screen = self.app.screen
+        bound = {active.binding.action: key for key, active in screen.active_bindings.items()}
+        own = [action.key for action in screen.actions()] if isinstance(screen, ListScreen) else []
+        return list(dict.fromkeys([*UNBOUND_KEYS, *bound.values(), *own]))
 
     async def press(self, *keys: str, wait: bool = True) -> None:
         for key in keys:

@@ -19,17 +19,17 @@ from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens import (
     action,
-    audit,
     charts,
     columns,
     commands,
     help,
     main,
-    member_config,
     quit,
     reports,
 )
+from etcdtui.ui.screens.lists import audit
 from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.screens.values import ValuesScreen
 from etcdtui.ui.widgets.timeline import Timeline
 from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, shows, until
@@ -43,25 +43,19 @@ def nothing() -> None:
     """A callback that does nothing, in place of background work."""
 
 
-class EmptyConfigPanel(member_config.ConfigPanel):
-    def read(self):
-        return []
-
-
 Late = Callable[[Any], object]
 LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
     prompter.SecretPanel: (lambda: prompter.SecretPanel("Password"), lambda _: None),
     prompter.HostKeyPanel: (lambda: prompter.HostKeyPanel("n1", "SHA256:x"), lambda _: None),
     prompter.ChoicePanel: (lambda: prompter.ChoicePanel("Which", [("a", "b")]), lambda _: None),
     help.HelpScreen: (lambda: help.HelpScreen([]), lambda _: None),
-    audit.AuditScreen: (lambda: audit.AuditScreen(nothing), lambda p: p.show_records([{"time": "1"}])),
-    audit.ChangeScreen: (lambda: audit.ChangeScreen(audit.Change([{"time": "1"}])), lambda _: None),
+    audit.ChangeScreen: (lambda: audit.ChangeScreen(audit.Change("p", [{"time": "1"}])), lambda _: None),
     commands.CommandScreen: (lambda: commands.CommandScreen([], {}), lambda _: None),
     columns.ColumnsScreen: (
         lambda: columns.ColumnsScreen((), (), ColumnChoice(), lambda _: None),
         lambda _: None,
     ),
-    reports.ValuesScreen: (lambda: reports.ValuesScreen("n1", [("ID", "1")]), lambda p: p.show_pairs([])),
+    ValuesScreen: (lambda: ValuesScreen("n1", [("ID", "1")]), lambda p: p.show_pairs([])),
     reports.DetailsScreen: (
         lambda: reports.DetailsScreen(healthy(), healthy().rows[0]),
         lambda p: p.update_state(healthy(5)),
@@ -91,10 +85,6 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
     ),
     action.DismissPanel: (lambda: action.DismissPanel(FOUND[0]), lambda _: None),
     action.InterruptedScreen: (lambda: action.InterruptedScreen(FOUND), lambda _: None),
-    member_config.ConfigPanel: (
-        lambda: EmptyConfigPanel(ScriptedSession(healthy()), ()),
-        lambda p: p.offer([]),
-    ),
     quit.LeavePanel: (lambda: quit.LeavePanel([]), lambda _: None),
 }
 """For each panel class: a factory, and a function that delivers a late result to the panel."""

@@ -1,9 +1,8 @@
-"""Renders the cluster state as table cells and text lines, and fits table columns to the screen."""
+"""Renders the cluster state as table cells and text lines."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import NamedTuple
+from collections.abc import Callable, Iterator, Sequence
 
 from rich.cells import cell_len
 
@@ -416,110 +415,3 @@ def _packed(fields: Sequence[Sequence[Span]], width: int, height: int) -> list[L
         elif len(lines) < height:
             lines += wrapped(field, width)
     return lines
-
-
-class Slot(NamedTuple):
-    """A visible column."""
-
-    key: str
-    title: str
-    width: int
-    right: bool = False
-    gap: int = 1
-    """Empty cells after the column."""
-
-
-MAX_WIDTHS: Mapping[str, int] = {
-    "name": 24, "endpoint": 40, "errors": 60, "peer_addrs": 60, "client_addrs": 60
-}  # fmt: skip
-"""Maximum widths of these columns in cells. Other columns are as wide as their values."""
-FIXED_WIDTH_COLUMNS = frozenset(
-    {"raft_index", "raft_applied_index", "raft_term", "db_size", "db_size_in_use", "rtt", "age"}
-)
-"""Columns that always get at least their default width, because their values grow over time."""
-SHRINKABLE_COLUMNS = ("client_addrs", "peer_addrs", "name")
-"""Columns that are truncated if the rank 0 columns do not fit."""
-MIN_WIDTH = 10
-"""Minimum width of a truncated column, in cells."""
-RANKS: Mapping[str, float] = {"node_says": 0.4, "raft_index": 0.5, "errors": 1.5, "raft_applied_index": 2.2}
-"""Rank overrides that fine-tune the order in which columns are added. Lower ranks come first."""
-ERRORS_WIDEN_RANK, ERRORS_WIDTH = 2, 32
-"""The errors column grows to `ERRORS_WIDTH` cells before any column above this rank is added."""
-GAPS = (3, 2)
-"""Preferred gaps between columns, in cells. The gap is 1 if neither fits."""
-
-
-def title_width(title: str, lines: int = 2) -> int:
-    """Return the minimum width at which a title fits into 1 or 2 lines."""
-    words = title.split()
-    if lines == 1:
-        return cell_len(title)
-    options = [
-        max(cell_len(" ".join(words[:i])), cell_len(" ".join(words[i:]))) for i in range(1, len(words))
-    ]
-    return min(options, default=cell_len(title))
-
-
-def title_lines(title: str, width: int) -> list[str]:
-    """Break a title into lines of at most `width` cells."""
-    lines: list[str] = []
-    for word in title.split():
-        if lines and cell_len(f"{lines[-1]} {word}") <= width:
-            lines[-1] += f" {word}"
-        else:
-            lines.append(word)
-    return lines
-
-
-def preferred_width(column: ColumnLayout, texts: Sequence[str], lines: int = 2) -> int:
-    widest = max((cell_len(t) for t in texts), default=0)
-    floor = column.width if column.key in FIXED_WIDTH_COLUMNS else 0
-    return max(title_width(column.title, lines), min(widest, MAX_WIDTHS.get(column.key, widest)), floor)
-
-
-def _slots(columns: Sequence[ColumnLayout], given: Mapping[str, int], room: int | None) -> tuple[Slot, ...]:
-    shown = [c for c in columns if c.key in given]
-    used = sum(given.values())
-    gap = 2 if room is None else next((g for g in GAPS if used + g * (len(shown) - 1) <= room), 1)
-    return tuple(Slot(c.key, c.title, given[c.key], c.right, gap) for c in shown)
-
-
-def fit(
-    columns: Sequence[ColumnLayout], texts: Mapping[str, Sequence[str]], room: int, lines: int = 2
-) -> tuple[Slot, ...]:
-    """Return the columns that fit into `room` cells, in display order.
-
-    Columns are added by rank, and rank 0 is always included. The errors column starts at its minimum width
-    and gets the remaining space. Names and addresses are truncated if the rank 0 columns are too wide.
-
-    Args:
-        lines: maximum number of lines for a column title.
-    """
-    wants = {c.key: preferred_width(c, texts[c.key], lines) for c in columns}
-    given: dict[str, int] = {}
-    left = room + 1
-    for column in sorted(columns, key=lambda c: RANKS.get(c.key, c.rank)):
-        want = wants[column.key]
-        if column.rank > ERRORS_WIDEN_RANK and given.get("errors") == MIN_WIDTH:
-            more = max(0, min(left, ERRORS_WIDTH, wants["errors"]) - MIN_WIDTH)
-            given["errors"] += more
-            left -= more
-        if column.key == "errors":
-            want = min(want, MIN_WIDTH) if any(texts[column.key]) else MIN_WIDTH
-        if want + 1 <= left or column.rank == 0:
-            given[column.key] = want
-            left -= want + 1
-    for key in (k for k in SHRINKABLE_COLUMNS if k in given and left < 0):
-        cut = min(-left, max(0, given[key] - MIN_WIDTH))
-        given[key] -= cut
-        left += cut
-    if "errors" in given and left > 0:
-        given["errors"] += min(left, max(0, wants["errors"] - given["errors"]))
-    return _slots(columns, given, room)
-
-
-def all_column_slots(
-    columns: Sequence[ColumnLayout], texts: Mapping[str, Sequence[str]], lines: int = 2
-) -> tuple[Slot, ...]:
-    """Return all columns at their preferred width, for horizontal scrolling."""
-    return _slots(columns, {c.key: preferred_width(c, texts[c.key], lines) for c in columns}, None)

@@ -12,7 +12,7 @@ from textual.screen import ModalScreen
 
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.views.fleet import COLUMNS, GLYPHS, Condition, Summary, sheet
-from etcdtui.ui.rendering.cluster import fit
+from etcdtui.ui.rendering.columns import fit
 from etcdtui.ui.rendering.spans import Line, Span, cut, joined, spread
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, Lines

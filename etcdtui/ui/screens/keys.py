@@ -22,7 +22,7 @@ from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys.changes import kubernetes_warning, plan_delete, to_bytes, to_text
 from etcdtui.runtime.keys.browser import ROWS, Found, KeyReader, was_compacted
 from etcdtui.runtime.session import Session
-from etcdtui.ui.rendering.cluster import Slot
+from etcdtui.ui.rendering.columns import Slot
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.key_reports import SpaceScreen, WatchScreen, WritersScreen
 from etcdtui.ui.screens.key_value import HIDDEN, EditScreen, ValueScreen, decode_key

@@ -21,7 +21,7 @@ from etcdtui.model.views.column_choice import ColumnChoice, chosen, sort_rows
 from etcdtui.model.views.tables import Column, ColumnLayout, Sheet
 from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.rendering import cluster as render
-from etcdtui.ui.rendering.cluster import Slot, all_column_slots, fit
+from etcdtui.ui.rendering.columns import Slot, all_column_slots, fit
 from etcdtui.ui.rendering.headline import Headline, headline, tour
 from etcdtui.ui.rendering.spans import Line, Span, rule, width_of
 from etcdtui.ui.textual_patches.terminal import PartialCompositor

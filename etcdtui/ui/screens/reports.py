@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from itertools import cycle
 
@@ -25,7 +24,7 @@ from etcdtui.ui.console import AboutMember
 from etcdtui.ui.rendering.finding_lines import finding_lines
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.widgets.listing import Entry
+from etcdtui.ui.screens.values import ValuesScreen
 
 
 def details(state: ClusterState, row: EndpointRow) -> list[tuple[str, str]]:
@@ -49,44 +48,6 @@ def details(state: ClusterState, row: EndpointRow) -> list[tuple[str, str]]:
         out += [("data dir", sanitize(node.data_dir)), ("installed etcd", sanitize(node.etcd_version))]
     out.append(("impact of failure", sanitize(loss_sentence(state, row))))
     return [(title, value) for title, value in out if value not in ("", "-")]
-
-
-class ValuesScreen(Panel[None]):
-    """A list of named values. `y` copies the selected value to the clipboard (OSC 52).
-
-    Args:
-        pairs: sanitized (name, value) pairs.
-    """
-
-    BINDINGS = [Binding("y", "copy", "copy", show=False)]  # noqa: RUF012
-
-    def __init__(self, title: str, pairs: Sequence[tuple[str, str]]) -> None:
-        super().__init__(title, "y: copy this value · Y: all · /: filter · Esc: close")
-        self._first = tuple(pairs)
-        self._values: dict[str, tuple[str, str]] = {}
-
-    def on_mount(self) -> None:
-        self.show_pairs(self._first)
-
-    def show_pairs(self, pairs: Sequence[tuple[str, str]]) -> None:
-        """Replace the values, keeping the selection on the entry with the same name."""
-        width = max((len(title) for title, _ in pairs), default=0)
-        seen = Counter[str]()
-        self._values = {}
-        entries = []
-        for title, value in pairs:
-            seen[title] += 1
-            self._values[key := f"{title} {seen[title]}"] = (title, value)
-            entries.append(Entry(((Span(f"{title:<{width}}  ", "dim"), Span(value)),), key, whole=True))
-        self.offer(entries)
-
-    def action_copy(self) -> None:
-        if self.selected:
-            title, value = self._values[self.selected]
-            self.copy(value, title)
-
-    def action_take(self) -> None:
-        self.action_close()
 
 
 class DetailsScreen(ValuesScreen, AboutMember):

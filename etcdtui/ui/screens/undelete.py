@@ -23,7 +23,7 @@ from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
 from etcdtui.runtime.keys.browser import was_compacted
 from etcdtui.runtime.keys.revisions import LAST, ClusterMoment, open_source, suggestions
 from etcdtui.runtime.session import Session
-from etcdtui.ui.rendering.cluster import Slot
+from etcdtui.ui.rendering.columns import Slot
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.text import ListSheet
 from etcdtui.ui.widgets.feed import Feed

@@ -8,7 +8,7 @@ DataTables also account for a tenth of the time to the first frame.
 from __future__ import annotations
 
 from bisect import bisect
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import accumulate, zip_longest
 from typing import ClassVar
 
@@ -24,7 +24,7 @@ from textual.strip import Strip
 from textual.widget import Widget
 
 from etcdtui.model.views.tables import Cell, Sheet, changed_cells
-from etcdtui.ui.rendering.cluster import Slot, title_lines
+from etcdtui.ui.rendering.columns import Slot, title_lines
 from etcdtui.ui.rendering.spans import Line, Variables, cut, tone_style, variables_of
 
 
@@ -71,7 +71,11 @@ class Grid(ScrollView, can_focus=True):
         """The visible columns."""
         self.selected_key: str | None = None
         """Key of the selected row; None if the table is empty."""
+        self.keys: tuple[str, ...] = ()
+        """The keys of the rows, in their order."""
         self._sheet = Sheet()
+        self._cells: Callable[[str], Sequence[Cell]] | None = None
+        """Returns the cells of a row, in place of `_sheet`."""
         self._titles: list[list[str]] = []
         self.fixed = 0
         """Number of columns at the left that do not scroll horizontally."""
@@ -79,16 +83,12 @@ class Grid(ScrollView, can_focus=True):
     # -- content ---------------------------------------------------------------------------
 
     @property
-    def keys(self) -> tuple[str, ...]:
-        return self._sheet.keys
-
-    @property
     def header_height(self) -> int:
         return max((len(lines) for lines in self._titles), default=1)
 
     @property
     def line_count(self) -> int:
-        return self.header_height + len(self._sheet.rows)
+        return self.header_height + len(self.keys)
 
     def show(self, slots: Sequence[Slot], sheet: Sheet, follow: str | None = None) -> None:
         """Draw a sheet. If the rows and columns are the same as before, repaint only the changed cells.
@@ -104,10 +104,24 @@ class Grid(ScrollView, can_focus=True):
             for change in changes:
                 self._refresh_cell(change.key, change.column)
             return
-        before = self.keys
-        self.slots, self._sheet = slots, sheet
-        self._titles = [title_lines(s.title, s.width) for s in slots]
+        before, self.keys, self._sheet = self.keys, sheet.keys, sheet
         self._keep_cursor(before, follow)
+        self.show_columns(slots)
+
+    def show_rows(
+        self, keys: tuple[str, ...], cells: Callable[[str], Sequence[Cell]], *, to_top: bool = False
+    ) -> None:
+        """Replace the rows of a long table; `cells` is called for visible ones. Call `show_columns` next."""
+        before, self.keys, self._cells = self.keys, keys, cells
+        self._keep_cursor(before, keys[0] if to_top and keys else None)
+        self.virtual_size = Size(self.virtual_size.width, self.line_count)
+        if keys != before and self.selected_key is not None:
+            self._scroll_to_row(keys.index(self.selected_key))
+
+    def show_columns(self, slots: Sequence[Slot]) -> None:
+        """Set the columns, and draw all rows again."""
+        self.slots = tuple(slots)
+        self._titles = [title_lines(s.title, s.width) or [""] for s in slots]
         self.virtual_size = Size(sum(s.width + s.gap for s in slots), self.line_count)
         self.refresh()
 
@@ -138,15 +152,17 @@ class Grid(ScrollView, can_focus=True):
         if key == self.selected_key or key not in self.keys:
             return
         old, self.selected_key = self.selected_key, key
-        index, page = self.keys.index(key), max(1, self.size.height - self.header_height)
-        top = self.scroll_offset.y
-        if not top <= index < top + page:
-            self.scroll_to(y=index if index < top else index - page + 1, animate=False)
+        self._scroll_to_row(self.keys.index(key))
         for one in (old, key):
             if one in self.keys:
                 line = Region(0, self._line_of(one), self.size.width, 1)
                 self.refresh(line.intersection(self.size.region))
         self.post_message(self.Highlighted(self))
+
+    def _scroll_to_row(self, index: int) -> None:
+        top, page = self.scroll_offset.y, max(1, self.size.height - self.header_height)
+        if not top <= index < top + page:
+            self.scroll_to(y=index if index < top else index - page + 1, animate=False)
 
     def action_go(self, where: str) -> None:
         """Move the cursor, or scroll horizontally."""
@@ -186,9 +202,10 @@ class Grid(ScrollView, can_focus=True):
             parts = [Segment(aligned(t[y], s), style) for t, s in zip(lines, self.slots, strict=True)]
             return self._cropped(parts, base)
         index = y - height + self.scroll_offset.y
-        if index >= len(self._sheet.rows):
+        if index >= len(self.keys):
             return Strip.blank(self.size.width, base)
-        key, cells = self._sheet.rows[index]
+        key = self.keys[index]
+        cells = self._cells(key) if self._cells else self._sheet.rows[index][1]
         if key == self.selected_key and (self.has_focus or self.id == "endpoints"):
             base += tone_style("cursor" if self.has_focus else "cursor-blurred", variables)
         # In reverse video, a colored cell would appear as a block of color, so drop the colors.

@@ -407,7 +407,7 @@ async def test_audit_log_shows_one_line_per_change_and_details_on_enter() -> Non
     ]
     async with console(session, (120, 36)) as (app, pilot):
         await pilot.press("e")
-        text = await shows(app, pilot, "2 changes", "▲ refused", "✔ done")
+        text = await shows(app, pilot, "Audit log  2", "▲ refused", "✔ done")
         assert (
             text.index("kill-node") < text.index("stop n2") and "4711" not in text.partition("Audit log")[2]
         )

@@ -1,4 +1,4 @@
-"""The panels for settings and certificates. The scripted session reads no node and runs no plan."""
+"""The lists of settings and certificates. The scripted session reads no node and runs no plan."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from etcdtui.ops.certs.actions import RENEW
 from etcdtui.ops.settings.set_unset import SET, UNSET
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.member_config import TUNED, SettingsReport
-from etcdtui.ui.screens import member_config
+from etcdtui.ui.screens.lists import certificates, settings
 from tests.ui import scripted
 from tests.ui.pilot import console, focused, shows, until
 
@@ -26,11 +26,12 @@ def session(monkeypatch):
 async def test_differences_come_first_and_fill_the_form(session, monkeypatch, key, prefilled):
     shared = {"election-timeout": {"value": "1000", "source": "unit"}}
     members = {"n1": shared | {"max-wals": {"value": "6", "source": "/etc/[b]\x1b[2J"}}, "n2": shared}
-    monkeypatch.setattr(member_config, "settings_report", lambda *_: SettingsReport(members, {}, True))
+    monkeypatch.setattr(settings, "settings_report", lambda *_: SettingsReport(members, {}, True))
     async with console(session) as (app, pilot):
-        app.action_member_settings()
-        text = await shows(app, pilot, "▸ * max-wals", "(default)", "/etc/[b]", "election-timeout")
+        app.action_list("settings")
+        text = await shows(app, pilot, "* max-wals", "(default)", "/etc/[b]", "election-timeout")
         assert "\x1b" not in text
+        assert app.screen.selected.name == "max-wals"
         await pilot.press(key)
         await focused(app, pilot, "field-0")
         assert app.focused.value == prefilled
@@ -39,10 +40,10 @@ async def test_differences_come_first_and_fill_the_form(session, monkeypatch, ke
 async def test_certificate_shows_its_problem_and_starts_a_renewal(session, monkeypatch):
     expired = Certificate("CN=n1", "CN=shop", ("10.0.0.1",), (), 0, 86_400, False, "")
     facts = ClusterFacts((CertificateFact(Role.PEER, "n1", expired, "/etc/peer.pem"),))
-    monkeypatch.setattr(member_config, "certificate_facts", lambda *_: facts)
+    monkeypatch.setattr(certificates, "certificate_facts", lambda *_: facts)
     async with console(session) as (app, pilot):
-        app.action_certificates()
-        text = await shows(app, pilot, "until 1970-01-02", "expired", "CN=shop", "10.0.0.1", "r: renew")
+        app.action_list("certificates")
+        text = await shows(app, pilot, "1970-01-02", "expired", "CN=shop", "10.0.0.1", "r: renew")
         assert "rotate" not in text
         await pilot.press("r")
         await until(pilot, lambda: session.prepared == [("certs-renew", None)])
@@ -71,10 +72,10 @@ async def test_result_is_visible_after_earlier_notifications_were_cleared(sessio
 async def test_tuned_settings_come_first_with_defaults_and_one_row_each(session, monkeypatch):
     members = {name: {"data-dir": {"value": f"/{name}", "source": "unit"}} for name in ("n1", "n2")}
     report = SettingsReport(members, {}, True, dict.fromkeys(members, TUNED))
-    monkeypatch.setattr(member_config, "settings_report", lambda *_: report)
+    monkeypatch.setattr(settings, "settings_report", lambda *_: report)
     async with console(session) as (app, pilot):
-        app.action_member_settings()
-        text = await shows(app, pilot, "▸   quota-backend-bytes", "0 (off)", "1000ms", "1.5MiB", "/n1 | /n2")
+        app.action_list("settings")
+        text = await shows(app, pilot, "quota-backend-bytes", "0 (off)", "1000ms", "1.5MiB", "/n1 | /n2")
         assert text.count("data-dir") == 1
         await pilot.press("enter")
         await focused(app, pilot, "field-0")

@@ -3,18 +3,16 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import sanitize
 from etcdtui.ui.rendering.spans import Line, Span
+from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.widgets.listing import Entry
 
 Records = Sequence[Mapping[str, Any]]
-MAX_LISTED_CHANGES = 2000
-"""Maximum number of changes to list, newest first."""
 _SIGNS = {
     "done": ("✔", "ok"),
     "failed": ("✖", "bad"),
@@ -28,6 +26,7 @@ _SIGNS = {
 class Change(NamedTuple):
     """The records of one plan, oldest first."""
 
+    key: str
     records: Records
 
     @property
@@ -53,7 +52,7 @@ def changes(records: Records) -> list[Change]:
     plans: dict[object, list[Mapping[str, Any]]] = {}
     for number, record in enumerate(records):
         plans.setdefault(record.get("plan") or number, []).append(record)
-    return [Change(plan_records) for plan_records in reversed(plans.values())]
+    return [Change(repr(plan), records) for plan, records in reversed(plans.items())]
 
 
 def clock(record: Mapping[str, Any], time_format: str = "%Y-%m-%d %H:%M:%S") -> str:
@@ -70,17 +69,8 @@ def _operator(change: Change) -> str:
     return sanitize(str(who.get("user") or ""), 40) if isinstance(who, dict) else ""
 
 
-def change_line(change: Change) -> Line:
-    """Return a change as a line: time, outcome, cluster, title."""
-    outcome = sanitize(change.outcome, 11)
-    sign, tone = _SIGNS.get(outcome, ("·", ""))
-    cluster = sanitize(str(change.records[0].get("cluster") or "-"), 14)
-    return (
-        Span(f"{clock(change.records[0])}  ", "dim"),
-        Span(f"{sign} {outcome:<12}", tone),
-        Span(f"{cluster:<14}  "),
-        Span(change.title, "strong"),
-    )
+def _outcome(change: Change) -> str:
+    return f"{_SIGNS.get(change.outcome, '·')[0]} {change.outcome}"
 
 
 def _members(members: object) -> str:
@@ -89,8 +79,7 @@ def _members(members: object) -> str:
     return ", ".join(f"{m.get('name') or m.get('id')} {m.get('state') or ''}".strip() for m in members if m)
 
 
-def change_lines(change: Change) -> list[Line]:
-    """Return a summary of a change, followed by its records."""
+def _facts(change: Change) -> list[tuple[str, str]]:
     first, last = change.records[0], change.records[-1]
     facts = {
         "cluster": " ".join(str(first.get(key) or "") for key in ("cluster", "cluster_id")),
@@ -102,9 +91,12 @@ def change_lines(change: Change) -> list[Line]:
         "members before": _members(first.get("members_before")),
         "members after": _members(last.get("members_after")),
     }
-    lines: list[Line] = [
-        (Span(f"{title:<18} ", "dim"), Span(sanitize(str(value)))) for title, value in facts.items() if value
-    ]
+    return [(title, str(value)) for title, value in facts.items() if value]
+
+
+def change_lines(change: Change) -> list[Line]:
+    """Return a summary of a change, followed by its records."""
+    lines: list[Line] = [(Span(f"{name:<18} ", "dim"), Span(sanitize(text))) for name, text in _facts(change)]
     lines.append(())
     for record in change.records:
         step = f" {record.get('step')}/{record.get('total')}" if record.get("step") else ""
@@ -135,37 +127,36 @@ class ChangeScreen(Panel[None]):
         self.action_close()
 
 
-class AuditScreen(Panel[None]):
-    """Lists changes, newest first.
+_COLUMNS: tuple[ListColumn[Change], ...] = (
+    ListColumn("time", "time", 19, lambda change: clock(change.records[0]), tone=lambda _: "dim"),
+    ListColumn("outcome", "outcome", 13, _outcome, tone=lambda c: _SIGNS.get(c.outcome, ("", ""))[1]),
+    ListColumn("cluster", "cluster", 8, lambda change: str(change.records[0].get("cluster") or "-"), rank=1),
+    ListColumn("change", "change", 30, lambda change: change.title),
+    ListColumn("operator", "operator", 8, _operator, rank=2),
+)
 
-    Args:
-        start: starts reading the log in the background, then calls `show_records` or `show_error`.
-    """
 
-    def __init__(self, start: Callable[[], None]) -> None:
-        super().__init__("Audit log", "Enter: details · /: filter · Esc: close")
-        self._start_reading = start
-        self._changes: list[Change] = []
-        self.add_class("-tall")
+class AuditScreen(ListScreen[Change, None]):
+    """Lists changes, newest first."""
 
-    def on_mount(self) -> None:
-        self.show([(Span("Loading", "dim"),)])
-        self._start_reading()
+    TITLE_TEXT = "Audit log"
+    EMPTY_TEXT = "No changes"
 
-    def show_records(self, records: Records) -> None:
-        """List the changes in audit records, which are oldest first."""
-        self._changes = changes(records)
-        self.heading((Span("Audit log  ", "title"), Span(plural(len(self._changes), "change"), "dim")))
-        entries = []
-        for number, change in enumerate(self._changes[:MAX_LISTED_CHANGES]):
-            values = json.dumps(change.records, ensure_ascii=False, default=str)
-            entries.append(Entry((change_line(change),), str(number), values))
-        self.offer(entries or [Entry(((Span("No changes", "dim"),),))])
+    def columns(self) -> Sequence[ListColumn[Change]]:
+        return _COLUMNS
 
-    def show_error(self, reason: str) -> None:
-        self.show([(Span(sanitize(reason), "bad"),)])
+    def read(self) -> Sequence[Change]:
+        return changes(list(self.session.audit.read()))
 
-    def action_take(self) -> None:
-        """Open the details of the selected change."""
-        if self.selected:
-            self.app.push_screen(ChangeScreen(self._changes[int(self.selected)]))
+    def key_of(self, item: Change) -> str:
+        return item.key
+
+    def searched_text(self, item: Change) -> str:
+        return f"{super().searched_text(item)} {json.dumps(item.records, ensure_ascii=False, default=str)}"
+
+    def details(self, item: Change) -> Sequence[tuple[str, str]]:
+        result = str(item.records[-1].get("result") or "")
+        return [("change", item.title), ("last result", result), *_facts(item)]
+
+    def actions(self) -> Sequence[ListAction[Change]]:
+        return (ListAction("enter", "steps", lambda change: self.app.push_screen(ChangeScreen(change))),)

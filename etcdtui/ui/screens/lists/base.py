@@ -1,0 +1,365 @@
+"""The screen that all lists share: a table with filter, sort, details, copy and the actions of its rows."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, ClassVar, Generic, TypeVar
+
+from textual.app import ComposeResult
+from textual.binding import Binding
+from textual.events import Key
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.model.health import Remedy
+from etcdtui.model.text import has_words, natural_order, sanitize
+from etcdtui.model.views.tables import Cell, ColumnLayout
+from etcdtui.runtime.session import Session
+from etcdtui.ui.keymap import format_key
+from etcdtui.ui.rendering.columns import Slot, fit_all
+from etcdtui.ui.rendering.spans import Line, Span, fitted, rule
+from etcdtui.ui.screens.text import ListSheet
+from etcdtui.ui.screens.values import ValuesScreen
+from etcdtui.ui.threads import run
+from etcdtui.ui.widgets.tables import Grid, Lines
+
+T = TypeVar("T")
+"""The type of a list's items."""
+R = TypeVar("R")
+"""The type of a screen's result."""
+
+MEASURED_ROWS = 500
+"""The widths of the columns come from this many rows, and from those on the screen."""
+MAX_ROWS_IN_UI_THREAD = 3000
+"""A longer list is filtered and sorted in the background."""
+
+
+@dataclass(frozen=True, slots=True)
+class ListColumn(ColumnLayout, Generic[T]):
+    """A column of a list. `width` is its minimum width, to which it shrinks on a narrow terminal."""
+
+    text: Callable[[T], str]
+    """Returns the text of a cell. The list sanitizes it."""
+    order: Callable[[T], Any] | None = field(default=None, kw_only=True)
+    """Returns the value to sort by. By default, the text is sorted in natural order."""
+    tone: Callable[[T], str] | None = field(default=None, kw_only=True)
+
+
+@dataclass(frozen=True, slots=True)
+class ListAction(Generic[T]):
+    """A key of a list. It has either `on_item` or `on_list`."""
+
+    key: str
+    """The key as Textual names it."""
+    label: str
+    on_item: Callable[[T], object] | None = None
+    on_list: Callable[[], object] | None = None
+    applies: Callable[[T], bool] = lambda _item: True
+    """Whether the action is offered for an item."""
+    changes: bool = False
+    """Whether it changes the cluster, so that a read-only console does not offer it."""
+
+
+class ListScreen(ListSheet[R], Generic[T, R]):
+    """A list of items. A subclass gives their `columns`, `read`, `key_of`, `details` and `actions`.
+
+    Only the rows on the screen are formatted, so a list may have hundreds of thousands of items.
+    """
+
+    DEFAULT_CSS = """
+    ListScreen Grid { height: 1fr; padding: 0 0 0 1; background: $bar; }
+    ListScreen Grid { scrollbar-size: 1 1; scrollbar-background: $bar; overflow-x: hidden; }
+    ListScreen #list-details { padding: 0 1; }
+    """
+    BINDINGS = [  # noqa: RUF012
+        Binding("o", "next_order", show=False),
+        Binding("O", "reverse", show=False),
+        Binding("y,i", "details", show=False),
+        Binding("Y", "copy_all", show=False),
+        Binding("ctrl+r", "reload", show=False),
+    ]
+    FILTERED = "Grid"
+    AUTO_FOCUS = "Grid"
+    TITLE_TEXT: ClassVar[str] = ""
+    EMPTY_TEXT: ClassVar[str] = "The list is empty"
+
+    def __init__(self, session: Session) -> None:
+        super().__init__()
+        self.session = session
+        self.items: Sequence[T] = ()
+        """All items, in the order in which they were given."""
+        self.shown: Sequence[T] = ()
+        """The items that match the filter, in the chosen order."""
+        self.notes: Sequence[Line] = ()
+        """Sanitized lines above the table. Call `redraw` after a change."""
+        self.status = ""
+        """What the list is doing, shown after its title. Call `redraw` after a change."""
+        self.words = ""
+        """The text of the filter."""
+        self.order = ""
+        """The key of the column to sort by; empty for the order of `items`."""
+        self.descending = False
+        self._problem = ""
+        self._places: dict[str, int] = {}
+        """The index in `shown`, by item key."""
+        self._latest = object()
+        """A token for the latest arrangement. The results of earlier ones are dropped."""
+        self._reading = object()
+        self._grid, self._details = Grid("list"), Lines("list-details")
+
+    # -- what a list defines ---------------------------------------------------------------
+
+    def columns(self) -> Sequence[ListColumn[T]]:
+        raise NotImplementedError
+
+    def read(self) -> Sequence[T]:
+        """Return the items. Runs in a thread, and may set `notes`.
+
+        A list whose items arrive over time overrides `action_reload` instead, and calls `show_items`.
+        """
+        raise NotImplementedError
+
+    def key_of(self, item: T) -> str:
+        """Return what identifies an item, so that the cursor stays on it."""
+        raise NotImplementedError
+
+    def details(self, item: T) -> Sequence[tuple[str, str]]:
+        """Return the names and values of an item, the most useful first. The list sanitizes them."""
+        return [(column.title, column.text(item)) for column in self.columns() if column.title]
+
+    def actions(self) -> Sequence[ListAction[T]]:
+        """Return the list's own keys. Enter shows the details unless one of them uses it."""
+        return ()
+
+    def searched_text(self, item: T) -> str:
+        """Return the text that the filter searches."""
+        return " ".join(column.text(item) for column in self.columns())
+
+    def list_title(self) -> str:
+        return self.TITLE_TEXT
+
+    # -- content ---------------------------------------------------------------------------
+
+    def content(self) -> ComposeResult:
+        yield self._grid
+        yield self._details
+        yield self.field()
+
+    def on_mount(self) -> None:
+        self.watch(self._grid, "scroll_y", self.scrolled, init=False)
+        self.action_reload()
+
+    def on_resize(self) -> None:
+        self.redraw()
+
+    def plan_ended(self) -> None:
+        """Read the items again, because a plan may have changed them."""
+        self.action_reload()
+
+    def action_reload(self) -> None:
+        """Read the items in the background."""
+        token = self._reading = object()
+
+        def done(items: Sequence[T]) -> None:
+            if token is self._reading:
+                self.status = ""
+                self.show_items(items)
+
+        self.status = "reading"
+        self.redraw()
+        run(self.app, self.read, self.while_open(done), self.while_open(self.show_error))
+
+    def show_error(self, error: EtcdtuiError) -> None:
+        """Show why the items could not be read. Those of an earlier read stay."""
+        self.status, self._problem = "", str(error)
+        self.redraw()
+
+    def show_items(self, items: Sequence[T]) -> None:
+        """Replace the items. The sequence must not change afterwards."""
+        self.items, self._problem = items, ""
+        self._arrange()
+
+    @property
+    def selected(self) -> T | None:
+        place = self._places.get(self._grid.selected_key or "")
+        return None if place is None else self.shown[place]
+
+    @property
+    def on_screen(self) -> Sequence[T]:
+        """Return the items whose rows are visible."""
+        top = self._grid.scroll_offset.y
+        return self.shown[top : top + (self._grid.size.height or self.app.size.height)]
+
+    def select(self, key: str) -> None:
+        self._grid.move_to(key)
+
+    def _arrange(self, *, to_top: bool = False) -> None:
+        """Filter and sort the items, then draw them."""
+        token = self._latest = object()
+        items, words, descending = self.items, self.words, self.descending
+        column = next((column for column in self.columns() if column.key == self.order), None)
+
+        def arranged() -> tuple[list[T], dict[str, int]]:
+            shown = [i for i in items if has_words(self.searched_text(i), words)] if words else list(items)
+            if column is not None:
+                shown.sort(key=column.order or (lambda i: natural_order(column.text(i))), reverse=descending)
+            elif descending:
+                shown.reverse()
+            return shown, {self.key_of(item): place for place, item in enumerate(shown)}
+
+        def done(result: tuple[list[T], dict[str, int]]) -> None:
+            if token is self._latest:
+                self.shown, self._places = result
+                self._grid.show_rows(tuple(self._places), self._cells, to_top=to_top)
+                self.redraw()
+
+        if len(items) <= MAX_ROWS_IN_UI_THREAD:
+            done(arranged())
+        else:
+            run(self.app, arranged, self.while_open(done), self.while_open(self.show_error))
+
+    # -- drawing ---------------------------------------------------------------------------
+
+    def redraw(self) -> None:
+        """Draw everything again from the current items, without filtering or sorting them."""
+        count = f"{len(self.shown):,} of {len(self.items):,}" if self.words else f"{len(self.items):,}"
+        self.heading(
+            Span(f"{sanitize(self.list_title())}  ", "title"),
+            Span(count if self.items else "", "dim"),
+            Span(f"  {sanitize(self.status)}", "warn"),
+        )
+        if self._problem:
+            self.about([(Span(sanitize(self._problem), "bad"),), *self.notes])
+        elif self.shown or self.status:
+            self.about(self.notes)
+        else:
+            empty = "Nothing matches the filter" if self.items else self.EMPTY_TEXT
+            self.about([*self.notes, (Span(empty, "dim"),)])
+        self._grid.show_columns(self._slots() if self.shown else ())
+        self._draw_selection()
+
+    def _slots(self) -> tuple[Slot, ...]:
+        sample, columns = (*self.shown[:MEASURED_ROWS], *self.on_screen), self.columns()
+        arrow = "▼" if self.descending else "▲"
+        titles = {c.key: c.title + (arrow if c.key == self.order else "") for c in columns}
+        texts = {column.key: [sanitize(column.text(item), 200) for item in sample] for column in columns}
+        return fit_all(columns, titles, texts, self.app.size.width - 3)
+
+    def _cells(self, key: str) -> list[Cell]:
+        item, columns = self.shown[self._places[key]], {column.key: column for column in self.columns()}
+        shown = (columns[slot.key] for slot in self._grid.slots)
+        return [Cell(sanitize(c.text(item), 400), c.tone(item) if c.tone else "") for c in shown]
+
+    def _pairs(self, item: T) -> list[tuple[str, str]]:
+        return [(sanitize(name), sanitize(value)) for name, value in self.details(item) if value.strip()]
+
+    def _draw_selection(self) -> None:
+        """Draw the details and the keys of the selected item."""
+        item, width = self.selected, self.app.size.width - 2
+        pairs = [] if item is None else self._pairs(item)
+        # A fixed height keeps the table still while the cursor moves.
+        room = max(3, (self.app.size.height - 8) // 3)
+        more = f"i: {len(pairs) - room} more" if len(pairs) > room else "i: details"
+        indent = max((len(name) for name, _ in pairs[:room]), default=0) + 2
+        lines = [fitted((Span(name.ljust(indent), "dim"), Span(text)), width) for name, text in pairs[:room]]
+        self._details.styles.height = room + 1 if pairs else 0
+        self._details.show([rule((Span(more, "dim"),), width), *lines])
+        own = [(_key_name(key), action.label) for key, action in self._offered().items()]
+        shared = (("/", "filter"), ("o", "sort"), ("y", "copy"), ("O", "reverse"), ("i", "details"))
+        self.hint(*own, *shared, ("Y", "copy all rows"), ("^r", "reload"), ("Esc", "close"))
+
+    def on_grid_highlighted(self, event: Grid.Highlighted) -> None:
+        event.stop()
+        self._draw_selection()
+
+    def scrolled(self) -> None:
+        """Fit the columns to the rows that are now on the screen."""
+        if self.shown and (slots := self._slots()) != self._grid.slots:
+            self._grid.show_columns(slots)
+
+    # -- keys ------------------------------------------------------------------------------
+
+    def starting(
+        self,
+        key: str,
+        label: str,
+        action: str,
+        options: Callable[[T], Mapping[str, str]] = lambda _item: {},
+        applies: Callable[[T], bool] = lambda _item: True,
+    ) -> ListAction[T]:
+        """Return a key that starts one of the console's actions, with options from the selected item."""
+        return ListAction(
+            key,
+            label,
+            lambda item: self.console.start(Remedy(action, options=tuple(options(item).items()))),
+            applies=lambda item: self.console.offers(action) and applies(item),
+            changes=not self.console.offers(action),
+        )
+
+    def _offered(self) -> dict[str, ListAction[T]]:
+        """Return the actions that apply now, by key. The first one for a key wins."""
+        item, offered = self.selected, dict[str, ListAction[T]]()
+        for action in self.actions():
+            is_allowed = not (action.changes and self.session.read_only)
+            if is_allowed and (action.on_list or (item is not None and action.applies(item))):
+                offered.setdefault(action.key, action)
+        return offered
+
+    def on_key(self, event: Key) -> None:
+        """Run the list's own action for a key."""
+        if self.focused is self._grid and self._act(event.key):
+            event.stop().prevent_default()
+
+    def _act(self, key: str) -> bool:
+        """Run the action of a key, and return whether the key has one."""
+        bound = [action for action in self.actions() if action.key == key]
+        action, item = self._offered().get(key), self.selected
+        if action and action.on_list:
+            action.on_list()
+        elif action and action.on_item and item is not None:
+            action.on_item(item)
+        elif key == "enter":
+            self.action_details()
+        elif bound and bound[0].changes and self.session.read_only:
+            self.console.say(f"{bound[0].label.capitalize()} is not available in read-only mode", "warning")
+        return bool(bound) or key == "enter"
+
+    def on_grid_selected(self, event: Grid.Selected) -> None:
+        event.stop()
+        self._act("enter")
+
+    def apply_filter(self, words: str) -> None:
+        self.words = words.strip()
+        self._arrange()
+
+    def action_next_order(self) -> None:
+        """Sort by the next visible column. After the last one, return to the list's own order."""
+        keys = ["", *(slot.key for slot in self._grid.slots if slot.title)]
+        self.sort_by(keys[(keys.index(self.order) + 1) % len(keys)] if self.order in keys else "")
+
+    def action_reverse(self) -> None:
+        self.sort_by(self.order, descending=not self.descending)
+
+    def on_grid_title_clicked(self, event: Grid.TitleClicked) -> None:
+        event.stop()
+        self.sort_by(event.key, descending=event.key == self.order and not self.descending)
+
+    def sort_by(self, key: str, *, descending: bool = False) -> None:
+        self.order, self.descending = key, descending
+        self._arrange(to_top=True)
+
+    def action_details(self) -> None:
+        """Show all values of the selected item, from which one can be copied."""
+        if (item := self.selected) is not None:
+            self.app.push_screen(ValuesScreen(sanitize(self.list_title()), self._pairs(item)))
+
+    def action_copy_all(self) -> None:
+        """Copy the listed rows to the clipboard, with tabs between the columns."""
+        columns = self.columns()
+        rows = ("\t".join(sanitize(column.text(item)) for column in columns) for item in self.shown)
+        self.app.copy_to_clipboard("\n".join(("\t".join(column.title for column in columns), *rows)))
+        self.console.say("Copied the list to the clipboard")
+
+
+def _key_name(key: str) -> str:
+    return key.capitalize() if key in ("enter", "space") else format_key(key)

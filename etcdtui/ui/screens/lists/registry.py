@@ -1,0 +1,20 @@
+"""The lists that the console opens by name. Each name is also the ID of a key in `etcdtui.ui.keymap`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from etcdtui.runtime.session import Session
+from etcdtui.ui.screens.lists.alarms import AlarmsScreen
+from etcdtui.ui.screens.lists.audit import AuditScreen
+from etcdtui.ui.screens.lists.base import ListScreen
+from etcdtui.ui.screens.lists.certificates import CertificatesScreen
+from etcdtui.ui.screens.lists.settings import SettingsScreen
+
+LISTS: Mapping[str, Callable[[Session], ListScreen[Any, Any]]] = {
+    "alarms": AlarmsScreen,
+    "audit": AuditScreen,
+    "certificates": CertificatesScreen,
+    "settings": SettingsScreen,
+}
