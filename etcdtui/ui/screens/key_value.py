@@ -15,11 +15,14 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.model.views.stored_values import StoredValue, compare, describe
+from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys.changes import kubernetes_warning, plan_delete, plan_put, to_bytes, to_text
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.session import Session
+from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span
+from etcdtui.ui.screens.action import Form
 from etcdtui.ui.screens.key_reports import WatchScreen
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.threads import run
@@ -397,3 +400,35 @@ class EditScreen(Sheet[bool]):
         else:
             self._confirming = True
             self._hints()
+
+
+def edit_key(console: Console, session: Session, key: bytes, ended: Callable[[bytes], object]) -> None:
+    """Read a key and open the editor. `ended` is called with the key after a write."""
+    reader = KeyReader(session, paced=False)
+
+    def read() -> tuple[KeyValue | None, bool]:
+        return reader.get(key), reader.has_kubernetes()
+
+    def edit(found: tuple[KeyValue | None, bool]) -> None:
+        kv, kubernetes = found
+        if kv is None or not is_editable(kv.value):
+            console.say("the key no longer exists" if kv is None else "only text can be edited", "warning")
+        else:
+            console.push_screen(EditScreen(session, key, kv, kubernetes), lambda saved: saved and ended(key))
+
+    if not session.read_only:
+        run(console, read, edit, lambda error: console.say(str(error), "error"))
+
+
+def new_key(console: Console, session: Session, prefix: bytes, ended: Callable[[bytes], object]) -> None:
+    """Ask for the name of a new key and open the editor. `ended` is called with the key after a write."""
+
+    def edit(values: dict[str, str] | None) -> None:
+        if values is not None:
+            key = to_bytes(values["key"])
+            console.push_screen(EditScreen(session, key, None, False), lambda saved: saved and ended(key))
+
+    if not session.read_only:
+        console.push_screen(
+            Form("New key", [Prompt("key", "Key", Kind.TEXT, "", True, to_text(prefix))]), edit
+        )
