@@ -83,6 +83,7 @@ lint: $(DEV)
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 	$(BIN)/python -m tests.lint.text_matching
+	$(BIN)/python -m tests.lint.scripts
 
 # Only a run without PARTS updates docs/measurements.md. Selected parts: make bench PARTS="undelete scale"
 bench: $(DEV) tools compiled

@@ -13,9 +13,12 @@ from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import LineReader
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.script import Script
+from etcdtui.providers.script import script as script
+from etcdtui.providers.ssh.connection.launcher import Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts
+from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts, without_wrapper
 
 if TYPE_CHECKING:
     import paramiko
@@ -28,19 +31,23 @@ MAX_DESCRIPTION = 4000
 """Maximum length of a command in a review. Users copy commands with a long `--initial-cluster`."""
 MAX_OUTPUT = 16 * 1024 * 1024
 """Maximum output of one command, in bytes."""
-TAKE = r"""
+TAKE = Script(
+    r"""
 take() {
     cat > "$1"
     [ "$(wc -c < "$1")" -eq "$2" ] || { rm -f -- "$1"; echo "only a part of it arrived" >&2; exit 1; }
 }
-"""
+""",
+    needs="cat rm wc",
+)
 """Shell prelude that defines ``take PATH BYTES``, which writes stdin to a file and verifies its size.
 
 If the console dies, its remote commands see EOF and continue. Without the size check, a truncated file would
 replace a good one.
 """
 
-SAFELY = r"""
+SAFELY = Script(
+    r"""
 me=$(id -u)
 ours() {
     local path mode group bits sticky=0
@@ -48,9 +55,9 @@ ours() {
     while :; do
         mode=$(stat -c '%u %g %f' -- "$path") || return 1
         group=${mode#* }; bits=$((0x${mode##* } & 18)) # writable by the group (16) or by others (2)
-        case ${group%% *} in 0|$me) bits=$((bits & 2));; esac # our private group has no other members
+        case ${group%% *} in 0|"$me") bits=$((bits & 2));; esac # our private group has no other members
         [ $((0x${mode##* } & sticky)) = 0 ] || bits=0 # sticky, like /tmp: others cannot replace our files
-        case ${mode%% *}-$bits in 0-0|$me-0) ;; *) return 1;; esac
+        case ${mode%% *}-$bits in 0-0|"$me"-0) ;; *) return 1;; esac
         [ "$path" != / ] || return 0
         path=${path%/*} sticky=512
         path=${path:-/}
@@ -65,7 +72,10 @@ safely() {
 version() {
     safely "$1" --version 2>/dev/null | sed -n 's/^etcd Version: *\([0-9A-Za-z.+-]*\)$/\1/p' | head -n 1
 }
-"""
+""",
+    needs="head id readlink sed stat",
+    optional="setpriv",
+)
 """Shell prelude for running binaries on the host safely. Anyone who can replace such a binary would gain our
 privileges.
 
@@ -90,8 +100,8 @@ class CommandLost(OutcomeUnknown):
 class Background:
     """A background command. Its stdin stays open until `close` is called or the connection is lost."""
 
-    def __init__(self, name: str, channel: paramiko.Channel) -> None:
-        self._name = name
+    def __init__(self, name: str, channel: paramiko.Channel, out: Output, err: Output) -> None:
+        self._name, self._out, self._err = name, out, err
         self._channel = channel
 
     def lines(self, last: str, timeout: float) -> list[str]:
@@ -103,13 +113,13 @@ class Background:
         try:
             while f"{last}\n".encode() not in text:
                 self._channel.settimeout(max(0.05, deadline - time.monotonic()))
-                if not (data := self._channel.recv(4096)):
+                if not (data := self._out(4096)):
                     break
                 text += data
         except (OSError, EOFError):
             raise NodeError(f"{self._name}: no answer in time") from None
         if not text:
-            reason = last_line(without_prompts(self._channel.recv_stderr(4096).decode("utf-8", "replace")))
+            reason = last_line(without_prompts(self._err(4096).decode("utf-8", "replace")))
             raise NodeError(f"{self._name}: {sanitize(reason or 'no answer', 160)}")
         return text.decode("utf-8", "replace").splitlines()
 
@@ -144,11 +154,6 @@ class HostCommand:
     def run(self, stdin: bytes = b"") -> str:
         """Run the command and return its output, stripped and untrusted. Raises NodeError if it fails."""
         return checked(self.call(stdin), self.shell.name).text.strip()
-
-
-def script(text: str, *args: str) -> list[str]:
-    """Return the command that runs a shell script with arguments."""
-    return ["sh", "-c", text, "sh", *args]
 
 
 class Shell:
@@ -200,10 +205,10 @@ class Shell:
         label = f"{self.name}: `{shown(argv)}`"
         try:
             channel.settimeout(max(0.1, deadline - time.monotonic()))
-            channel.exec_command(_in_english(argv))
-            early = send_input(channel, secret, stdin, deadline)
-            out = _read_all(channel.recv, channel, deadline, label)
-            err = early + _read_all(channel.recv_stderr, channel, deadline, label)
+            stdout, stderr = launch(channel, argv)
+            early = send_input(channel, stderr, secret, stdin, deadline)
+            out = _read_all(stdout, channel, deadline, label)
+            err = early + _read_all(stderr, channel, deadline, label)
             if not channel.status_event.wait(max(0.0, deadline - time.monotonic())):
                 raise TimeoutError
             code = channel.recv_exit_status()
@@ -219,6 +224,10 @@ class Shell:
             raise CommandLost(
                 label, ": the connection was lost before it finished", "check the host before trying again"
             )
+        if not code and not stdout.has_started:
+            why = sanitize(last_line((out + err).decode("utf-8", "replace")), 120) or "it printed nothing"
+            hint = "check the account's shell and its startup files, and ForceCommand in sshd_config"
+            raise NodeError(f"{self.name}: the login shell does not run commands: {why}", hint)
         return CommandResult(code, out, err.decode("utf-8", "replace"))
 
     def lines(self, argv: Sequence[str], stop: Callable[[], bool], *, root: bool = False) -> Iterator[str]:
@@ -230,14 +239,14 @@ class Shell:
         channel = self.connection.session(TIMEOUT)
         try:
             channel.settimeout(0.3)
-            channel.exec_command(shlex.join(argv))
+            stdout, _ = launch(channel, argv)
             if secret:
                 channel.sendall(secret)
             channel.shutdown_write()
             reader = LineReader()
             while not stop():
                 try:
-                    data = channel.recv(262144)
+                    data = stdout(262144)
                 except TimeoutError:
                     continue
                 if not data:
@@ -264,12 +273,12 @@ class Shell:
         channel = self.connection.session(timeout)
         try:
             channel.settimeout(max(0.1, timeout))
-            channel.exec_command(_in_english(argv))
-            early = send_input(channel, secret, stdin, deadline)
-            while data := channel.recv(262144):
+            stdout, stderr = launch(channel, argv)
+            early = send_input(channel, stderr, secret, stdin, deadline)
+            while data := stdout(262144):
                 yield data
                 channel.settimeout(max(0.05, deadline - time.monotonic()))
-            err = early + _read_all(channel.recv_stderr, channel, deadline, f"{self.name}: `{shown(argv)}`")
+            err = early + _read_all(stderr, channel, deadline, f"{self.name}: `{shown(argv)}`")
             return CommandResult(
                 channel.recv_exit_status(), b"", without_prompts(err.decode("utf-8", "replace"))
             )
@@ -291,13 +300,13 @@ class Shell:
         channel = self.connection.session(timeout)
         try:
             channel.settimeout(timeout)
-            channel.exec_command(_in_english(argv))
+            stdout, stderr = launch(channel, argv)
             if secret:
                 channel.sendall(secret)
         except (OSError, EOFError) as error:
             channel.close()
             raise ProviderError(f"{self.name}: the connection broke: {sanitize(str(error), 80)}") from None
-        return Background(self.name, channel)
+        return Background(self.name, channel, stdout, stderr)
 
     # -- as root ---------------------------------------------------------------------------------
 
@@ -362,12 +371,6 @@ def _read_all(
     raise TimeoutError
 
 
-def _in_english(argv: Sequence[str]) -> str:
-    """Build a command line with LC_ALL=C, because errors of sudo and other tools are matched in English."""
-    # On minimal hosts, `kill` exists only as a shell builtin, so `env` cannot run it.
-    return shlex.join(argv if argv[0] == "kill" else ["env", "LC_ALL=C", *argv])
-
-
 def checked(done: CommandResult, what: str) -> CommandResult:
     """Return the result if the command succeeded, otherwise raise NodeError with its error output."""
     if done.code:
@@ -379,13 +382,16 @@ def checked(done: CommandResult, what: str) -> CommandResult:
 
 def shown(argv: Sequence[str]) -> str:
     """Format a command for display, replacing multi-line scripts with an ellipsis."""
-    words = ["…" if "\n" in word.strip() else " ".join(word.split()) for word in argv]
+    words = ["…" if "\n" in word.strip() else " ".join(word.split()) for word in without_wrapper(argv)]
     return sanitize(shlex.join(words).replace("'…'", "…"), 300)
 
 
 _END = b"\x04\n"
-_LOOP = "while (%s\n); printf '\\004\\n'; IFS= read -r _; do :; done"
-"""The first run does not wait for a request, which saves a round trip."""
+
+
+def repeated(text: str) -> Script:
+    """Return a script that runs another at once, to save a round trip, and then for each line of stdin."""
+    return Script("while (", text, "\n); printf '\\004\\n'; IFS= read -r _; do :; done")
 
 
 class Watch:
@@ -395,15 +401,15 @@ class Watch:
     packets.
 
     Args:
-        script: a shell script that does not read stdin.
+        text: a shell script that does not read stdin.
         args: the script's arguments.
     """
 
-    def __init__(self, name: str, connection: Connection, script: str, args: Sequence[str]) -> None:
+    def __init__(self, name: str, connection: Connection, text: str, args: Sequence[str]) -> None:
         self.args = tuple(args)
         self._name = name
         self._connection = connection
-        self._argv = ["sh", "-c", _LOOP % script, "sh", *args]
+        self._argv = script(repeated(text), *args)
         self._channel: paramiko.Channel | None = None
 
     def ask(self, timeout: float) -> str:
@@ -429,14 +435,14 @@ class Watch:
             self.close()
             self._channel = self._connection.session(max(0.1, deadline - time.monotonic()))
             self._channel.settimeout(max(0.1, deadline - time.monotonic()))
-            self._channel.exec_command(shlex.join(self._argv))
+            self._out, _ = launch(self._channel, self._argv)
         else:
             self._channel.settimeout(max(0.1, deadline - time.monotonic()))
             self._channel.sendall(b"\n")
         channel, data = self._channel, b""
         while not data.endswith(_END):
             channel.settimeout(max(0.05, deadline - time.monotonic()))
-            part = channel.recv(65536)
+            part = self._out(65536)
             if not part:
                 raise EOFError
             data += part

@@ -14,7 +14,9 @@ from typing import TYPE_CHECKING
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import UNATTENDED
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.hop import Hop
+from etcdtui.providers.ssh.connection.launcher import RUN, Output
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
@@ -44,10 +46,11 @@ _STARTED = "etcdtui-has-become-root"
 We send stdin only after this marker. sudo-rs discards input that arrives together with the password, and any
 sudo treats it as more password attempts if the first one is wrong.
 """
-_ANNOUNCE = f'printf %s {_STARTED} >&2; exec "$@"'
-_DETECT = 'id -u; [ "$(id -u)" = 0 ] || sudo -k -n true'
+_ANNOUNCE = Script(f"printf %s {_STARTED} >&2; ", RUN)
+_DETECT = Script('id -u; [ "$(id -u)" = 0 ] || sudo -k -n true', needs="id", optional="sudo")
 """root skips sudo, which can hang while DNS is down."""
 _END = "etcdtui-end-of-output"
+_RUN_AND_DETECT = Script(f'"$@" 2>/dev/null; echo {_END}; ', _DETECT)
 _FORBIDDEN = ("may not run", "not allowed", "not in the sudoers", "can't do that")
 """Fragments of sudo and sudo-rs errors for a user who cannot become root even with a password."""
 _COMMAND_NOT_FOUND = 127
@@ -110,11 +113,12 @@ class Sudo:
         root = self._detect()
         if root is Root.IS:
             return list(argv), b""
+        # sudo resets the environment, and has a umask of its own.
         if root is Root.SUDO:
-            return ["sudo", "-n", "--", *argv], b""
+            return ["sudo", "-n", "--", *script(RUN, *argv)], b""
         if root is Root.PASSWORD and ((ask and not UNATTENDED.get()) or self._password_accepted):
             # Without -k, sudo could use cached credentials and pass the password on to the command's stdin.
-            whole = ["sudo", "-k", "-S", "-p", _PROMPT, "--", "sh", "-c", _ANNOUNCE, "sh", *argv]
+            whole = ["sudo", "-k", "-S", "-p", _PROMPT, "--", *script(_ANNOUNCE, *argv)]
             return whole, f"{self._password()}\n".encode()
         account = self._hop.user
         hint = "log in as another user, or allow this user in sudoers"
@@ -151,7 +155,7 @@ class Sudo:
         with self._lock:
             if self.root is Root.UNKNOWN:
                 # One SSH session for both saves round trips.
-                result = self._run(["sh", "-c", f'"$@" 2>/dev/null; echo {_END}; {_DETECT}', "sh", *argv])
+                result = self._run(script(_RUN_AND_DETECT, *argv))
                 output, _, uid = result.text.rpartition(_END)
                 self._store_method(uid, result)
                 return output
@@ -161,7 +165,7 @@ class Sudo:
         with self._lock:
             if (root := self.root) is not Root.UNKNOWN:
                 return root
-            result = self._run(["sh", "-c", _DETECT])
+            result = self._run(script(_DETECT))
             return self._store_method(result.text, result)
 
     def _store_method(self, uid: str, result: CommandResult) -> Root:
@@ -205,7 +209,9 @@ class Sudo:
         raise NodeError(f"{self._name}: sudo refused the password of {label}")
 
 
-def send_input(channel: paramiko.Channel, secret: bytes, stdin: bytes, deadline: float) -> bytes:
+def send_input(
+    channel: paramiko.Channel, stderr: Output, secret: bytes, stdin: bytes, deadline: float
+) -> bytes:
     """Send the sudo password, wait for the command to start, then send stdin. Return the stderr read so far.
 
     If the command does not start, stdin is not sent.
@@ -215,13 +221,19 @@ def send_input(channel: paramiko.Channel, secret: bytes, stdin: bytes, deadline:
         channel.sendall(secret)
         while stdin and _STARTED.encode() not in early and early.count(_PROMPT.encode()) < 2:
             channel.settimeout(max(0.05, deadline - time.monotonic()))
-            if not (data := channel.recv_stderr(4096)):
+            if not (data := stderr(4096)):
                 break
             early += data
     if stdin and (not secret or _STARTED.encode() in early):
         channel.sendall(stdin)
     channel.shutdown_write()
     return early
+
+
+def without_wrapper(argv: Sequence[str]) -> Sequence[str]:
+    """Return a command as a review shows it: without the options and the script that `Sudo.command` adds."""
+    at = next((at for at, word in enumerate(argv) if word in (RUN, _ANNOUNCE)), None)
+    return argv if at is None else ["sudo", *argv[at + 2 :]]
 
 
 def without_prompts(err: str) -> str:

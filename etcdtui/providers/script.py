@@ -1,0 +1,43 @@
+"""A POSIX shell script that runs on a node, with the tools that it needs."""
+
+from __future__ import annotations
+
+import importlib
+import pkgutil
+
+
+class Script(str):
+    """The text of a script. `make lint` runs shellcheck on it, and compares its commands with its tools.
+
+    Args:
+        parts: the preludes that it uses, then its own text. It inherits the tools of the preludes.
+        needs: the programs without which it fails, separated by spaces. A plan checks them first.
+        optional: the programs that it can do without, or that it runs only where they were detected.
+    """
+
+    needs: frozenset[str]
+    optional: frozenset[str]
+
+    def __new__(cls, *parts: str, needs: str = "", optional: str = "") -> Script:
+        self = super().__new__(cls, "".join(parts))
+        preludes = [part for part in parts if isinstance(part, Script)]
+        self.needs = frozenset(needs.split()).union(*(part.needs for part in preludes))
+        self.optional = frozenset(optional.split()).union(*(part.optional for part in preludes)) - self.needs
+        return self
+
+
+def script(text: str, *args: str) -> list[str]:
+    """Return the command that runs a script with arguments."""
+    return ["sh", "-c", text, "sh", *args]
+
+
+def scripts_in(name: str) -> dict[str, Script]:
+    """Return the scripts that a module or a package defines or imports, by their qualified names."""
+    top = importlib.import_module(name)
+    inner = pkgutil.walk_packages(getattr(top, "__path__", []), f"{name}.")
+    return {
+        f"{module.__name__}.{key}": value
+        for module in (top, *(importlib.import_module(found.name) for found in inner))
+        for key, value in vars(module).items()
+        if isinstance(value, Script)
+    }

@@ -1,0 +1,72 @@
+"""Starts a command on a host in the same way under every login shell.
+
+sshd passes a command line to the account's login shell, which may be csh or fish, and whose startup files may
+print text or set a umask. So that shell gets only quoted words without special characters, and starts ``sh``.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING
+
+from etcdtui.providers.script import Script
+
+if TYPE_CHECKING:
+    import paramiko
+
+RUN = Script('umask 022; export LC_ALL=C; [ "$1" = kill ] || exec "$@"; "$@"')
+"""Runs its arguments. Scripts rely on this umask, and the errors of tools are matched in English.
+
+On minimal hosts, `kill` exists only as a shell builtin, so `exec` cannot run it.
+"""
+_DECODE = Script('eval "$(printf %b "$@")"')
+_MARK = b"\x02etcdtui\x03"
+_START = Script(r"printf '\002etcdtui\003'; printf '\002etcdtui\003' >&2; ", RUN)
+_WORD = 200
+"""Bytes in one word before they are escaped. BSD's csh rejects words of more than about 1000 characters."""
+_SPECIAL = re.compile(rb"[^ -~]|[!'\\]")
+"""What some shell interprets even in single quotes. fish leaves a backslash before a digit alone."""
+_MAX_BANNER = 1024 * 1024
+
+
+def command_line(argv: Sequence[str]) -> str:
+    """Return the line for the login shell that runs a command."""
+    program = f"set -- {shlex.join(argv)}; {_START}"
+    code = program.encode("utf-8", "surrogateescape")
+    words = (
+        _SPECIAL.sub(lambda found: b"\\0%03o" % found[0][0], code[at : at + _WORD]).decode()
+        for at in range(0, len(code), _WORD)
+    )
+    return f"exec sh -c '{_DECODE}' sh " + " ".join(f"'{word}'" for word in words)
+
+
+class Output:
+    """One output stream of a command, without what the login shell printed before the command started.
+
+    If the command never starts, the stream has the text of the login shell, which gives the reason.
+    """
+
+    def __init__(self, receive: Callable[[int], bytes]) -> None:
+        self.has_started = False
+        self._receive = receive
+        self._banner: bytes | None = b""
+
+    def __call__(self, size: int) -> bytes:
+        """Return the next bytes, or none at the end. Raises what the channel raises, and can be repeated."""
+        while self._banner is not None:
+            data = self._receive(size)
+            self._banner += data
+            banner, mark, rest = self._banner.partition(_MARK)
+            if mark or not data or len(banner) > _MAX_BANNER:
+                self.has_started, self._banner = bool(mark), None
+                if rest or not mark:
+                    return rest if mark else banner
+        return self._receive(size)
+
+
+def launch(channel: paramiko.Channel, argv: Sequence[str]) -> tuple[Output, Output]:
+    """Start a command, and return its stdout and stderr. Its stdin is that of the channel."""
+    channel.exec_command(command_line(argv))
+    return Output(channel.recv), Output(channel.recv_stderr)
