@@ -8,13 +8,14 @@ seconds and raise only `etcdtui.errors.EtcdError` and its subclasses.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from typing import TYPE_CHECKING, Any, Protocol, runtime_checkable
+from typing import TYPE_CHECKING, Any, NoReturn, Protocol, runtime_checkable
 
+from etcdtui.errors import Refused
 from etcdtui.etcd.access import Credentials, Target
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 
 if TYPE_CHECKING:
-    from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch
+    from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, Lease, MetricsResponse, Permission, Watch
 
 
 @runtime_checkable
@@ -77,6 +78,12 @@ class EtcdReader(Protocol):
     def lease_ttl(self, lease: int, timeout: float) -> int:
         """Call Lease.LeaseTimeToLive. Return the remaining seconds, or -1 if the lease has expired."""
 
+    def lease(self, lease: int, timeout: float, *, keys: bool = False) -> Lease | None:
+        """Call Lease.LeaseTimeToLive, which the leader answers. Return None if the lease does not exist."""
+
+    def lease_ids(self, timeout: float) -> tuple[int, ...]:
+        """Call Lease.LeaseLeases."""
+
     def hash_kv(self, timeout: float, *, revision: int = 0) -> HashKv:
         """Call Maintenance.HashKV up to a revision (0: the latest)."""
 
@@ -91,6 +98,12 @@ class EtcdReader(Protocol):
 
     def user_roles(self, name: str, timeout: float) -> tuple[str, ...]:
         """Call Auth.UserGet; return the roles of the user."""
+
+    def role_names(self, timeout: float) -> tuple[str, ...]:
+        """Call Auth.RoleList."""
+
+    def role_permissions(self, name: str, timeout: float) -> tuple[Permission, ...]:
+        """Call Auth.RoleGet."""
 
     def metrics(self, timeout: float) -> MetricsResponse:
         """Read `/metrics`. Raises Refused if the endpoint does not serve metrics."""
@@ -184,9 +197,6 @@ class EtcdWriter(EtcdReader, Protocol):
     def user_grant(self, name: str, role: str, timeout: float) -> None:
         """Call Auth.UserGrantRole."""
 
-    def role_names(self, timeout: float) -> tuple[str, ...]:
-        """Call Auth.RoleList."""
-
     def role_add(self, name: str, timeout: float) -> None:
         """Call Auth.RoleAdd."""
 
@@ -216,20 +226,25 @@ VERBATIM_READS, VERBATIM_CHANGES = ("ask", "follow"), ("change", "keep_alive")
 READ_CALLS: tuple[str, ...] = (
     "target", "status", "member_list", "alarms", "get", "read_range", "watch", "lease_ttl",
     "hash_kv", "snapshot", "metrics", "v2_keys", "v2_values", "certificate", "on_disconnect", "close",
-    "http_request", "auth_is_on", "user_names", "user_roles",
+    "http_request", "auth_is_on", "user_names", "user_roles", "role_names", "role_permissions",
+    "lease", "lease_ids",
 )  # fmt: skip
 """The attributes that a read-only console can access."""
 WRITE_CALLS = tuple(name for name in dir(EtcdWriter) if name[0] != "_" and name not in READ_CALLS)
 """All other methods of `EtcdWriter`."""
 
 
+def _needs_cluster(*_args: object, **_options: object) -> NoReturn:
+    raise Refused("this can only be read from a running cluster")
+
+
 class ReadOnlyEtcd:
-    """An endpoint that exposes only the read-only methods."""
+    """An endpoint that exposes only the read-only methods. Those that a file does not have are refused."""
 
     def __init__(self, inner: EtcdReader) -> None:
         for name in READ_CALLS:
             if name != "target":
-                setattr(self, name, getattr(inner, name))
+                setattr(self, name, getattr(inner, name, _needs_cluster))
         self._target: Callable[[], Target] = lambda: inner.target
 
     @property

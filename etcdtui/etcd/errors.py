@@ -463,6 +463,10 @@ def is_lease_missing(error: EtcdError) -> bool:
     return "lease not found" in error.details
 
 
+def is_user_or_role_missing(error: EtcdError) -> bool:
+    return "user name not found" in error.details or "role name not found" in error.details
+
+
 def is_member_missing(error: EtcdError) -> bool:
     return "etcdserver: member not found" in error.details
 

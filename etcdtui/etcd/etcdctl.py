@@ -17,7 +17,16 @@ from typing import Any, NoReturn
 from etcdtui.errors import DeadlineExceeded, NoToken, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.errors import NO_ANSWER, NOT_LOGGED_IN, explain
-from etcdtui.etcd.values import ALARM_KINDS, HashKv, KeyPage, KeyValue, MetricsResponse, Watch, prefix_end
+from etcdtui.etcd.values import (
+    ALARM_KINDS,
+    HashKv,
+    KeyPage,
+    KeyValue,
+    Lease,
+    MetricsResponse,
+    Watch,
+    prefix_end,
+)
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.untrusted import read_json
 
@@ -196,6 +205,14 @@ class CtlEndpoint:
     def lease_ttl(self, lease: int, timeout: float) -> int:
         return int(self._json(["lease", "timetolive", f"{lease:x}"], timeout).get("ttl", -1))
 
+    def lease(self, lease: int, timeout: float, *, keys: bool = False) -> Lease | None:
+        raw = self._json(["lease", "timetolive", *(["--keys"] if keys else []), "--", f"{lease:x}"], timeout)
+        attached = sorted(map(base64.b64decode, raw.get("keys") or ()))
+        return Lease(lease, raw["ttl"], raw["granted-ttl"], attached) if raw.get("granted-ttl") else None
+
+    def lease_ids(self, timeout: float) -> tuple[int, ...]:
+        return tuple(raw["id"] for raw in self._json(["lease", "list"], timeout).get("leases") or ())
+
     def hash_kv(self, timeout: float, *, revision: int = 0) -> HashKv:
         raw = self._json(["endpoint", "hashkv", f"--rev={revision}"], timeout)[0]["HashKV"]
         return HashKv(raw["hash"], raw.get("compact_revision", 0), raw["header"].get("revision", 0))
@@ -242,11 +259,11 @@ class CtlEndpoint:
     ask = change = follow = keep_alive = _refuse
 
     def _refuse_users(self, *_args: Any, **_fields: Any) -> NoReturn:
-        raise Refused("users cannot be managed through etcdctl", self._instead)
+        raise Refused("users and roles cannot be read or changed through etcdctl", self._instead)
 
     auth_is_on = auth_enable = auth_disable = _refuse_users
     user_names = user_add = user_password = user_roles = user_grant = _refuse_users
-    role_names = role_add = role_allow = _refuse_users
+    role_names = role_permissions = role_add = role_allow = _refuse_users
 
     def put(self, key: bytes, value: bytes, timeout: float, *, lease: int = 0) -> int:
         # Use a transaction, because `etcdctl put` reads the value from stdin before the password.

@@ -1,4 +1,4 @@
-"""Response types for etcd's key, watch, hash and metrics requests."""
+"""Response types for etcd's key, watch, lease, role, hash and metrics requests."""
 
 from __future__ import annotations
 
@@ -83,6 +83,34 @@ def prefix_end(prefix: bytes) -> bytes:
 def prefix_range(prefix: bytes) -> tuple[bytes, bytes]:
     """Return start and end of the range of keys with a prefix; the empty prefix means every key."""
     return prefix or b"\0", prefix_end(prefix)
+
+
+class Lease(NamedTuple):
+    """Response of Lease.LeaseTimeToLive for a lease that exists."""
+
+    id: int
+    ttl: int
+    """The remaining seconds. Negative if the lease has expired, but etcd has not revoked it yet."""
+    granted_ttl: int
+    keys: Sequence[bytes] = ()
+    """The attached keys in order, if they were requested."""
+
+
+class Permission(NamedTuple):
+    """A permission of a role."""
+
+    access: str
+    """``read``, ``write`` or ``readwrite``."""
+    key: bytes
+    end: bytes
+    """The first key after the range; empty for only `key`, ``\\0`` for all keys from `key`."""
+
+    def covers(self, key: bytes) -> bool:
+        """Return whether a key is in the range, as ``server/auth/range_perm_cache.go`` decides it."""
+        # Old versions accept an empty start, and sort it after all keys.
+        if not self.key or not self.end:
+            return key == self.key != b""
+        return self.key <= key and (self.end == b"\0" or key < self.end)
 
 
 class HashKv(NamedTuple):

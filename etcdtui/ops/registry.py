@@ -11,6 +11,7 @@ from etcdtui.ops.certs import actions as certs_actions
 from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.keys import changes as keys
+from etcdtui.ops.leases import revoke
 from etcdtui.ops.maintenance import actions as maintenance_actions
 from etcdtui.ops.members import add, peer_urls, remove, scale
 from etcdtui.ops.nodes import start_all
@@ -24,7 +25,7 @@ from etcdtui.ops.settings import set_unset as settings
 from etcdtui.ops.undelete import plan as undelete
 from etcdtui.providers.base import Provider
 
-__all__ = ["ACTIONS", "Action", "Request", "Scope", "actions_for", "follow_up", "keys", "undelete"]
+__all__ = ["ACTIONS", "Action", "Request", "Scope", "actions_for", "follow_up", "keys", "revoke", "undelete"]
 
 ACTIONS: tuple[Action, ...] = (
     nodes.START_NODE,

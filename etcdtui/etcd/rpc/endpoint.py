@@ -16,7 +16,17 @@ from etcdtui.etcd.rpc import messages
 from etcdtui.etcd.rpc.client import GrpcConnection
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.etcd.rpc.watch import Watches, watch_method
-from etcdtui.etcd.values import ALARM_KINDS, HashKv, KeyPage, KeyValue, MetricsResponse, Watch, prefix_range
+from etcdtui.etcd.values import (
+    ALARM_KINDS,
+    HashKv,
+    KeyPage,
+    KeyValue,
+    Lease,
+    MetricsResponse,
+    Permission,
+    Watch,
+    prefix_range,
+)
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
 from etcdtui.model.text import sanitize, si_bytes
 
@@ -178,6 +188,13 @@ class Endpoint:
     def lease_ttl(self, lease: int, timeout: float) -> int:
         return int(self.ask("LeaseTimeToLive", timeout, ID=lease).TTL)
 
+    def lease(self, lease: int, timeout: float, *, keys: bool = False) -> Lease | None:
+        answer = self.ask("LeaseTimeToLive", timeout, ID=lease, keys=keys)
+        return Lease(lease, answer.TTL, answer.grantedTTL, sorted(answer.keys)) if answer.grantedTTL else None
+
+    def lease_ids(self, timeout: float) -> tuple[int, ...]:
+        return tuple(lease.ID for lease in self.ask("LeaseLeases", timeout).leases)
+
     def hash_kv(self, timeout: float, *, revision: int = 0) -> HashKv:
         result = self.ask("HashKV", timeout, revision=revision)
         return HashKv(result.hash, result.compact_revision, result.header.revision, result.hash_revision)
@@ -328,6 +345,11 @@ class Endpoint:
 
     def role_names(self, timeout: float) -> tuple[str, ...]:
         return tuple(self.ask("AuthRoleList", timeout).roles)
+
+    def role_permissions(self, name: str, timeout: float) -> tuple[Permission, ...]:
+        names = {number: access for access, number in PERMISSION_TYPES.items()}
+        granted = self.ask("AuthRoleGet", timeout, role=name).perm
+        return tuple(Permission(names.get(p.permType, "none"), p.key, p.range_end) for p in granted)
 
     def role_add(self, name: str, timeout: float) -> None:
         self.change("AuthRoleAdd", timeout, name=name)

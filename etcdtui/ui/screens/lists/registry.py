@@ -6,15 +6,20 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from etcdtui.runtime.session import Session
+from etcdtui.ui.screens.lists.access import RolesScreen, UsersScreen
 from etcdtui.ui.screens.lists.alarms import AlarmsScreen
 from etcdtui.ui.screens.lists.audit import AuditScreen
 from etcdtui.ui.screens.lists.base import ListScreen
 from etcdtui.ui.screens.lists.certificates import CertificatesScreen
+from etcdtui.ui.screens.lists.leases import LeasesScreen
 from etcdtui.ui.screens.lists.settings import SettingsScreen
 
 LISTS: Mapping[str, Callable[[Session], ListScreen[Any, Any]]] = {
     "alarms": AlarmsScreen,
     "audit": AuditScreen,
     "certificates": CertificatesScreen,
+    "leases": LeasesScreen,
+    "roles": RolesScreen,
     "settings": SettingsScreen,
+    "users": UsersScreen,
 }

@@ -1,0 +1,27 @@
+"""The step and the check for revoking a lease."""
+
+from __future__ import annotations
+
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
+
+
+class RevokeLease(StepArgs, frozen=True):
+    """Saves the keys of a lease and revokes it. This is one step, so that little time passes in between."""
+
+    verb = "lease.revoke"
+    lock = Lock.CLUSTER
+    lease: int
+    file: str
+    revision: int
+    """The cluster's revision at the review."""
+    digest: str
+    """The SHA-256 of the reviewed key names."""
+    purposes: tuple[str, ...]
+    """The `Purpose` values of the reviewed keys."""
+    lock_key: str
+
+
+class RevokeIsSafe(CheckArgs, frozen=True):
+    check = "revoke-is-safe"
+    risks: tuple[str, ...]
+    """A sentence for each risk that was found at planning time."""

@@ -1,0 +1,1 @@
+"""Revokes a lease, after saving its keys."""
