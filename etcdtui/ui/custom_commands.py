@@ -100,15 +100,19 @@ def start_own_command(app: Console, command: OwnCommand) -> asyncio.Task[None] |
         return None
 
     async def run() -> None:
-        status = await in_terminal(app, command, argv)
+        _, status = await in_terminal(app, argv, wait=command.wait)
         session.note(Severity.OK, f"{command.name}: {status}", "provider")
 
     # Use a task so that the event loop keeps running and a signal stops both the console and the command.
     return asyncio.create_task(run())
 
 
-async def in_terminal(app: App[Any], command: OwnCommand, argv: list[str]) -> str:
-    """Run a command in the terminal and return a description of its exit status."""
+async def in_terminal(app: App[Any], argv: list[str], *, wait: bool = False) -> tuple[int, str]:
+    """Run a command in the terminal. Return its exit code and a description of it.
+
+    Args:
+        wait: whether to wait for Enter afterwards, even if the command succeeds.
+    """
     fd = sys.__stdin__.fileno() if sys.__stdin__ is not None else 0
     with app.suspend():
         group, attributes = _foreground_group(fd), termios.tcgetattr(fd)
@@ -131,9 +135,9 @@ async def in_terminal(app: App[Any], command: OwnCommand, argv: list[str]) -> st
             with contextlib.suppress(termios.error):
                 termios.tcsetattr(fd, termios.TCSANOW, attributes)
             _write(_RESET + (_MAIN_SCREEN if code < 0 or pid else ""))
-        if command.wait or code:
+        if wait or code:
             await _wait_for_enter(fd, f"\r\n[{status}] Enter: back to etcdtui ")
-    return status
+    return code, status
 
 
 def _write(text: str) -> None:

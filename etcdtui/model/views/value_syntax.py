@@ -39,13 +39,12 @@ def syntax_of(text: str) -> Syntax | None:
     """Return the syntax of a valid object or list. A scalar does not count: almost any text is one."""
     if starts_like_json(text) and _json_mistake(text) is None:
         return Syntax.JSON
-    is_collection, mistake = _read_yaml(text)
-    return Syntax.YAML if is_collection and mistake is None else None
+    return Syntax.YAML if _yaml_mistake(text) is None else None
 
 
 def find_mistake(text: str, syntax: Syntax) -> Mistake | None:
     """Return the first syntax error; None if the text is valid."""
-    return _json_mistake(text) if syntax is Syntax.JSON else _read_yaml(text)[1]
+    return _json_mistake(text) if syntax is Syntax.JSON else _yaml_mistake(text)
 
 
 def _at(text: str, index: int, reason: str) -> Mistake:
@@ -69,11 +68,11 @@ def _json_mistake(text: str) -> Mistake | None:
     return None
 
 
-def _read_yaml(text: str) -> tuple[bool, Mistake | None]:
-    """Return whether the text has a mapping or a sequence, and its first error. Aliases are not expanded."""
+def _yaml_mistake(text: str) -> Mistake | None:
+    """Check the events of the parser, so that aliases are never expanded."""
     is_collection, depth, anchors = False, 0, set[str | None]()
     if unreadable := yaml.reader.Reader.NON_PRINTABLE.search(text):
-        return False, _at(text, unreadable.start(), "control characters are not allowed")
+        return _at(text, unreadable.start(), "control characters are not allowed")
     try:
         for event in yaml.parse(text, _LOADER):
             reason = ""
@@ -86,12 +85,12 @@ def _read_yaml(text: str) -> tuple[bool, Mistake | None]:
                 reason = "nested too deeply" if depth > MAX_DEPTH else ""
             depth -= isinstance(event, yaml.CollectionEndEvent)
             if reason:
-                return is_collection, _marked(event.start_mark, reason)
+                return _marked(event.start_mark, reason)
     except yaml.MarkedYAMLError as error:
-        return is_collection, _marked(error.problem_mark, error.problem or "")
+        return _marked(error.problem_mark, error.problem or "")
     except (yaml.YAMLError, ValueError) as error:
-        return is_collection, Mistake(1, 1, str(error))
-    return is_collection, None
+        return Mistake(1, 1, str(error))
+    return None if is_collection else Mistake(1, 1, "plain text instead of a mapping or a list")
 
 
 def _marked(mark: Any, reason: str) -> Mistake:

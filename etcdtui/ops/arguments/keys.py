@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from msgspec.structs import asdict
+
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
 
 
@@ -13,12 +15,18 @@ class ChangeKey(StepArgs, frozen=True):
     mod_revision: int
     """The revision that the key must still have; 0 for a new key."""
 
+    def stored(self) -> dict[str, Any]:
+        """Return the arguments. msgspec's encoder rejects the surrogates of a key that is not UTF-8."""
+        return asdict(self)
+
 
 class PutKey(ChangeKey, frozen=True):
     verb = "key.put"
     kept: str
     """The ID of the value in memory, from `executors.put_secret`."""
     lease: int
+    ttl: int = 0
+    """If it is set, the key gets a new lease of this many seconds."""
 
 
 class DeleteKey(ChangeKey, frozen=True):

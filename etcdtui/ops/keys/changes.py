@@ -7,12 +7,16 @@ in memory and never written to the stored plan or the audit log.
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import fields, replace
+from typing import Any
 
 from etcdtui.errors import EtcdError, OutcomeUnknown, PlanStale, UsageError
-from etcdtui.etcd.errors import may_have_happened
+from etcdtui.etcd.errors import is_request_too_large, is_response_too_large, may_have_happened
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.durations import parse_duration, spell_duration
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.keys import ChangeKey, DeleteKey, PutKey, WritesAccepted
@@ -21,6 +25,10 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, get_se
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.maintenance.executors import voter
+
+MAX_TTL = 9_000_000_000
+"""etcd's limit for a lease, in seconds."""
+DEFAULT_MAX_REQUEST_BYTES = 1536 << 10
 
 
 def to_text(key: bytes) -> str:
@@ -33,34 +41,73 @@ def to_bytes(text: str) -> bytes:
     return text.encode("utf-8", "surrogateescape")
 
 
-def plan_put(request: Request, key: bytes, value: bytes, was: KeyValue | None, kubernetes: str = "") -> Plan:
+class _PlanWithValues(Plan):
+    """A plan whose notes quote values in their `lines`. Those lines are displayed, but never stored."""
+
+    def to_json(self) -> dict[str, Any]:
+        return Plan.to_json(replace(self, notes=tuple(replace(note, lines=()) for note in self.notes)))
+
+
+def parse_ttl(text: str) -> int:
+    """Return the seconds of a TTL that an operator has typed; 0 for an empty text. Raises UsageError."""
+    if not text.strip():
+        return 0
+    seconds = parse_duration(text.strip())
+    if seconds is None:
+        raise UsageError(f"the TTL {sanitize(text, 30)!r} is not a duration", "write it like 90s, 10m or 7d")
+    if not 1 <= seconds <= MAX_TTL or seconds % 1:
+        raise UsageError("a TTL has whole seconds, from 1 second to 285 years", "leave it empty for no TTL")
+    return int(seconds)
+
+
+def plan_put(
+    request: Request,
+    key: bytes,
+    value: bytes,
+    was: KeyValue | None,
+    kubernetes: str = "",
+    *,
+    ttl: int = 0,
+    warnings: Sequence[Note] = (),
+    diff: Sequence[str] = (),
+) -> Plan:
     """Return a plan that writes a key.
 
     Args:
         was: the key as it was last read. None to create a new key.
         kubernetes: the result of `kubernetes_warning`, if Kubernetes uses this cluster.
+        ttl: the seconds of a new lease for the key. With 0, an existing key keeps its lease.
+        warnings: shown first in the review. Only their `lines` may quote the value.
+        diff: the change, for the review.
     """
     if not key:
         raise UsageError("a key name is required")
     if was is not None and was.value == value:
         raise UsageError(f"{sanitize(to_text(key))}: the value is unchanged")
-    name, revision = sanitize(to_text(key)), was.mod_revision if was is not None else 0
-    kept = f" with lease {was.lease:x}" if was is not None and was.lease else ""
+    name, size = sanitize(to_text(key)), si_bytes(len(value))
+    revision, lease = (was.mod_revision, was.lease) if was is not None else (0, 0)
+    leased = " with that lease" if ttl else f" with lease {lease:x}" if lease else ""
+    call = f"Txn(if mod_revision({name}) = {revision}: Put({name}, {size}{leased}))"
     step = Step.of(
-        PutKey(to_text(key), revision, put_secret(to_text(value)), lease=was.lease if was is not None else 0),
+        PutKey(to_text(key), revision, put_secret(to_text(value)), lease, ttl),
         f"{'write' if was else 'create'} {name}",
-        f"Txn(if mod_revision({name}) = {revision}: Put({name}, {si_bytes(len(value))}{kept}))",
+        f"LeaseGrant({ttl} s), {call}" if ttl else call,
         guards=(WritesAccepted(grows=True),),
     )
-    consequences = [kubernetes] if kubernetes else []
+    notes = [*warnings, *([warning(kubernetes)] if kubernetes else [])]
+    if len(key) + len(value) > DEFAULT_MAX_REQUEST_BYTES:
+        notes.append(
+            warning(f"etcd rejects {size}, unless --max-request-bytes is above its default, 1.5 MiB")
+        )
     if was is not None:
-        sizes = f"{si_bytes(len(was.value))} -> {si_bytes(len(value))}"
-        consequences.append(f"replaces the value of {name}: {sizes}")
-        consequences.append(_history(revision))
+        change = f"replaces the value of {name}: {si_bytes(len(was.value))} -> {size}"
     else:
-        consequences.append(f"{name} is created with {si_bytes(len(value))}")
+        change = f"{name} is created with {size}"
+    expiry = f", and expires {spell_duration(ttl)} after the write" if ttl else ""
+    notes += [effect(change + expiry, lines=diff), *([effect(_history(revision))] if was else [])]
     closing = f"{'Wrote' if was else 'Created'} {name}"
-    return make_plan(request, "key-put", step.title, (step,), consequences, (), closing=closing)
+    plan = make_plan(request, "key-put", step.title, (step,), notes, (), closing=closing)
+    return _PlanWithValues(**{field.name: getattr(plan, field.name) for field in fields(plan)})
 
 
 def plan_delete(request: Request, key: bytes, mod_revision: int, kubernetes: str = "") -> Plan:
@@ -112,11 +159,26 @@ def _writes_accepted(args: WritesAccepted, state: ClusterState) -> Answer:
 @executor(PutKey)
 def _put(args: PutKey, context: Context) -> str:
     api, key, value = voter(context), to_bytes(args.key), to_bytes(get_secret(args.kept))
-    with _in_doubt("the key may have been written"):
-        written = api.put_if(key, value, args.mod_revision, CALL_TIMEOUT, lease=args.lease)
+    # A lease whose grant times out has no keys, and expires.
+    lease = api.lease_grant(args.ttl, CALL_TIMEOUT) if args.ttl else args.lease
+    is_lease_unused = False
+    try:
+        with _in_doubt("the key may have been written"):
+            written = api.put_if(key, value, args.mod_revision, CALL_TIMEOUT, lease=lease)
+        is_lease_unused = not written
+    except EtcdError as error:
+        is_lease_unused = not may_have_happened(error)
+        if is_request_too_large(error) or is_response_too_large(error):
+            text = f"the value has {si_bytes(len(value))}, which is above etcd's --max-request-bytes"
+            raise PlanStale(text, "shorten it, or raise that setting") from None
+        raise
+    finally:
+        if args.ttl and is_lease_unused:
+            with contextlib.suppress(EtcdError):
+                api.lease_revoke(lease, CALL_TIMEOUT)
     if not written:
         current = api.get(key, CALL_TIMEOUT)
-        if current is None or current.value != value:
+        if current is None or current.value != value or (args.ttl and not current.lease):
             raise _changed(current, args)
         return f"{sanitize(args.key)} already has this value"
     return f"{sanitize(args.key)} written"
@@ -149,8 +211,8 @@ def _in_doubt(what: str) -> Iterator[None]:
 def _changed(current: KeyValue | None, args: ChangeKey) -> PlanStale:
     name = sanitize(args.key)
     if current is None:
-        return PlanStale(f"{name} was deleted since it was read", "create it again")
+        return PlanStale(f"{name} was deleted since it was read", "nothing was changed")
     if not args.mod_revision:
-        return PlanStale(f"{name} already exists", "open and edit it")
+        return PlanStale(f"{name} already exists", "nothing was changed")
     text = f"{name} was changed since it was read, at revision {current.mod_revision}"
-    return PlanStale(text, "open it again")
+    return PlanStale(text, "nothing was changed")

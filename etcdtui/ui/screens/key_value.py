@@ -1,33 +1,35 @@
-"""Screens for a single key: its value, older revisions, diffs between revisions, and an editor."""
+"""Screens for a single key: its value, older revisions and diffs, and the ways into its editor."""
 
 from __future__ import annotations
 
 import base64
 from collections.abc import Callable
-from typing import NamedTuple
+from contextlib import suppress
+from typing import NamedTuple, TypeVar
 
-from textual.app import ComposeResult
 from textual.binding import Binding
-from textual.widgets import TextArea
 
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, NotPermitted, UsageError
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import duration, sanitize, si_bytes
+from etcdtui.model.views.draft import Draft
 from etcdtui.model.views.stored_values import StoredValue, compare, describe
-from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Result
-from etcdtui.ops.keys.changes import kubernetes_warning, plan_delete, plan_put, to_bytes, to_text
+from etcdtui.ops.keys.changes import kubernetes_warning, parse_ttl, plan_delete, to_bytes, to_text
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span
-from etcdtui.ui.screens.action import Form
+from etcdtui.ui.screens.key_editor import EditScreen as EditScreen
+from etcdtui.ui.screens.key_editor import NewKeyForm
 from etcdtui.ui.screens.key_reports import WatchScreen
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.threads import run
 
 HIDDEN = "This Secret is hidden. x: show it"
+GONE = "the key no longer exists"
+T = TypeVar("T")
 
 
 class DecodedKey(NamedTuple):
@@ -109,6 +111,9 @@ class ValueScreen(Sheet[bool]):
         self._revealed = False
         self._changed = False
         self._stale_warning = ""
+        self._last_request = object()
+        self._checked_revision = 0
+        """The cluster's revision at which the key was last checked for changes."""
 
     def on_mount(self) -> None:
         self.query_one(TextView).focus()
@@ -135,26 +140,33 @@ class ValueScreen(Sheet[bool]):
         return sanitize(self._key.decode("utf-8", "backslashreplace"), 300)
 
     def action_latest(self) -> None:
-        self._later = []
-        self._read(lambda: self._reader.get(self._key), "the key no longer exists")
+        self._read(lambda: self._reader.get(self._key), GONE, [])
 
-    def _read(self, read: Callable[[], KeyValue | None], missing: str) -> None:
-        reader = self._reader
+    def _read(self, read: Callable[[], KeyValue | None], missing: str, later: list[KeyValue]) -> None:
+        """Show a revision once it has been read. `later` has the revisions that are newer than it."""
 
         def work() -> DecodedKey | None:
             kv = read()
-            return None if kv is None else decode_key(reader, kv)
+            return None if kv is None else decode_key(self._reader, kv)
 
         def done(decoded: DecodedKey | None) -> None:
             if decoded is None:
                 self._say(missing)
-                return
-            if self._shown is not None and decoded.kv.mod_revision < self._shown.kv.mod_revision:
-                self._later.append(self._shown.kv)
-            self._shown, self._comparing = decoded, False
-            self._draw()
+            else:
+                self._shown, self._later, self._comparing = decoded, later, False
+                self._draw()
 
-        run(self.app, work, self.while_open(done), self.while_open(self._failed))
+        self._request(work, done)
+
+    def _request(self, work: Callable[[], T], done: Callable[[T], object]) -> None:
+        """Read in the background. The result is dropped if another request has been made since."""
+        request = self._last_request = object()
+
+        def finish(result: T) -> None:
+            if request is self._last_request:
+                done(result)
+
+        run(self.app, work, self.while_open(finish), self.while_open(self._failed))
 
     def _failed(self, error: EtcdtuiError) -> None:
         self._say("earlier revisions have been compacted" if was_compacted(error) else str(error))
@@ -166,7 +178,7 @@ class ValueScreen(Sheet[bool]):
     def _hidden(self) -> bool:
         return self._shown is not None and self._shown.is_secret and not self._revealed
 
-    def _draw(self) -> None:
+    def _draw(self, *, top: bool = True) -> None:
         shown = self._shown
         if shown is None or not self.is_attached:
             return
@@ -175,28 +187,58 @@ class ValueScreen(Sheet[bool]):
         self._draw_about(shown)
         view = self.query_one(TextView)
         view.wrap = not shown.value.is_dump
-        view.show([HIDDEN] if self._hidden else shown.value.lines or ["(empty)"])
+        view.show([HIDDEN] if self._hidden else shown.value.lines or ["(empty)"], top=top)
 
     def _draw_about(self, shown: DecodedKey) -> None:
         self._stale_warning = warning = self._reader.stale_warning()
         self.about([*about_lines(shown), *([(Span(warning, "warn"),)] if warning else [])])
 
-    def update_state(self, _: ClusterState) -> None:
-        """Warn if the member that served the value has fallen behind."""
+    def update_state(self, state: ClusterState) -> None:
+        """Follow the key, and warn if the member that served the value has fallen behind."""
         if self._shown is not None and self._reader.stale_warning() != self._stale_warning:
             self.while_open(self._draw_about)(self._shown)
+        revision = max((status.revision for status in state.answers), default=0)
+        if revision != self._checked_revision and self._follows:
+            self._checked_revision = revision
+            self._follow()
+
+    @property
+    def _follows(self) -> bool:
+        return self._shown is not None and not (self._later or self._comparing)
+
+    def _follow(self) -> None:
+        """Show a newer revision if there is one. The value is only read if the key has changed."""
+        shown, reader = self._shown, self._reader.renew()
+
+        def work() -> DecodedKey | None:
+            keys = reader.read(self._key, keys_only=True).keys
+            if keys and shown is not None and keys[0].mod_revision <= shown.kv.mod_revision:
+                return shown
+            kv = reader.get(self._key) if keys else None
+            return None if kv is None else decode_key(reader, kv)
+
+        def done(latest: DecodedKey | None) -> None:
+            if self._shown is not shown or latest is shown or not self._follows:
+                return
+            if latest is None:
+                self._say(GONE)
+            else:
+                self._shown = latest
+                self._draw(top=False)
+
+        run(self.app, work, self.while_open(done), lambda _: None)
 
     # -- revisions -------------------------------------------------------------------------
 
     def action_earlier(self) -> None:
         if (shown := self._shown) is not None:
             missing = f"created at revision {shown.kv.create_revision}: no earlier revision"
-            self._read(lambda: self._reader.before(shown.kv), missing)
+            self._read(lambda: self._reader.before(shown.kv), missing, [*self._later, shown.kv])
 
     def action_later(self) -> None:
         if self._later:
-            following = self._later.pop()
-            self._read(lambda: following, "")
+            *later, following = self._later
+            self._read(lambda: following, "", later)
 
     def action_mark(self) -> None:
         """Mark this revision as the base for comparisons."""
@@ -225,12 +267,14 @@ class ValueScreen(Sheet[bool]):
             if diff is None:
                 self._say("no earlier revision")
                 return
-            self._comparing = True
+            # The key may have changed during the read.
+            self._shown, self._comparing = shown, True
+            self._draw_about(shown)
             first, last = sorted((diff[0], shown.kv.mod_revision))
             self._say(f"changes from revision {first} to {last}")
             self.query_one(TextView).show(diff[1] or ["(no difference)"], difference_line)
 
-        run(self.app, work, self.while_open(done), self.while_open(self._failed))
+        self._request(work, done)
 
     # -- value -----------------------------------------------------------------------------
 
@@ -266,17 +310,15 @@ class ValueScreen(Sheet[bool]):
             return
         if self._hidden:
             self._say("press x to show the value before you edit it")
-        elif not is_editable(shown.kv.value):
-            self._say("only text can be edited")
-        else:
-            latest = self._later[0] if self._later else shown.kv
-            screen = EditScreen(self._session, self._key, latest, self._kubernetes, shown.kv.value)
-            self.app.push_screen(screen, self._edited)
+            return
+        latest = self._later[0] if self._later else shown.kv
+        _open_editor(
+            self.console, self._session, self._key, lambda _: Draft(shown.kv.value), self._edited, base=latest
+        )
 
-    def _edited(self, changed: bool | None) -> None:
-        self._changed = self._changed or bool(changed)
-        if changed or not self._later:
-            self.action_latest()
+    def _edited(self, _: bytes) -> None:
+        self._changed = True
+        self.action_latest()
 
     def action_delete(self) -> None:
         """Delete the key after a review."""
@@ -305,130 +347,81 @@ class ValueScreen(Sheet[bool]):
         self.dismiss(self._changed)
 
 
-def is_editable(value: bytes) -> bool:
-    """Return whether the editor can preserve a value: UTF-8 without control characters such as CR."""
-    try:
-        text = value.decode()
-    except UnicodeDecodeError:
-        return False
-    return all(character.isprintable() or character in "\n\t" for character in text)
-
-
-class EditScreen(Sheet[bool]):
-    """Edits a value until it is saved or discarded. The screen's result is True if it was saved.
-
-    Args:
-        latest: the latest revision of the key, or None for a new key.
-        value: initial text. Defaults to the latest value.
-    """
-
-    DEFAULT_CSS = """
-    EditScreen TextArea { height: 1fr; border: none; padding: 0 1; background: $background; }
-    EditScreen TextArea:focus { border: none; }
-    """
-    BINDINGS = [  # noqa: RUF012
-        Binding("escape,ctrl+q", "back", show=False, priority=True),
-        Binding("ctrl+s", "review", show=False, priority=True),
-    ]
-
-    def __init__(
-        self,
-        session: Session,
-        key: bytes,
-        latest: KeyValue | None,
-        kubernetes: bool,
-        value: bytes | None = None,
-    ) -> None:
-        super().__init__()
-        self._session = session
-        self._key = key
-        self._latest = latest
-        self._warning = kubernetes_warning(key) if kubernetes else ""
-        present = latest.value if latest is not None else b""
-        self._initial_text = to_text(present if value is None else value)
-        self._written = False
-        self._confirming = False
-        """True after the first Esc with unsaved changes. A second Esc discards them."""
-
-    def content(self) -> ComposeResult:
-        yield TextArea(self._initial_text, soft_wrap=False, tab_behavior="indent", show_line_numbers=True)
-
-    def on_mount(self) -> None:
-        area = self.query_one(TextArea)
-        area.cursor_blink = False
-        area.focus()
-        verb = "Edit" if self._latest is not None else "Create"
-        self.heading(Span(f"{verb} ", "title"), Span(sanitize(to_text(self._key), 300), "strong"))
-        self.about([(Span(self._warning, "warn"),)] if self._warning else [])
-        self._hints()
-
-    def _hints(self) -> None:
-        self.hint(
-            ("Ctrl+S", "review"),
-            ("Esc again", "discard the changes") if self._confirming else ("Esc", "cancel"),
-        )
-
-    def on_text_area_changed(self) -> None:
-        """Reset the discard confirmation when the user continues typing."""
-        if self._confirming:
-            self._confirming = False
-            self._hints()
-
-    def action_review(self) -> None:
-        """Plan the write and open the review."""
-        self._confirming = False
-        self._hints()
-        session, value = self._session, to_bytes(self.query_one(TextArea).text)
-        self.console.change(
-            "Write a key",
-            lambda: plan_put(session.changes.request(), self._key, value, self._latest, self._warning),
-            self._ended,
-        )
-
-    def _ended(self, result: Result) -> None:
-        self._written = result.outcome is Outcome.DONE
-
-    def on_screen_resume(self) -> None:
-        """Close the screen if the value was written."""
-        if self._written:
-            self.dismiss(True)
-
-    def action_back(self) -> None:
-        """Close the editor. With unsaved changes, Esc must be pressed twice."""
-        if self.query_one(TextArea).text == self._initial_text or self._confirming:
-            self.dismiss(False)
-        else:
-            self._confirming = True
-            self._hints()
-
-
 def edit_key(console: Console, session: Session, key: bytes, ended: Callable[[bytes], object]) -> None:
     """Read a key and open the editor. `ended` is called with the key after a write."""
-    reader = KeyReader(session, paced=False)
 
-    def read() -> tuple[KeyValue | None, bool]:
-        return reader.get(key), reader.has_kubernetes()
+    def prepare(latest: KeyValue | None) -> Draft:
+        if latest is None:
+            raise UsageError("the key no longer exists")
+        draft = Draft(latest.value)
+        if DecodedKey(latest, describe(latest.value), None).is_secret:
+            raise UsageError("this Secret is hidden", "open it with Enter, then press x and e")
+        return draft
 
-    def edit(found: tuple[KeyValue | None, bool]) -> None:
-        kv, kubernetes = found
-        if kv is None or not is_editable(kv.value):
-            console.say("the key no longer exists" if kv is None else "only text can be edited", "warning")
-        else:
-            console.push_screen(EditScreen(session, key, kv, kubernetes), lambda saved: saved and ended(key))
-
-    if not session.read_only:
-        run(console, read, edit, lambda error: console.say(str(error), "error"))
+    _open_editor(console, session, key, prepare, ended)
 
 
 def new_key(console: Console, session: Session, prefix: bytes, ended: Callable[[bytes], object]) -> None:
-    """Ask for the name of a new key and open the editor. `ended` is called with the key after a write."""
+    """Ask for a name and a TTL, and open the editor. `ended` is called with the key after a write."""
 
-    def edit(values: dict[str, str] | None) -> None:
-        if values is not None:
-            key = to_bytes(values["key"])
-            console.push_screen(EditScreen(session, key, None, False), lambda saved: saved and ended(key))
+    def prepare(latest: KeyValue | None) -> Draft:
+        if latest is not None:
+            raise UsageError("this key already exists", "choose another name, or open and edit it")
+        return Draft(b"")
 
-    if not session.read_only:
-        console.push_screen(
-            Form("New key", [Prompt("key", "Key", Kind.TEXT, "", True, to_text(prefix))]), edit
-        )
+    def answered(values: dict[str, str] | None) -> None:
+        if values is None:
+            return
+
+        def ask_again(error: EtcdtuiError) -> None:
+            console.push_screen(NewKeyForm(values["key"], values["ttl"], str(error)), answered)
+
+        try:
+            if not values["key"]:
+                raise UsageError("a key name is required")
+            ttl = parse_ttl(values["ttl"])
+        except UsageError as error:
+            ask_again(error)
+        else:
+            _open_editor(console, session, to_bytes(values["key"]), prepare, ended, ttl=ttl, failed=ask_again)
+
+    if session.read_only:
+        console.say("Read-only mode", "warning")
+    else:
+        console.push_screen(NewKeyForm(to_text(prefix) if to_text(prefix).isprintable() else ""), answered)
+
+
+def _open_editor(
+    console: Console,
+    session: Session,
+    key: bytes,
+    prepare: Callable[[KeyValue | None], Draft],
+    ended: Callable[[bytes], object],
+    *,
+    base: KeyValue | None = None,
+    ttl: int = 0,
+    failed: Callable[[EtcdtuiError], object] | None = None,
+) -> None:
+    """Read a key in the background and open the editor, unless the operator has left the screen.
+
+    Args:
+        prepare: gets the key as it is stored, and returns the first text or raises UsageError.
+        base: the revision to replace, if the key has been read already.
+    """
+    if session.read_only:
+        console.say("Read-only mode", "warning")
+        return
+    origin, reader = console.screen, KeyReader(session, paced=False)
+
+    def read() -> tuple[KeyValue | None, bool, Draft]:
+        latest, kubernetes = base or reader.get(key), False
+        # A user who may write this key can lack the permission to read Kubernetes' keys.
+        with suppress(NotPermitted):
+            kubernetes = reader.has_kubernetes()
+        return latest, kubernetes, prepare(latest)
+
+    def edit(found: tuple[KeyValue | None, bool, Draft]) -> None:
+        if console.screen is origin:
+            console.push_screen(EditScreen(session, key, *found, ttl), lambda saved: saved and ended(key))
+
+    run(console, read, edit, failed or (lambda error: console.say(str(error), "warning")))

@@ -1,0 +1,120 @@
+"""Editing a value as text keeps untouched bytes, finds syntax errors, and merges concurrent changes."""
+
+from __future__ import annotations
+
+import json
+import random
+
+import pytest
+from textual.widgets.text_area import Document
+
+from etcdtui.errors import UsageError
+from etcdtui.model.views.draft import Draft, merge_values
+from etcdtui.model.views.line_changes import changes
+from etcdtui.model.views.value_syntax import Syntax, find_mistake, syntax_of
+from tests.model.views.test_stored_values import POD
+
+PIECES = [
+    *'ab {}[],:"\\\t\n\r\0\x1b\x0b\x0c\x1c\x7f\x85\u2028\u2029\ufeff\u202eé界␍␀\U0010fffd',
+    "\r\n",
+    "  ",
+]
+
+
+def random_text(rng: random.Random) -> str:
+    def noise() -> str:
+        return "".join(rng.choices(PIECES, k=rng.randrange(12)))
+
+    if rng.random() < 0.6:
+        text = f"{noise()}MARK{noise()}"
+        return text.replace("\n", "\r\n") if rng.random() < 0.3 else text
+    separators = rng.choice([(",", ":"), (", ", ": "), (" ,\t", " :\r")])
+    data = {"a": [[], {}, noise(), {noise(): "MARK"}], "b": 1.10}
+    text = json.dumps(data, separators=separators, ensure_ascii=False)
+    return rng.choice(["", " ", "\ufeff"]) + text + rng.choice(["", "\n", "\r\n", " \n\n", "\r"])
+
+
+def test_untouched_bytes_stay_the_same() -> None:
+    rng = random.Random(67)
+    for _ in range(1500):
+        value = random_text(rng).encode()
+        draft, wanted = Draft(value), value.replace(b"MARK", b"new")
+        text = Document(draft.text).text
+        assert draft.value_of(text) == value
+        assert draft.value_of(text.replace("MARK", "new")) == wanted
+        saved = draft.to_file(text).replace(b"MARK", b"new")
+        if not saved.endswith(b"\n"):
+            # As vi does.
+            saved += b"\r\n" if b"\r\n" in saved else b"\n"
+        assert draft.value_of(Document(draft.from_file(saved, text)).text) == wanted
+
+
+def test_one_line_json_is_edited_on_several_lines() -> None:
+    draft = Draft(b'{"a":[1,{}],"b":"x,y"}')
+    assert draft.text == '{\n  "a":[\n    1,\n    {}\n  ],\n  "b":"x,y"\n}'
+    assert draft.value_of("a: 1\nb:\n  - 2") == b"a: 1\nb:\n  - 2"
+    mistake = draft.mistake_in(draft.text.replace("1,", "1"), Syntax.JSON)
+    assert mistake is not None and mistake[:2] == (4, 5)
+
+
+def test_external_editor_can_convert_line_ends() -> None:
+    draft = Draft(b"a\r\nb\r\n")
+    assert draft.value_of(draft.text + "c\n") == b"a\r\nb\r\nc\r\n"
+    assert draft.value_of(draft.from_file(b"a\nb\n", draft.text)) == b"a\nb\n"
+
+
+@pytest.mark.parametrize("value", [b"a\xff", b"\xed\xa0\x80", POD, b"k8s\0text"])
+def test_binary_values_are_refused(value: bytes) -> None:
+    with pytest.raises(UsageError):
+        Draft(value)
+
+
+@pytest.mark.parametrize(
+    ("text", "syntax", "place"),
+    [
+        ('{"a": 1,\n "b": NaN}', Syntax.JSON, (2, 7)),
+        ('{"a": ' + "9" * 5000 + "}", Syntax.JSON, None),
+        ("a: 1\nb: c: d\n", Syntax.YAML, (2, 5)),
+        ("a: *nowhere", Syntax.YAML, (1, 4)),
+        ("a: 1\nb: \0", Syntax.YAML, (2, 4)),
+        ("a:1", Syntax.YAML, (1, 1)),
+        ("a: !custom 1\n---\nb: 2", Syntax.YAML, None),
+    ],
+    ids=range(7),
+)
+def test_syntax_errors_have_a_place(text: str, syntax: Syntax, place: tuple[int, int] | None) -> None:
+    mistake = find_mistake(text, syntax)
+    assert (mistake and mistake[:2]) == place
+
+
+def test_aliases_are_not_expanded_and_nesting_is_limited() -> None:
+    levels = [f"l{n + 1}: &l{n + 1} [{', '.join([f'*l{n}'] * 9)}]" for n in range(40)]
+    assert syntax_of("\n".join(["l0: &l0 [x]", *levels])) is Syntax.YAML
+    assert syntax_of("[" * 200_000 + "]" * 200_000) is None
+
+
+def test_changes_turn_the_old_lines_into_the_new_ones() -> None:
+    rng = random.Random(1)
+    for _ in range(500):
+        old, new = (rng.choices("abcdefghij", k=rng.randrange(12)) for _ in range(2))
+        result = list(old)
+        for change in reversed(list(changes(old, new))):
+            result[change.start : change.end] = new[change.new_start : change.new_end]
+        assert result == new
+
+
+@pytest.mark.parametrize(
+    ("base", "ours", "theirs", "merged"),
+    [
+        (b'{"a":1,"b":2}', b'{"a":5,"b":2}', b'{"a":1,"b":6}', b'{"a":5,"b":6}'),
+        (b'{"a":1,"b":2}', b'{"a":5,"b":2}', b'{"a":6,"b":2}', None),
+        (b"a\r\nb\r\nc", b"x\r\nb\r\nc", b"a\r\nb\r\ny", b"x\r\nb\r\ny"),
+        (b"a\n", b"a\nb\n", b"a\nc\n", None),
+        (b"a\nb\n", b"a\nb", b"a\nb\nc\n", None),
+        (b"a", b"b", b"a", b"b"),
+        (b"a", b"b", b"\xff", None),
+        (b"a: &x 1\nb: 2\nc: 3\n", b"a: 1\nb: 2\nc: 3\n", b"a: &x 1\nb: 2\nc: *x\n", None),
+    ],
+)
+def test_only_separate_changes_merge(base: bytes, ours: bytes, theirs: bytes, merged: bytes | None) -> None:
+    assert merge_values(base, ours, theirs) == merged
