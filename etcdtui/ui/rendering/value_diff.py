@@ -82,6 +82,8 @@ def _changed(change: Change, old: Sequence[str], new: Sequence[str]) -> Iterator
 
 def _line(sign: Span, line: str, other: str | None) -> Line:
     """Return a changed line, with its difference from `other` highlighted."""
+    if other is not None and line.endswith("\r\n") and other.endswith("\r\n"):
+        line, other = f"{line[:-2]}\n", f"{other[:-2]}\n"
     head, tail = (0, 0) if other is None else common_ends(line, other)
     before, changed, after = line[:head], line[head : len(line) - tail], line[len(line) - tail :]
     marks_spaces = other is not None and line.split() == other.split()

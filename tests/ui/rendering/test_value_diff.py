@@ -22,6 +22,7 @@ def diff(old: bytes, new: bytes) -> list[str]:
         (b"", b"a\n", ["+ a"]),
         (b"a", b"a\n", ["- a", "+ a↵"]),
         (b"a\r\n", b"a\n", ["- a␍", "+ a"]),
+        (b"a\r\n", b"b\r\n", ["- a", "+ b"]),
         (b"a\n", b"a  \n", ["- a", "+ a··"]),
         (b"\ta b", b"  a b", ["- →a·b", "+ ··a·b"]),
         (b"a\n", b"a\n \n", ["  a", "+ ·"]),
