@@ -32,6 +32,7 @@ from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.sockets import address_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.endpoints import is_tls, target
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.connection import ChannelException, describe_channel_error
 from etcdtui.providers.ssh.connection.shell import SAFELY
 from etcdtui.providers.ssh.connection.tunnel import Tunnel
@@ -58,22 +59,36 @@ KUBEADM = "/etc/kubernetes/pki/etcd"
 SKIP_VERIFY_FLAGS = ("--insecure-transport=false", "--insecure-skip-tls-verify")
 """etcdctl flags for self-signed certificates (``--auto-tls``)."""
 # Prefer the etcdctl next to the running etcd, because it has the same version. Fall back to PATH.
-_RUN = """
+_RUN = Script(
+    SAFELY,
+    """
 beside=$1; shift; export ETCDCTL_API=3
 if [ -x "$beside" ] && trusted "$beside"; then exec "$beside" "$@"; fi
 exec etcdctl "$@"
-"""
+""",
+    optional="etcdctl",
+)
 # The snapshot is written to a temporary file, which is deleted even if the connection is lost.
-_SAVE = """
-umask 077; folder=$(mktemp -d) || exit 1; trap 'rm -rf -- "$folder"' EXIT; trap 'exit 1' HUP INT PIPE TERM
+_SAVE = Script(
+    SAFELY,
+    """
+umask 077; folder=$(mktemp -d) || exit 1; trap 'rm -rf -- "${folder:?}"' EXIT
+trap 'exit 1' HUP INT PIPE TERM
 beside=$1; shift; export ETCDCTL_API=3; [ -x "$beside" ] && trusted "$beside" || beside=etcdctl
 "$beside" "$@" "$folder/db" >&2 && cat -- "$folder/db"
-"""
+""",
+    needs="cat mktemp rm",
+    optional="etcdctl",
+)
 # Most series have the value 0, so filter them out on the host to save bandwidth.
-_METRICS = """
+_METRICS = Script(
+    """
 found=$(curl --silent --show-error --fail --noproxy '*' --max-time "$@") || exit
 printf '%s\\n' "$found" | grep -v ' 0$'
-"""
+""",
+    needs="grep",
+    optional="curl",
+)
 
 
 class Forbidden(ProviderError):
@@ -369,10 +384,10 @@ def etcdctl_endpoint(
         credentials = login.for_endpoint(url)
         return f"{credentials.password}\n" if credentials is not None else ""
 
-    def whole(script: str, argv: Sequence[str]) -> list[str]:
+    def whole(text: Script, argv: Sequence[str]) -> list[str]:
         binary = host.etcd.binary
         beside = str(PurePosixPath(binary).with_name("etcdctl")) if binary.startswith("/") else ""
-        return ["sh", "-c", SAFELY + script, "sh", beside, *user(), *argv]
+        return script(text, beside, *user(), *argv)
 
     def run(argv: Sequence[str], stdin: str, timeout: float) -> EtcdctlResult:
         try:
@@ -393,7 +408,7 @@ def etcdctl_endpoint(
     def published(timeout: float) -> str:
         checked = ["--insecure"] if flags else []
         secured = [word for flag, path in tls for word in (f"--{flag}", path)]
-        argv = ["sh", "-c", _METRICS, "sh", f"{timeout:g}", *checked, *secured, f"{url}/metrics"]
+        argv = script(_METRICS, f"{timeout:g}", *checked, *secured, f"{url}/metrics")
         done = command(argv, timeout=timeout + 1)
         if done.code:
             raise Refused(f"{host.name}: curl returned no metrics: {sanitize(done.err, 160)}")

@@ -14,6 +14,7 @@ from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.data_dir import inspect
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.kubeadm.files import KUBECONFIG_FIELD
@@ -24,10 +25,14 @@ CONNECT_TIMEOUT = 2.0
 MAX_PEERS = 16
 _URL = re.compile(r"https?://(?:\[[0-9a-fA-F:]+\]|\w[\w.-]*):\d{1,5}", re.ASCII)
 # The database, the raft snapshots and the WAL all store members as JSON, so some copy usually survives.
-_SEARCH = r"""
-grep -azoh '"peerURLs":\[[^]]*\]' -- "$1"/member/snap/* "${2:-$1/member/wal}"/*.wal 2>/dev/null |
-    tr '\000' '\n' | sort -u | head -n 100
-"""
+_SEARCH = Script(
+    r"""
+cat -- "$1"/member/snap/* "${2:-$1/member/wal}"/*.wal 2>/dev/null | tr -cs '!-~' '\n' |
+    grep -o '"peerURLs":\[[^]]*\]' | sort -u | head -n 100
+""",
+    needs="cat grep head sort tr",
+)
+_API_ENDPOINT = Script(KUBECONFIG_FIELD, 'field_of server "$etc/admin.conf"')
 
 
 class Peer(NamedTuple):
@@ -68,7 +73,7 @@ def stored_peers(host: EtcdHost) -> tuple[list[Peer], bool]:
             if data.peers:
                 return _others(host, (urls for member, urls in data.peers if member != data.member_id)), True
         with contextlib.suppress(ProviderError):
-            search = ["sh", "-c", _SEARCH, "sh", host.etcd.data_dir, host.etcd.wal_dir]
+            search = script(_SEARCH, host.etcd.data_dir, host.etcd.wal_dir)
             found = host.files.run(search).text
     entries = (*settings.get("initial-cluster", "").split(","), *found.splitlines())
     # Without a configured peer URL, the host's own entry could not be told from the others.
@@ -78,7 +83,7 @@ def stored_peers(host: EtcdHost) -> tuple[list[Peer], bool]:
 def shared_api_endpoint(host: EtcdHost) -> str:
     """See `etcdtui.providers.capabilities.MayLackHosts`."""
     with contextlib.suppress(ProviderError, ValueError):
-        server = host.files.run(["sh", "-c", f'{KUBECONFIG_FIELD} field_of server "$etc/admin.conf"']).text
+        server = host.files.run(script(_API_ENDPOINT)).text
         if host.service.is_static_pod and (name := urlsplit(server.strip()).hostname):
             own = {urlsplit(url).hostname for url in host.etcd.peer_urls} | {"127.0.0.1", "::1"}
             return "" if own & {name, *resolve(name)} else name

@@ -16,9 +16,12 @@ from etcdtui.providers.ssh.host.detect.manifest import (
     command_in,
     find_manifest,
     mounts_in,
+    pod_in,
+    read_candidate,
     read_pod,
     runs_member,
 )
+from etcdtui.providers.ssh.host.detect.pod_name import PodName
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process, StoppedContainer, host_path
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
 from etcdtui.providers.ssh.host.detect.supervision import (
@@ -97,6 +100,7 @@ class DetectedService:
     """Whether etcd runs in a container, so that its paths are not valid on the host."""
     mounts: Mapping[str, str] = field(default_factory=dict)
     """The host directory of each mount point of a static pod. A manual restore often changes only this."""
+    pod: PodName = field(default_factory=PodName)
 
     def refusal(self, action: Action) -> tuple[str, str]:
         """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
@@ -439,11 +443,13 @@ def _static(
     if not argv:
         argv, env, _ = command_in(text)
     settings = read_settings(argv or known.argv, env, read)
+    neighbors = (read_candidate(path, read) for path in probe.pods if path != manifest)
     return DetectedService(
         manager=ServiceManager.STATIC_POD, manifest=manifest, argv=argv or known.argv,
         binary=process.exe if process else known.binary, settings=settings or known.settings,
         uid=process.uid if process else known.uid, supervisor=supervisor_of_manifest(manifest),
         mounts=mounts_in(text) or known.mounts,
+        pod=pod_in(text, neighbors) or known.pod,
     )  # fmt: skip
 
 

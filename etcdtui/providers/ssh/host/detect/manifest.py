@@ -12,6 +12,7 @@ from etcdtui.model.bootstrap.plan import CLIENT_PORT
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.config_file import load
 from etcdtui.model.settings.effective import ReadFile, read_settings
+from etcdtui.providers.ssh.host.detect.pod_name import PodName
 from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
 from etcdtui.providers.ssh.host.detect.shell_command import Started, is_server, unwrap_command
 
@@ -83,6 +84,18 @@ def mounts_in(text: str) -> dict[str, str]:
         return {}
 
 
+def pod_in(text: str, others: Iterable[str] = ()) -> PodName | None:
+    """Return the etcd container in a manifest, if it has one. `others` are the texts of its neighbors."""
+    try:
+        pod = _load(text)
+        about, container = pod["metadata"], str(etcd_container(pod)["name"])
+        namespace, uid = str(about.get("namespace") or "default"), str(about.get("uid") or "")
+        siblings = (own.name for own in map(pod_in, others) if own and own.namespace == namespace)
+        return PodName(str(about["name"]), container, namespace, uid, tuple(siblings))
+    except (ValueError, KeyError, TypeError, AttributeError):
+        return None
+
+
 def _name_match_length(text: str, pod: str) -> int:
     """Return the length of the pod name prefix that matches the manifest's name, or 0."""
     about = _load(text)["metadata"]
@@ -98,6 +111,11 @@ def client_urls(settings: Mapping[str, str]) -> str:
 def read_pod(path: str, read: ReadFile) -> str:
     """Return a manifest's text, even if it was moved away to stop the pod. Empty if it does not exist."""
     return read(path) or read(stopped_manifest(path))
+
+
+def read_candidate(path: str, read: ReadFile) -> str:
+    """Like `read_pod`, but save the round trip for kubeadm's API server, which only mentions etcd."""
+    return "" if path.endswith("/kube-apiserver.yaml") else read_pod(path, read)
 
 
 def settings_in(text: str, read: ReadFile) -> dict[str, str]:
@@ -117,8 +135,7 @@ def find_manifest(paths: Iterable[str], argv: Iterable[str], read: ReadFile, pod
     given = parse_flags(tuple(argv))
     best, most = "", (-1, -1, False)
     for path in dict.fromkeys(paths):
-        # kubeadm's API server only mentions etcd, so save the round trip.
-        text = "" if path.endswith("/kube-apiserver.yaml") else read_pod(path, read)
+        text = read_candidate(path, read)
         if command_in(text).argv:
             there = settings_in(text, read)
             alike = sum(there.get(name) == value for name, value in given.items())

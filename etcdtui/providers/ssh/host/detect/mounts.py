@@ -11,14 +11,16 @@ from typing import NamedTuple
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage, refuse_missing
 from etcdtui.model.settings.arguments import parse_flags
-from etcdtui.providers.ssh.connection.shell import checked, script
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect.supervision import SUPERVISORS
 from etcdtui.providers.ssh.host.host import Host
 
 FSTAB = "/etc/fstab"
 UNIT_DIRECTORIES = ("/etc/systemd/system", "/run/systemd/system", "/usr/local/lib/systemd/system")
 """Highest precedence first. The operating system's own units, such as tmp.mount, are no data disks."""
-_TABLES = r"""
+_TABLES = Script(
+    r"""
 fstab=$1 service=$2 wal=$3 database=$4; shift 4
 exec 2>/dev/null
 cut -d ' ' -f 1,2,5 /proc/self/mountinfo | sed 's/^/mounted /'
@@ -37,9 +39,13 @@ is_hidden() { while [ ! -e "$1" ]; do set -- "$(dirname "$1")"; done; [ -d "$1" 
 set -- "$wal"/*.wal
 if [ -e "$1" ] && [ -e "$database" ]; then echo 'data present'
 elif ! is_hidden "$wal" && ! is_hidden "$database"; then echo 'data absent'; fi
-"""
+""",
+    needs="cut dirname sed",
+    optional="systemctl",
+)
 # `readlink -f` fails if a link's target is on the missing disk, and BusyBox has no `readlink -m`.
-_RESOLVE = r"""
+_RESOLVE = Script(
+    r"""
 for path; do
     rest=$path real='' links=0
     while [ -n "$rest" ]; do
@@ -55,7 +61,9 @@ for path; do
     done
     printf '%s\0%s\0' "${real:-/}" "$(stat -L -c %d:%i "$path" 2>/dev/null)"
 done
-"""
+""",
+    needs="readlink stat",
+)
 _ON_DEMAND = frozenset({"noauto", "x-systemd.automount"})
 _Run = Callable[[Sequence[str]], str]
 

@@ -9,6 +9,7 @@ from pathlib import PurePosixPath
 
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.environment import parse_variables
+from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.host.detect.shell_command import SHELLS, may_start_etcd
 from etcdtui.providers.ssh.host.detect.unit import shown_commands
 
@@ -19,24 +20,41 @@ UNIT_PROPERTIES = (
     "WorkingDirectory",
 )  # fmt: skip
 
+ARGUMENTS = Script(
+    r"""
+arguments() { # CMDLINE...: prints "FILE:ARGUMENT" lines
+    found=$(grep -azH '' "$@" 2>/dev/null | tr '\000-\037' '\n ')
+    # Alpine's grep has no -z.
+    [ -n "$found" ] ||
+        found=$(for file; do tr '\000-\037' '\n ' 2>/dev/null < "$file" | sed "s|^|$file:|"; echo; done)
+    printf '%s\n' "$found"
+}
+""",
+    needs="grep sed tr",
+)
 # This runs every second, so it starts a small, fixed number of processes and avoids the slow pgrep.
-PROBE = r"""
+PROBE = Script(
+    ARGUMENTS,
+    r"""
 unit=$1 manifest=$2 pidfile=$3 deep=$4 data=$6 wal=$8 path=$9 known=${10}
 # Omit values with control characters, because a line break in a path could forge further output.
 line() { case $2 in *[[:cntrl:]]*) echo "$1";; *) printf '%s %s\n' "$1" "$2";; esac; }
 about='' commands='' processes=''
+# shellcheck disable=SC2013
 for p in $(grep -lxE 'etcd|k3s-server' /proc/[0-9]*/comm 2>/dev/null); do
     p=${p#/proc/} p=${p%/comm}
-    [ -e /proc/$p/cmdline ] || continue
+    [ -e "/proc/$p/cmdline" ] || continue
     processes="$processes $p" commands="$commands /proc/$p/cmdline"
     about="$about /proc/$p/status /proc/$p/cgroup"
     printf 'proc %s\n' "$p"
 done
+# shellcheck disable=SC2086
 if [ -n "$about" ]; then
     grep -aE '^(Name|State|Uid|PPid):|^[0-9]+:[[:print:]]*$' $about /proc/1/cgroup 2>/dev/null
-    grep -azH '' $commands 2>/dev/null | tr '\000-\037' '\n '
+    arguments $commands
 fi
 if [ -n "$unit" ]; then
+    # shellcheck disable=SC2086
     systemctl show $5 -- "$unit" 2>/dev/null | sed 's/^/unit /'
 fi
 if [ -n "$manifest" ]; then
@@ -62,7 +80,10 @@ if [ -n "$data" ]; then
     done
 fi
 :
-"""
+""",
+    needs="dirname stat",
+    optional="systemctl",
+)
 
 
 _HIERARCHY = re.compile(r"^\d+:[^:]*:")
@@ -144,6 +165,11 @@ class Process:
     def in_pod(self) -> bool:
         """Whether the process runs in a static pod, whose ID is a hash. Other, untrusted pods have a UUID."""
         return self.unit == "kubelet.service" or bool(_STATIC_POD.match(self.cgroup))
+
+    @property
+    def pod_uid(self) -> str:
+        """The UID of the process's static pod, or an empty string."""
+        return "".join(re.findall(r"pod([0-9a-f]{32})\b", self.cgroup)[:1])
 
     @property
     def data_dir(self) -> str:

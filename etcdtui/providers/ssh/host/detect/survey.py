@@ -5,7 +5,10 @@ The script never executes anything that it finds.
 
 from __future__ import annotations
 
-# This script is appended to the probe script and uses its variables.
+from etcdtui.providers.script import Script
+from etcdtui.providers.ssh.host.detect.probe import PROBE
+
+# This text continues the probe script and uses its variables.
 SURVEY = r"""
 swarm='{{with index .Config.Labels "com.docker.swarm.service.name"}}{{.}}{{end}}'
 about="{{.HostConfig.AutoRemove}} {{.Name}} $swarm"
@@ -46,13 +49,13 @@ for p in $processes; do
         name=${last%%.service*}.service name=${name##*/} units="$units $name"
         systemctl show -p MainPID -- "$name" 2>/dev/null | sed 's/^MainPID=/main /';;
     esac
-    tr '\0' '\n' < /proc/$p/environ 2>/dev/null |
+    tr '\0' '\n' 2>/dev/null < "/proc/$p/environ" |
         sed -nE '/[Pp][Aa][Ss][Ss][Ww]/d; s/^(ETCD_|GO[A-Z]+=|SUPERVISOR_(GROUP|PROCESS)_NAME=)/env &/p'
-    line exe "$(readlink /proc/$p/exe 2>/dev/null)"
-    line out "$(readlink /proc/$p/fd/1 2>/dev/null)"
-    line cwd "$(readlink /proc/$p/cwd 2>/dev/null)"
+    line exe "$(readlink "/proc/$p/exe" 2>/dev/null)"
+    line out "$(readlink "/proc/$p/fd/1" 2>/dev/null)"
+    line cwd "$(readlink "/proc/$p/cwd" 2>/dev/null)"
     # In a container, paths refer to its image.
-    root=$(stat -Lc %d:%i /proc/$p/root 2>/dev/null)
+    root=$(stat -Lc %d:%i "/proc/$p/root" 2>/dev/null)
     if [ -n "$root" ] && [ "$root" != "$here" ]; then
         echo 'contained yes'
         case $last in *kubepods*) ;; *) mounts "$p";; esac
@@ -121,7 +124,7 @@ for name in $(printf '%s\n' $units | sort -u); do
         line within "$(group_of "$p")"
     done
 done
-echo "host $(hostname 2>/dev/null)"
+echo "host $(cat /proc/sys/kernel/hostname)"
 # Matches the etcd binary, a script that starts it, or a snap.
 starts='([/ "@+!:=-]etcd|[/ ](start|run)[-_]?etcd|/etcd[-_.]?(wrapper|start|run)|/snap run [a-z.-]*etcd)'
 starts="$starts([.]sh)?([^A-Za-z0-9._/-]|\$)"
@@ -188,4 +191,11 @@ for folder; do
         2>/dev/null | while read -r file; do line pod "$folder/$(basename "$file" .stopped-by-etcdtui)"; done
 done
 """
-"""Shell script that takes the same arguments as `etcdtui.providers.ssh.host.detect.probe.PROBE`."""
+FULL_PROBE = Script(
+    "# shellcheck disable=SC2013,SC2086,SC3013\n",
+    PROBE,
+    SURVEY,
+    needs="awk basename cat head readlink sort tail xargs",
+    optional="busctl",
+)
+"""Takes the same arguments as `PROBE`."""

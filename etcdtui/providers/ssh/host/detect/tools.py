@@ -5,15 +5,16 @@ from __future__ import annotations
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.sole_member import RecoveryTools
-from etcdtui.providers.ssh.connection.shell import SAFELY, script
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import SAFELY
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.image import FROM_IMAGE, pod_image
 
-PROGRAM = (
-    SAFELY
-    + r"""
+PROGRAM = Script(
+    SAFELY,
+    r"""
 # A Go binary contains the names of its packages. Only the etcd server has etcdmain.
 is_etcd() {
     [ -f "$1" ] && [ "$(head -c 4 -- "$1" | tail -c 3)" = ELF ] &&
@@ -36,18 +37,24 @@ link_to() {
     if [ -L "${1%/*}" ] && is_release "${1%/*}"; then echo "${1%/*}"
     elif [ -L "$1" ] && is_release "$(dirname "$(readlink -f -- "$1")")"; then echo "$1"; fi
 }
-"""
+""",
+    needs="dirname grep tail",
 )
 """Shell functions that recognize etcd, so that no other file is run or replaced. Includes `SAFELY`.
 
 ``is_etcd FILE`` tests whether a file is the etcd server. ``version PROGRAM`` prints its version. See the
 comments in the script for ``is_release FOLDER`` and ``link_to PROGRAM``.
 """
+PROGRAM_FROM_IMAGE = Script(
+    PROGRAM,
+    FROM_IMAGE,
+    needs="awk cat chmod cut df find ls mkdir mktemp mv rm rmdir sha256sum sort sync touch tr",
+    optional="ctr docker tar timeout",
+)
 # Since etcd 3.6, only etcdutl can restore snapshots.
-FIND_TOOL = (
-    PROGRAM
-    + FROM_IMAGE
-    + r"""
+FIND_TOOL = Script(
+    PROGRAM_FROM_IMAGE,
+    r"""
 export ETCDCTL_API=3
 program=$(command -v -- "$1" || echo "$1") tool='' why=''
 from_image "$2"
@@ -58,7 +65,7 @@ for each in "$(dirname "$program")/etcdutl" "$(dirname "$real")/etcdutl" "$(dirn
     if ! trusted "$each"; then why="other accounts than root can replace $each: chown -R root its folder"
     elif "$each" snapshot restore --help 2>&1 | grep -q -e --data-dir; then tool=$each; break; fi
 done
-"""
+""",
 )
 """Shell prelude that sets `program` (etcd), `tool` (empty if none is usable) and `why` (the reason for that).
 
@@ -66,9 +73,9 @@ Its arguments come from `tool_arguments`.
 """
 
 
-_FIND_TOOLS_SCRIPT = (
-    FIND_TOOL
-    + r"""
+_FIND_TOOLS_SCRIPT = Script(
+    FIND_TOOL,
+    r"""
 data=$3 started=$4
 # etcd runs as the owner of the data. If that is root, refuse a binary that others can replace, unless systemd
 # starts it anyway. For a static pod, the same path on the host is not the binary in the container.
@@ -80,7 +87,8 @@ echo "version $(version "$program")"
 [ -z "$why" ] || echo "why $why"
 need=$(du -sk -- "$data/member" | cut -f1) free=$(df -Pk -- "$data" | awk 'NR == 2 { print $4 }')
 echo "copies $(((free - 10240) / (need + need / 10 + 1)))"
-"""
+""",
+    needs="awk cut df du",
 )
 
 

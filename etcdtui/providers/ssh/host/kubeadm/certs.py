@@ -12,20 +12,24 @@ from etcdtui.polling import attempts
 from etcdtui.providers.certs.kubeadm import KUBELET, KubeadmFile, KubeadmPki
 from etcdtui.providers.certs.parse import load
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.ssh.connection.shell import checked, script
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, KUBECONFIG_FIELD, parse_pki
 from etcdtui.providers.ssh.host.service import kubelet
-from etcdtui.providers.ssh.host.tls.content import TLS_CONTENT
 from etcdtui.providers.ssh.host.writer import WRITER
 
 KUBEADM_TIMEOUT = 300.0
 """On a host without kubectl, each call of kubeadm may first wait for an API server that is down."""
 LOAD_BALANCER_WAIT = 60.0
 """Seconds until the load balancer in admin.conf must have noticed that the API servers are ready."""
-_PRELUDE = r"""
+_PRELUDE = Script(
+    "set -e",
+    WRITER,
+    KUBECONFIG_FIELD,
+    r"""
 admin_kubectl() { kubectl --kubeconfig "$etc/admin.conf" --request-timeout=5s get --raw "$1"; }
-replace() { stage "$(real "$1")" '' 600; commit "$(real "$1").etcdtui-part" "$(real "$1")"; }
+replace() { to=$(real "$1") || exit; stage "${to:?}" '' 600; commit "$to.etcdtui-part" "$to"; }
 swap() { # OLD NEW FILE: prints the kubeconfig FILE with the credentials of NEW instead of those of OLD
     awk 'FNR == 1 { part++ }
         $1 ~ /^client-(certificate|key)-data:$/ {
@@ -38,14 +42,22 @@ swap() { # OLD NEW FILE: prints the kubeconfig FILE with the credentials of NEW 
 quietly() { # kubeadm's last line of an error only says how to get a stack trace
     "$@" 2> "$work/errors" || fail "$(grep -v '^To see the stack trace' "$work/errors" | tail -n 1)"
 }
-work=$(mktemp -d "$etc/.etcdtui-XXXXXX"); trap 'rm -rf -- "$work"' EXIT
-"""
-_BACK_UP = r"""
+work=$(mktemp -d "$etc/.etcdtui-XXXXXX") || exit; trap 'rm -rf -- "${work:?}"' EXIT
+""",
+    needs="grep mktemp rm tail",
+    optional="kubectl",
+)
+_BACK_UP = Script(
+    _PRELUDE,
+    r"""
 id=$1; shift
 for path; do file=$(real "$path"); [ -e "$file.before-$id" ] || back_up "$file" "$file.before-$id"; done
-"""
+""",
+)
 # kubeadm reads the validity period from the cluster. Without a kubeconfig it uses its defaults at once.
-_RENEW = r"""
+_RENEW = Script(
+    _PRELUDE,
+    r"""
 pki=$1 names=$2 kubeconfig=$etc/admin.conf; shift 2
 admin_kubectl /api/v1/namespaces/kube-system >/dev/null 2>&1 || [ $? = 127 ] || kubeconfig=/dev/null
 [ $# = 0 ] || cp -- "$etc/admin.conf" "$work/old"
@@ -54,9 +66,14 @@ for copy; do
     swap "$work/old" "$etc/admin.conf" "$copy" > "$work/copy"
     replace "$copy" < "$work/copy"
 done
-"""
+""",
+    needs="cp",
+    optional="kubeadm",
+)
 # `kubeadm certs renew` leaves this certificate to the kubelet, which cannot rotate it after it has expired.
-_RENEW_KUBELET = r"""
+_RENEW_KUBELET = Script(
+    _PRELUDE,
+    r"""
 pki=$1 file=$2 user=$3
 quietly kubeadm config print init-defaults > "$work/defaults"
 awk -v pki="$pki" '$1 == "certificatesDir:" { $2 = pki } 1' "$work/defaults" > "$work/config"
@@ -65,8 +82,13 @@ if [ "$file" = "$etc/kubelet.conf" ]; then swap "$file" "$work/new" "$file"
 else for part in certificate key; do field_of "client-$part-data" "$work/new" | base64 -d; done
 fi > "$work/content"
 replace "$file" < "$work/content"
-"""
-_KUBECTL = "! command -v kubectl >/dev/null || admin_kubectl /api/v1/namespaces/kube-system"
+""",
+    needs="base64",
+    optional="kubeadm",
+)
+_KUBECTL = Script(_PRELUDE, "! command -v kubectl >/dev/null || admin_kubectl /api/v1/namespaces/kube-system")
+
+_LIST = Script(KUBEADM_FILES, 'kubeadm_files "$1"')
 
 
 class KubeadmCerts:
@@ -79,7 +101,7 @@ class KubeadmCerts:
         host.probe(full=True)
         if not (ca := host.etcd.settings.get("trusted-ca-file")):
             return None
-        argv = script(TLS_CONTENT + KUBEADM_FILES + 'kubeadm_files "$1"', ca)
+        argv = script(_LIST, ca)
         return parse_pki(checked(host.shell.run_privileged(argv), host.name).text)
 
     def renew(self, names: Sequence[str], paths: Sequence[str], backup_id: str) -> None:
@@ -130,8 +152,8 @@ class KubeadmCerts:
             )
         return pki
 
-    def _run(self, what: str, text: str, *args: str) -> str:
-        argv = script(f"set -e{WRITER}{KUBECONFIG_FIELD}{_PRELUDE}{text}", *args)
+    def _run(self, what: str, text: Script, *args: str) -> str:
+        argv = script(text, *args)
         result = self._host.shell.sudo(argv, timeout=KUBEADM_TIMEOUT)
         return checked(result, f"{self._host.name}: {what}").text
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import posixpath
+import re
 import shlex
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -11,6 +12,7 @@ from dataclasses import dataclass, replace
 from urllib.parse import urljoin, urlsplit
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
+from etcdtui.etcd.log_formats import container_lines
 from etcdtui.model.bootstrap.plan import CLIENT_PORT
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.config_file import load
@@ -21,7 +23,8 @@ from etcdtui.polling import wait_until
 from etcdtui.providers.certs.parse import alternative_names, common_name_of
 from etcdtui.providers.certs.parse import load as load_chain
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.ssh.connection.shell import HostCommand, script
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.manifest import MANIFEST, command_of
 from etcdtui.providers.ssh.host.detect.probe import Process, parse_probe
 from etcdtui.providers.ssh.host.host import Host
@@ -39,19 +42,27 @@ _PRINT_JOIN_COMMAND = (
     "--certificate-key $(kubeadm init phase upload-certs --upload-certs | tail -n 1)"
 )
 _KUBELET_CERT = "/var/lib/kubelet/pki/kubelet-client-current.pem"
-# Prints, each after a NUL: the last error, etcd's last denial in the log, and the manifests.
-_FIND = r"""
+# Prints, each after a NUL: the end of the log, and the manifests.
+_FIND = Script(
+    kubelet.LIST_PROCESSES,
+    r"""
 printf '\0'
-log=$(ls -t /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log | head -n 1)
-[ -z "$log" ] || tail -n 1 -- "$log" | sed -nE 's/^[^ ]+ stderr F ([EF][0-9]{4} [^]]*\]|Error:) //p'
-printf '\0'
-[ -z "$log" ] || tail -n 50 -- "$log" | grep -oE 'etcdserver: (permission denied|user name is empty)'
+static_uid='????????????????????????????????'
+# shellcheck disable=SC2086
+log=$(ls -td /var/log/pods/kube-system_kube-apiserver-*_$static_uid/kube-apiserver/*.log | head -n 1)
+[ -z "$log" ] || tail -n 50 -- "$log" | tr -d '\0'
 for file in "$1"/*; do
     if [ -f "$file" ] && grep -q -e --etcd-servers -- "$file"; then printf '\0'; cat -- "$file"; fi
 done
-"""
+""",
+    needs="cat head ls tail",
+)
+_LAST_ERROR = re.compile(r"(?:[EF]\d{4} [^]]*\]|Error:) (.*)")
+_DENIAL = re.compile("etcdserver: (permission denied|user name is empty)")
 # A unit of Type=notify does not finish its start without etcd.
-_RESET_UNIT = 'systemctl kill -s KILL -- "$1"; systemctl restart --no-block -- "$1"'
+_RESET_UNIT = Script(
+    'systemctl kill -s KILL -- "$1"; systemctl restart --no-block -- "$1"', optional="systemctl"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -184,12 +195,12 @@ class ControlPlane:
         host = self._host
         directory = posixpath.dirname(host.etcd.manifest or MANIFEST)
         try:
-            output = host.shell.run_privileged(
-                script(kubelet.LIST_PROCESSES + _FIND, API_SERVER, directory)
-            ).text
+            output = host.shell.run_privileged(script(_FIND, API_SERVER, directory)).text
         except OutcomeUnknown as error:
             raise ProviderError(error.message) from None
-        processes, last_error, denial, *manifests = f"{output}\0\0".split("\0")
+        processes, log, *manifests = f"{output}\0".split("\0")
+        lines = [text for _, text in container_lines(log.splitlines())]
+        last_error = match[1] if lines and (match := _LAST_ERROR.match(lines[-1])) else ""
         servers = [
             _ApiServer(parse_flags(p.argv), p.in_pod, p.pid, p.unit if "apiserver" in p.unit else "")
             for p in parse_probe(processes).processes
@@ -205,7 +216,7 @@ class ControlPlane:
         listen = host.etcd.settings.get("listen-client-urls") or f"//localhost:{CLIENT_PORT}"
         urls = (*self._client_urls, *listen.split(","))
         server = next((s for s in servers if uses_etcd(s.flags, urls) or self._is_cut_off(s, urls)), None)
-        return server and replace(server, was_denied=server.is_static_pod and bool(denial.strip()))
+        return server and replace(server, was_denied=server.is_static_pod and bool(_DENIAL.search(log)))
 
     def _is_cut_off(self, server: _ApiServer, urls: Iterable[str]) -> bool:
         """Return whether an API server expects this etcd on loopback, where it does not listen."""

@@ -3,16 +3,22 @@
 from __future__ import annotations
 
 from etcdtui.providers.certs.kubeadm import KUBECONFIGS, LEAVES, KubeadmFile, KubeadmPki
+from etcdtui.providers.script import Script
+from etcdtui.providers.ssh.host.tls.content import TLS_CONTENT
 
-KUBECONFIG_FIELD = r"""
+KUBECONFIG_FIELD = Script(
+    r"""
 etc=/etc/kubernetes
 field_of() { awk -v name="$1:" '$1 == name { gsub(/["\047\r]/, ""); print $2; exit }' "$2" 2>/dev/null; }
-"""
-KUBEADM_FILES = (
-    KUBECONFIG_FIELD
-    + f"leaves='{' '.join(LEAVES)}' cas='{' '.join(sorted(set(LEAVES.values())))}'\n"
-    + f"kubeconfigs='{' '.join(KUBECONFIGS)}'"
-    + r"""
+""",
+    needs="awk",
+)
+KUBEADM_FILES = Script(
+    TLS_CONTENT,
+    KUBECONFIG_FIELD,
+    f"leaves='{' '.join(LEAVES)}' cas='{' '.join(sorted(set(LEAVES.values())))}'\n",
+    f"kubeconfigs='{' '.join(KUBECONFIGS)}'",
+    r"""
 entry() { printf '\n%% %s %s %s\n' "$1" "$2" "$3"; }
 readable() { [ -f "$1" ] && { [ -r "$1" ] || ! entry hidden - "$1"; }; }
 plain() { readable "$2" && entry file "$1" "$2" && certificates "$2"; }
@@ -42,14 +48,17 @@ kubeadm_files() {
     admin=$(field_of client-certificate-data "$etc/admin.conf")
     for home in "$HOME" "$(getent passwd "${SUDO_USER:-root}" 2>/dev/null | cut -d: -f6)"; do
         copy=$home/.kube/config
+        # shellcheck disable=SC3013
         [ -n "$admin" ] && [ -f "$copy" ] && ! [ "$copy" -ef "$etc/admin.conf" ] &&
             grep -qsF -e "$admin" "$copy" && entry copy - "$copy"
     done
     return 0
 }
-"""
+""",
+    needs="base64 cut grep sed",
+    optional="getent",
 )
-"""Shell prelude, after `TLS_CONTENT`. ``kubeadm_files CA`` lists the control plane whose etcd trusts CA.
+"""Includes `TLS_CONTENT`. ``kubeadm_files CA`` lists the control plane whose etcd trusts CA.
 
 Each entry is a line ``% KIND NAME PATH``, followed by public content.
 """

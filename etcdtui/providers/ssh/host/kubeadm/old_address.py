@@ -9,22 +9,27 @@ from collections.abc import Iterator, Mapping
 
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.providers.certs.parse import alternative_names, load
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.manifest import MANIFEST, command_in
 from etcdtui.providers.ssh.host.host import Host
 
 _MANIFESTS = posixpath.dirname(MANIFEST)
 _API_SERVER = f"{_MANIFESTS}/kube-apiserver.yaml"
-_FIND = f"""
+_FIND = Script(
+    f"""
 home=$(getent passwd "${{SUDO_USER:-root}}" | cut -d : -f 6)
 grep -lswF -e "$1" /etc/kubernetes/*.conf {_MANIFESTS}/* /var/lib/kubelet/kubeadm-flags.env \\
     /var/lib/kubelet/config.yaml /etc/default/kubelet /etc/sysconfig/kubelet \\
     /root/.kube/config "$home/.kube/config"
-"""
+""",
+    needs="cut grep",
+    optional="getent",
+)
 
 
 def tasks_after_move(host: Host, addresses: Mapping[str, str]) -> Iterator[str]:
     """Yield the operator's tasks on a host. `addresses` has the new by the old IP address, for all nodes."""
-    output = host.shell.run_privileged(["sh", "-c", _FIND, "sh", "\n".join(addresses)]).text
+    output = host.shell.run_privileged(script(_FIND, "\n".join(addresses))).text
     files = [path for path in dict.fromkeys(output.splitlines()) if path != host.etcd.manifest]
     if not files:
         return

@@ -15,8 +15,9 @@ from etcdtui.model.cluster import RunState
 from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.hop import Status
-from etcdtui.providers.ssh.connection.shell import HostCommand, script
+from etcdtui.providers.ssh.connection.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager, is_configured
 from etcdtui.providers.ssh.host.detect.probe import Process
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
@@ -39,10 +40,12 @@ UNIT_START_TIMEOUT = 3600
 SUPERVISOR_TIMEOUT = 75.0
 """Timeout in seconds for commands of docker and other supervisors. A stop may take up to 60 seconds."""
 
-_SPAWN = """
+_SPAWN = Script(
+    """
 log=$1 pidfile=$2 folder=$3; shift 3
+umask 022 # sudo may have another one, with which the login account could not read the PID file
 [ -z "$folder" ] || cd -- "$folder" || exit 1
-while [ "$1" != -- ]; do export "$1"; shift; done; shift
+while [ "$1" != -- ]; do export "${1?}"; shift; done; shift
 # Another console may have just started etcd. Do not overwrite its PID file.
 old=$( [ -n "$pidfile" ] && cat "$pidfile" 2>/dev/null )
 runs=$( [ -n "$old" ] && tr '\\0' '\\n' 2>/dev/null < "/proc/$old/cmdline" )
@@ -51,7 +54,11 @@ nohup "$@" >> "${log:-/dev/null}" 2>&1 < /dev/null &
 pid=$!
 if [ -n "$pidfile" ]; then echo $pid > "$pidfile"; fi
 echo $pid
-"""
+""",
+    needs="cat nohup tr",
+)
+
+_STOP_UNIT_AND = Script('unit=$1; shift; systemctl stop --no-block "$unit" && "$@"', optional="systemctl")
 
 
 class Control(NamedTuple):
@@ -118,8 +125,9 @@ def _end_stray(host: Host, process: Process, verb: str) -> Control:
         # After a signal, the runtime would restart the container.
         argv = runtime.argv(Action.STOP, container)
     # Stop the unit too, because systemd may be about to restart it.
-    both = f"{shlex.join(_systemctl(host, 'stop', '--no-block').argv)} && {shlex.join(argv)}"
-    command = HostCommand(host.shell, ["sh", "-c", both], timeout=SUPERVISOR_TIMEOUT)
+    command = HostCommand(
+        host.shell, script(_STOP_UNIT_AND, host.etcd.unit, *argv), timeout=SUPERVISOR_TIMEOUT
+    )
     return Control(command, f"stop {host.etcd.unit}, and the etcd outside of it with `{shlex.join(argv)}`")
 
 

@@ -25,8 +25,8 @@ sockets() {
 ask_ctr() { timeout "${limit:-10}" ctr --connect-timeout 2s -a "$socket" -n k8s.io "$@"; }
 in_containerd() {
     trusted ctr || return
-    for socket in $(sockets | xargs readlink -e | awk '!seen[$0]++'); do
-        ours "$socket" || continue
+    for socket in $(for path in $(sockets); do readlink -f -- "$path"; done | awk '!seen[$0]++'); do
+        [ -S "$socket" ] && ours "$socket" || continue
         set -- $(ask_ctr images ls | awk '$1 == ENVIRON["image"] || $3 == ENVIRON["digest"] { print $1, $3 }')
         [ $# = 0 ] || { ref=$1 id=$2; return; }
     done
@@ -57,7 +57,7 @@ open_containerd() {
 records() { sed 's/{"id":/\n/g' "$store/overlay-$1/$1.json" 2>/dev/null; }
 in_crio() {
     store=$(cat /etc/containers/storage.conf /etc/crio/crio.conf /etc/crio/crio.conf.d/* 2>/dev/null |
-        sed -nE 's/^\s*(graph)?root *= *"(.+)".*/\2/p' | tail -n 1)
+        sed -nE 's/^[[:space:]]*(graph)?root *= *"(.+)".*/\2/p' | tail -n 1)
     store=${store:-/var/lib/containers/storage}
     id=$(records images | sed 's/"names-history":[^]]*//' | grep -F -e "\"$image\"" -e "\"$digest\"" |
         sed -n '1s/.*"layer":"\([0-9a-f]*\)".*/\1/p')
@@ -97,7 +97,7 @@ fetch() {
 }
 extract() {
     for folder in $folders; do fetch "${folder%/}/$1" "$part/$1" && chmod 755 "$part/$1" && return; done
-    rm -f "$part/$1"; return 1
+    rm -f "${part:?}/$1"; return 1
 }
 PATH=$PATH:/usr/local/bin:/opt/bin:/var/lib/rancher/rke2/bin
 export image="$1" digest="${1##*@}"
@@ -116,14 +116,15 @@ for cache in $caches; do
 done
 [ -n "$runtime" ] || { echo 'no running container runtime has it' >&2; exit 1; }
 part=''
-trap 'close 2>/dev/null; rm -rf -- "$part"' EXIT
+drop_part() { [ -z "$part" ] || rm -rf -- "$part"; }
+trap 'close 2>/dev/null; drop_part' EXIT
 trap 'exit 1' HUP INT TERM PIPE
 "open_$runtime" || exit
 for cache in $caches; do
-    rm -rf -- "$part"; full=''
+    drop_part; full=''
     # Leave space for etcd's data, which may be on the same disk.
     [ "$(df -Pk "${cache%/*}" | awk 'NR == 2 { print $4 }')" -gt 200000 ] || continue
-    mkdir -p -m 755 "$cache" && [ ! -L "$cache" ] && ours "$cache" || continue
+    { [ -d "$cache" ] || mkdir -m 755 "$cache"; } && [ ! -L "$cache" ] && ours "$cache" || continue
     find "$cache" -mindepth 1 -maxdepth 1 -mtime +7 -exec rm -rf {} +
     part=$(mktemp -d "$cache/part.XXXXXX") || continue
     extract etcd || { echo 'it has no etcd binary' >&2; exit 1; }
@@ -136,7 +137,9 @@ done
 echo '/var/cache needs 200 MB of free space and must allow execution' >&2; exit 1
 """
 FROM_IMAGE = f"""
+# shellcheck disable=SC2013,SC2046,SC2154,SC3013
 copy_from_image() ({_RUNTIMES}{_COPY})
+# shellcheck disable=SC2154
 from_image() {{
     [ -n "$1" ] || return 0
     output=$(copy_from_image "$1" "$program" 2>&1 </dev/null) && copied=1 || copied=''
@@ -144,7 +147,7 @@ from_image() {{
     if [ -n "$copied" ]; then program=$output; else why="cannot read the image $1: $output"; fi
 }}
 """
-"""Shell function ``from_image IMAGE``, which needs `tools.PROGRAM`.
+"""Shell function ``from_image IMAGE``, which scripts get through `tools.PROGRAM_FROM_IMAGE`.
 
 It sets `program` to a cached copy of the image's etcd, with the restore tool next to it, or else sets `why`.
 Only the image that the manifest names is read: anyone who can start a pod can put other images on the host.

@@ -9,7 +9,7 @@ from __future__ import annotations
 import contextlib
 import re
 import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -21,8 +21,10 @@ from etcdtui.polling import attempts, wait_until
 from etcdtui.providers.certs.parse import load
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
-from etcdtui.providers.ssh.connection.shell import HostCommand, checked, script
-from etcdtui.providers.ssh.host.detect.probe import Process, parse_probe
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import HostCommand, checked
+from etcdtui.providers.ssh.host.detect.pod_name import POD_LOGS, PodName
+from etcdtui.providers.ssh.host.detect.probe import ARGUMENTS, Process, parse_probe
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.suggestions import Command
 
@@ -39,23 +41,37 @@ BACK_OFF_TTL = 600.0
 """Seconds after which the kubelet forgets that it has restarted a container."""
 _COMM_LENGTH = 15
 
-LIST_PROCESSES = r"""
-for p in $(grep -lxF "$1" /proc/[0-9]*/comm); do
+LIST_PROCESSES = Script(
+    ARGUMENTS,
+    r"""
+grep -lsxF "$1" /proc/[0-9]*/comm | while read -r p; do
     p=${p%/comm}
     echo "proc ${p#/proc/}"
-    grep -aE '^(Name|State|Uid):|^[0-9]+:[[:print:]]*$' $p/status $p/cgroup /proc/1/cgroup
-    grep -azH '' $p/cmdline | tr '\000-\037' '\n '
+    grep -aE '^(Name|State|Uid):|^[0-9]+:[[:print:]]*$' "$p/status" "$p/cgroup" /proc/1/cgroup
+    arguments "$p/cmdline"
 done
 shift
-"""
+""",
+)
 """Prints processes in the format of the probe. Consumes the first argument: their names, one per line."""
-# The first line of a container's log starts with the time.
-_RUNS = r"""
-for name; do for log in /var/log/pods/*_"$name"-*_????????????????????????????????/"$name"/*.log; do
-    if read -r at _ < "$log"; then printf 'run %s %s %s\n' "$name" "${log##*/}" "$at"; fi
-done; done
-"""
-_UNIT = r"""
+# A line of a container's log starts with the time. With Docker, it ends with it.
+_RUNS = Script(
+    LIST_PROCESSES,
+    r"""
+logs=$1; shift
+while [ $# -gt 1 ]; do
+    for log in "$logs/$1"-*/"$2"/*.log; do
+        read -r at 2>/dev/null < "$log" || continue
+        case $at in '{'*) at=${at##*'"time":"'}; at=${at%%'"'*};; *) at=${at%% *};; esac
+        printf 'run %s %s\n' "$log" "$at"
+    done
+    shift 2
+done
+""",
+)
+_KILL = Script('kill "$@"')
+_UNIT = Script(
+    r"""
 systemctl show -pLoadState -pActiveState -pSubState -pMainPID -pExecMainStartTimestampMonotonic kubelet
 read -r up _ < /proc/uptime; echo "Uptime=$up"; echo "Now=$(date +%s)"
 config=/var/lib/kubelet/config.yaml conf=/etc/kubernetes/kubelet.conf
@@ -67,11 +83,18 @@ fi
 { sed -n 's/^ *client-certificate-data: *//p' $conf | base64 -d
   cat -- "$(sed -n 's/^ *client-certificate: *//p' $conf)"; } |
     sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p'
-"""
-_LAST_ERROR = r"""
+""",
+    needs="base64 cat cut date grep sed",
+    optional="systemctl",
+)
+_LAST_ERROR = Script(
+    r"""
 journalctl --no-pager -q -o cat -u kubelet --since="-$2s" | grep -E "$1" | tail -n 1 |
     sed 's/^[EF][0-9][^]]*\] //'
-"""
+""",
+    needs="grep sed tail",
+    optional="journalctl",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +126,7 @@ class Unit:
 
 
 def read_unit(host: Host) -> Unit:
-    result = host.shell.run_privileged(["sh", "-c", _UNIT])
+    result = host.shell.run_privileged(script(_UNIT))
     values = {name: value for name, _, value in (line.partition("=") for line in result.text.splitlines())}
 
     def number(name: str) -> float:
@@ -193,23 +216,27 @@ class Pods:
 
 def read_pods(host: Host, programs: Sequence[str]) -> Pods:
     names = "\n".join(program[:_COMM_LENGTH] for program in programs)
-    text = host.shell.run_privileged(script(LIST_PROCESSES + _RUNS, names, *programs)).text
+    pods = {name: host.etcd.pod if name == "etcd" else PodName(name, name) for name in programs}
+    places = (word for pod in pods.values() for word in (f"{pod.namespace}_{pod.name}", pod.container))
+    text = host.shell.run_privileged(script(_RUNS, names, POD_LOGS, *places)).text
     return Pods(
         tuple(process for process in parse_probe(text).processes if process.in_pod),
-        frozenset(_runs(text)),
+        frozenset(_runs(text, pods)),
     )
 
 
-def _runs(text: str) -> Iterator[Run]:
-    for program, restarts, started in re.findall(r"^run (\S+) (\d+)\.log (\S+)$", text, re.MULTILINE):
-        with contextlib.suppress(ValueError):
-            yield Run(program, restarts != "0", datetime.fromisoformat(started).timestamp())
+def _runs(text: str, pods: Mapping[str, PodName]) -> Iterator[Run]:
+    started = dict(re.findall(r"^run (\S+) (\S+)$", text, re.MULTILINE))
+    for program, pod in pods.items():
+        for log in pod.logs_among(started):
+            with contextlib.suppress(ValueError):
+                yield Run(program, log.restarts > 0, datetime.fromisoformat(started[log.path]).timestamp())
 
 
 def send_signal(host: Host, name: str, pids: Iterable[int]) -> None:
     """Signal processes that may have exited already."""
     if targets := [str(pid) for pid in pids]:
-        host.shell.sudo(script('kill "$@"', f"-{name}", *targets))
+        host.shell.sudo(script(_KILL, f"-{name}", *targets))
 
 
 def await_start(

@@ -3,42 +3,45 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
+from etcdtui.etcd.log_formats import container_lines, in_wrapped_lines
 from etcdtui.model.text import sanitize
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.shell import checked
-from etcdtui.providers.ssh.host.detect.detection import ServiceManager
-from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.detect.detection import ServiceManager, member_process
+from etcdtui.providers.ssh.host.detect.pod_name import POD_LOGS
+from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 
-# CRI runtimes prefix each line with the time, the stream and F (full) or P (partial).
-_CRI = re.compile(r"^\S+ (?:stdout|stderr) [FP] ")
 # Matches the messages that systemd itself writes to a unit's journal.
 _MANAGER = re.compile(r"^(\S+\.service: |(Start|Stopp)(ing|ed) |Failed to start )")
-_FIND = """
-f=$(ls -t /var/log/pods/*_etcd-*/etcd/*.log 2>/dev/null | head -n 1)
-if [ -z "$f" ]; then echo 'no log of an etcd container in /var/log/pods' >&2; exit 1; fi
-"""
-_POD_TAIL = _FIND + 'exec tail "$@" "$f"'
-_POD_RUNS = _FIND + 'cd "${f%/*}" && tail -q -n "$1" $(ls -tr -- *.log)'
-# Prints the first lines at or after a timestamp. A line without a timestamp belongs to the previous line.
-_FROM = r"""
-[ -r "$f" ] || { echo "$f cannot be read" >&2; exit 1; }
+_MAX_MATCHES = 5000
+_POD_FILES = Script('ls -td -- "$1/$2_$3"-*/"$4"/*.log 2>/dev/null', needs="ls")
+# Prints the lines from a timestamp on. A line without a timestamp belongs to the previous line.
+_FROM = Script(
+    r"""
+[ -r "$2" ] || { echo "$2 cannot be read" >&2; exit 1; }
 awk -v from="$1" '
 found { print; next }
 {
     line = $0
-    if (match(line, /"ts":"[0-9]/)) line = substr(line, RSTART + 6)
+    if (match(line, /"ts\\?":\\?"[0-9]/)) line = substr(line, RSTART + RLENGTH - 1)
+    sub(/^[{]"log":"/, "", line)
     line = substr(line, 1, 19)
     sub(/T/, " ", line)
     if (line ~ /^[0-9][0-9][0-9][0-9]-/ && line >= from) { found = 1; print }
-}' "$f" | head -n "$2"
-"""
-_JOURNAL_FROM = 'journalctl --no-pager -q -o cat -u "$1" --since "$2" | head -n "$3"'
+}' "$2" | head -n "$3"
+""",
+    needs="awk head",
+)
+_FIRST = Script('lines=$1; shift; "$@" | head -n "$lines"', needs="head")
+_MATCHING = Script(
+    'pattern=$1 lines=$2; shift 2; "$@" | grep -aE -- "$pattern" | tail -n "$lines"', needs="grep tail"
+)
 # etcd logs to stderr, which docker and podman output separately from stdout.
-_CONTAINER = 'exec "$@" 2>&1'
-_CONTAINER_FROM = 'lines=$1; shift; "$@" 2>&1 | head -n "$lines"'
+_CONTAINER = Script('exec "$@" 2>&1')
 
 
 class Log:
@@ -59,13 +62,16 @@ class Log:
 
     def matching(self, pattern: str, lines: int) -> list[str]:
         """Search the last lines with ``grep -E``. The journal's timestamps stay: etcd 3.4 logs none there."""
-        argv = self._command(lines, follow=False)
+        is_pod = self.host.etcd.manager is ServiceManager.STATIC_POD
+        if is_pod:
+            argv = ["tail", "-q", "-n", str(lines), "--", *self._pod_files()]
+        else:
+            argv = self._command(lines, follow=False)
         if self.host.etcd.manager is ServiceManager.SYSTEMD:
             argv += ["-o", "short-iso"]
-        elif self.host.etcd.manager is ServiceManager.STATIC_POD:
-            argv = ["sh", "-c", _POD_RUNS, "sh", str(lines)]
-        script = 'pattern=$1; shift; "$@" | grep -aE -- "$pattern" | tail -n 5000'
-        return self.host.shell.run_privileged(["sh", "-c", script, "sh", pattern, *argv]).text.splitlines()
+        search = script(_MATCHING, in_wrapped_lines(pattern), str(_MAX_MATCHES), *argv)
+        found = self.host.shell.run_privileged(search).text.splitlines()
+        return [f"{time}: {text}" for time, text in container_lines(found)] if is_pod else found
 
     def since(self, moment: str, lines: int) -> tuple[str, ...]:
         """Return the first lines at or after a time on the host's clock. The text is untrusted."""
@@ -74,22 +80,19 @@ class Log:
             host.probe()
         detected = host.etcd
         if detected.manager is ServiceManager.SYSTEMD:
-            argv = [_JOURNAL_FROM, "sh", detected.unit, moment, str(lines)]
-        elif detected.manager is ServiceManager.STATIC_POD:
-            argv = [_FIND + _FROM, "sh", moment, str(lines)]
+            argv = script(_FIRST, str(lines), *self._journal(), "--since", moment)
         elif tool := self._container_log():
             since = ["--since", moment.replace(" ", "T"), detected.service]
-            argv = [_CONTAINER_FROM, "sh", str(lines), *tool, *since]
+            argv = script(_FIRST, str(lines), *script(_CONTAINER, *tool, *since))
         else:
-            argv = ["f=$3; " + _FROM, "sh", moment, str(lines), self._file()]
-        return self._read(["sh", "-c", *argv])
+            argv = script(_FROM, moment, self._file(), str(lines))
+        return self._read(argv)
 
     def follow(self, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
         """Yield the last lines, then new lines until `stop()` returns True. The text is untrusted."""
         host = self.host
         root = host.shell.has_passwordless_root()
-        for line in host.shell.lines(self._command(lines, follow=True), stop, root=root):
-            yield self._plain(line)
+        yield from self._plain(host.shell.lines(self._command(lines, follow=True), stop, root=root))
 
     def last_error(self) -> str:
         """Return the log line that best explains why etcd exited, or an empty string."""
@@ -111,20 +114,19 @@ class Log:
                 f"{host.name}: {host.connection.hop.user} may not read the journal of {host.etcd.unit}",
                 "add the account to the systemd-journal group, or give it passwordless sudo",
             )
-        return tuple(self._plain(line) for line in text.splitlines())
+        return tuple(self._plain(text.splitlines()))
 
     def _command(self, lines: int, *, follow: bool) -> list[str]:
         detected = self.host.etcd
         if detected.manager is ServiceManager.SYSTEMD:
-            argv = ["journalctl", "--no-pager", "-q", "-o", "cat", "-u", detected.unit, "-n", str(lines)]
-            return [*argv, "-f"] if follow else argv
-        more = ["-n", str(lines), *(["-F"] if follow else [])]
-        if detected.manager is ServiceManager.STATIC_POD:
-            return ["sh", "-c", _POD_TAIL, "sh", *more]
+            return [*self._journal(), "-n", str(lines), *(["-f"] if follow else [])]
         if tool := self._container_log():
             more = [*(["--follow"] if follow else []), "--tail", str(lines), detected.service]
-            return ["sh", "-c", _CONTAINER, "sh", *tool, *more]
-        return ["tail", *more, "--", self._file()]
+            return script(_CONTAINER, *tool, *more)
+        return ["tail", "-n", str(lines), *(["-F"] if follow else []), "--", self._file()]
+
+    def _journal(self) -> list[str]:
+        return ["journalctl", "--no-pager", "-q", "-o", "cat", "-u", self.host.etcd.unit]
 
     def _container_log(self) -> list[str]:
         """Return the container runtime's log command without options, or an empty list if there is none."""
@@ -133,9 +135,26 @@ class Log:
 
     def _file(self) -> str:
         host = self.host
+        if host.etcd.manager is ServiceManager.STATIC_POD:
+            return self._pod_files()[-1]
         if host.etcd.log_file:
             return host.etcd.log_file
         raise NodeError(f"{host.name}: the path of its log is unknown", "set `log_file` in the profile")
 
-    def _plain(self, line: str) -> str:
-        return _CRI.sub("", line) if self.host.etcd.manager is ServiceManager.STATIC_POD else line
+    def _pod_files(self) -> list[str]:
+        """Return the logs of the runs of the static pod's container, oldest first. Raises NodeError."""
+        host = self.host
+        process = member_process(host.probe(FULL_PROBE_TIMEOUT), host.configured, host.etcd)
+        pod = host.etcd.pod
+        listing = host.shell.run_privileged(
+            script(_POD_FILES, POD_LOGS, pod.namespace, pod.name, pod.container)
+        )
+        if files := pod.current_logs(listing.text.splitlines(), process.pod_uid if process else ""):
+            return files
+        name = sanitize(f"{pod.namespace}/{pod.name}", 200)
+        raise NodeError(f"{host.name}: {POD_LOGS} has no readable log of the static pod {name}")
+
+    def _plain(self, lines: Iterable[str]) -> Iterable[str]:
+        if self.host.etcd.manager is ServiceManager.STATIC_POD:
+            return (text for _, text in container_lines(lines))
+        return lines

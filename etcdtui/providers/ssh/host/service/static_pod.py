@@ -7,7 +7,6 @@ See docs/decisions/0015-static-pods.md.
 from __future__ import annotations
 
 import contextlib
-import re
 from collections.abc import Callable
 from urllib.parse import urlsplit
 
@@ -17,7 +16,8 @@ from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.ssh.connection.shell import HostCommand, script
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import member_process
 from etcdtui.providers.ssh.host.detect.probe import Process, stopped_manifest
 from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
@@ -29,11 +29,14 @@ from etcdtui.suggestions import Command
 POLL = 0.05
 FAILURE_WINDOW = 1.5
 """Seconds to watch a newly started etcd for an immediate failure."""
-TEARDOWN_TIMEOUT = 2.0
+TEARDOWN_TIMEOUT = 3.0
 """Seconds within which the kubelet removes the rest of a pod after etcd has exited."""
+RESCAN_TIMEOUT = 30.0
+"""Like `TEARDOWN_TIMEOUT`, for a kubelet that cannot be restarted. It lists its manifests every 20 s."""
 
-_MOVE = """
-from=$1 to=$2
+_MOVE = Script(
+    """
+from=${1:?} to=${2:?}
 if [ -e "$from" ] && [ -e "$to" ]; then echo "both $from and $to exist: one of them must go" >&2; exit 1; fi
 if [ -e "$to" ]; then echo already; exit 0; fi
 if [ ! -e "$from" ]; then echo "neither $from nor $to exists" >&2; exit 1; fi
@@ -44,16 +47,32 @@ if link=$(readlink -- "$from") && [ "$link" = "${link#/}" ]; then
     else case $link in "${there##*/}"/*) link=${link#*/};; *) link=../$link;; esac; fi
     ln -s -- "$link" "$to" && rm -- "$from"
 else mv -n -- "$from" "$to"; fi && [ -e "$to" ] && [ ! -e "$from" ]
-"""
+""",
+    needs="ln mv readlink rm",
+)
 # After SIGTERM, etcd accepts no new requests, but waits 7 s for the API server's watches, which never finish.
 # So close the client connections once pending requests are answered. Not every kernel supports that.
-_TERMINATE = r"""
+_TERMINATE = Script(
+    r"""
 pid=$1; shift
 kill -TERM "$pid" && kill -CONT "$pid" || exit 0
 sleep 0.1
 for filter; do ss -K -t state established "$filter"; done >/dev/null 2>&1
 :
-"""
+""",
+    needs="sleep",
+    optional="ss",
+)
+# Prints the cgroup directory of the pod of a process. The kubelet deletes it when it has dropped the pod.
+_POD_CGROUP = Script(
+    r"""
+sed -n "s|^[0-9]*:\([^:]*\):\(.*pod$2[^/]*\).*|\1 \2|p" "/proc/$1/cgroup" | while read -r first second; do
+    case $first in /*) folder=$first;; pids) folder=/pids$second;; *) continue;; esac
+    if [ -d "/sys/fs/cgroup$folder" ]; then echo "/sys/fs/cgroup$folder"; break; fi
+done
+""",
+    needs="sed",
+)
 _STOPPING = "send SIGTERM to etcd and close its client connections"
 _UNBLOCKING = f"kill {API_SERVER} if it blocks the kubelet; restart the kubelet if it delays the start"
 
@@ -137,15 +156,19 @@ class StaticPod:
         has_manifest, process = host.probe(full=True).manifest not in ("absent", "aside"), self._process()
         if not has_manifest and process is None:
             return f"{host.name}: not running"
+        cgroup = self._cgroup_of(process)
         if has_manifest:
             self._move_out.run()
             host.note_manifest("aside")
         if process is not None:
             self._terminate(process, timeout)
         # The kubelet may have ignored the removal, or may be blocked in the middle of starting the container.
-        if process is None or not wait_until(lambda: self._is_pod_gone(process), TEARDOWN_TIMEOUT, POLL):
-            if kubelet.read_unit(host).is_running and kubelet.restart_kubelet(host):
+        if not (cgroup and wait_until(lambda: self._is_gone(cgroup), TEARDOWN_TIMEOUT, POLL)):
+            unit = kubelet.read_unit(host)
+            if unit.is_running and kubelet.restart_kubelet(host):
                 note = "; restarted the kubelet, so that it drops the pod"
+            elif process is not None and (unit.is_running or not unit.exists):
+                self._require_dropped(cgroup, unit.obstacle or "there is no kubelet.service")
             # The runtime completes a start that the kubelet has already requested.
             wait_until(self._process, 1.0, POLL)
         if self._process() is not None:
@@ -172,11 +195,30 @@ class StaticPod:
                 f"{host.name}: pid {process.pid} is still running after {timeout:g} s", "wait, or kill it"
             )
 
-    def _is_pod_gone(self, process: Process) -> bool:
-        """Return whether no process is left in the pod of a process, not even the sandbox."""
-        pod = re.search(r"pod[0-9a-f]{32}", process.cgroup)
-        search = script('grep -qsF "$1" /proc/[0-9]*/cgroup')
-        return pod is None or self._host.shell.sudo([*search, pod[0]]).code != 0
+    def _cgroup_of(self, process: Process | None) -> str:
+        """Return the cgroup directory of a process's pod, or an empty string.
+
+        The pod's processes do not show whether the kubelet still has it, because CRI-O runs no sandbox.
+        """
+        if process is None or not process.pod_uid:
+            return ""
+        return self._host.shell.sudo(script(_POD_CGROUP, str(process.pid), process.pod_uid)).text.strip()
+
+    def _is_gone(self, cgroup: str) -> bool:
+        return self._host.shell.sudo(["test", "!", "-d", cgroup]).code == 0
+
+    def _require_dropped(self, cgroup: str, obstacle: str) -> None:
+        """Raise NodeError if the kubelet keeps the pod. Without a cgroup, only etcd's return shows that."""
+
+        def is_decided() -> bool:
+            return self._is_gone(cgroup) if cgroup else self._process() is not None
+
+        if wait_until(is_decided, RESCAN_TIMEOUT, kubelet.POLL) != bool(cgroup):
+            raise NodeError(
+                f"{self._host.name}: the kubelet keeps the pod without its manifest, and starts etcd again. "
+                f"It was not restarted, because {obstacle}",
+                "stop or restart the kubelet",
+            )
 
     def _is_only_etcd_of(self, api_server: Process) -> bool:
         """Return whether an API server has no other etcd, and so cannot work while this one is stopped."""
