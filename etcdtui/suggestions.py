@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from contextvars import ContextVar
 from dataclasses import dataclass
 
 
@@ -31,8 +32,21 @@ class Command:
         words = (*self.name.split(), *self.arguments, *(Invocation.target or target), *self.flags)
         return shlex.join((*Invocation.program, *words))
 
+    def shown(self, target: Sequence[str] = (), *, as_step: bool = False) -> str:
+        """Return the command for a message: the console's way to run it, or else the command line.
+
+        Args:
+            as_step: whether it follows its purpose and a colon, so that it may be ``press s``.
+        """
+        wording = CONSOLE_WORDING.get()
+        return (wording(self, as_step) if wording else "") or f"`{self.line(target)}`"
+
     def __str__(self) -> str:
-        return f"`{self.line()}`"
+        return self.shown()
+
+
+CONSOLE_WORDING: ContextVar[Callable[[Command, bool], str] | None] = ContextVar("wording", default=None)
+"""Set for the console and the work that it starts. Alerts run in other threads, and keep command lines."""
 
 
 def is_plain_word(name: str) -> bool:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.model.observed.network import Link
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.views.tables import Json
 from etcdtui.suggestions import Command
 
@@ -60,8 +60,8 @@ class Instruction(NamedTuple):
     nodes: tuple[str, ...] = ()
 
     def sentence(self, target: Sequence[str]) -> str:
-        place = f"on {', '.join(self.nodes)}, " if self.nodes else ""
-        commands = " and ".join(f"`{command.line(target)}`" for command in self.commands)
+        place = f"on {name_list(self.nodes)}, " if self.nodes else ""
+        commands = " and ".join(command.shown(target) for command in self.commands)
         return f"{place}{self.text} {commands}".rstrip()
 
 

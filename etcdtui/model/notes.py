@@ -62,12 +62,13 @@ class Note:
 
     def sentence(self, target: Sequence[str] = ()) -> str:
         """Return the text and the command, safe to print. `target` has the cluster's arguments."""
-        return sanitize(f"{self.text}: `{self.command.line(target)}`" if self.command else self.text)
+        command = f": {self.command.shown(target, as_step=True)}" if self.command else ""
+        return sanitize(self.text + command)
 
     def labelled(self, target: Sequence[str] = ()) -> str:
-        """Return the sentence as a line of plain output, which starts with its kind."""
+        """Return the sentence as a line of plain output: it starts with its kind, and has no console keys."""
         label = {NoteKind.EFFECT: "", NoteKind.WARNING: "warning: "}.get(self.kind, "next: ")
-        return label + self.sentence(target)
+        return label + sanitize(f"{self.text}: `{self.command.line(target)}`" if self.command else self.text)
 
 
 Notes = Sequence[Note | str]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 import re
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 _UNITS = ("B", "kB", "MB", "GB", "TB", "PB", "EB")
 
@@ -84,6 +84,11 @@ def natural_order(text: str) -> tuple[tuple[str, int, str], ...]:
     """Return a sort key that compares numbers by value, so that n2 comes before n10."""
     parts = re.findall(r"(\D*)0*(\d*)", text, re.ASCII)
     return (*((word.casefold(), len(number), number) for word, number in parts), (text, 0, ""))
+
+
+def name_list(names: Iterable[str]) -> str:
+    """Return the names of members or nodes, sanitized and in natural order: ``n1, n2, n10``."""
+    return ", ".join(map(sanitize, sorted(names, key=natural_order)))
 
 
 def as_sentence(text: str) -> str:

@@ -12,7 +12,7 @@ from etcdtui.errors import GuardRefused, NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.notes import StepResult, effect, suggestion
 from etcdtui.model.state.quorum import is_unknown, quorum_status
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.ops.access import auth
 from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.bootstrap import (
@@ -173,8 +173,7 @@ def _reasons(nodes: Sequence[Node]) -> str:
         # A pod's detail names the pod and its PVC, so pods are compared by their brief status.
         alike.setdefault(node.brief or node.detail, []).append(node)
     return "; ".join(
-        f"{', '.join(sanitize(node.name) for node in same)}: {sanitize(same[0].detail, 300)}"
-        for same in alike.values()
+        f"{name_list(node.name for node in same)}: {sanitize(same[0].detail, 300)}" for same in alike.values()
     )
 
 

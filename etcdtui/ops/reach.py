@@ -10,7 +10,7 @@ from etcdtui.errors import GuardRefused, ManagedElsewhere
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import warning
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import OnlyControlPlane
 from etcdtui.ops.arguments.recovery import CheckSnapshot
 from etcdtui.ops.engine.action import Action, Request
@@ -83,4 +83,4 @@ def require_nodes(plan: Plan, provider: Provider, state: ClusterState) -> None:
     needed = {step.node for step in plan.steps if step.node}
     if missing := sorted(needed - provider.hosts().keys()):
         hint = "use the same --ssh as when the plan was started"
-        raise GuardRefused(f"{sanitize(state.name)}: the plan needs {sanitize(', '.join(missing))}", hint)
+        raise GuardRefused(f"{sanitize(state.name)}: the plan needs {name_list(missing)}", hint)

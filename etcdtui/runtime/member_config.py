@@ -12,7 +12,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, TYPES, is_per_member, is_same
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.maintenance.executors import running_quota
 from etcdtui.ops.settings.set_unset import read_settings
 from etcdtui.providers.base import Provider
@@ -100,7 +100,7 @@ class SettingsReport:
             key = (setting["value"] or default, setting.get("running", ""), setting["source"])
             groups.setdefault(key, []).append(member)
         for (value, running, source), group in groups.items():
-            label = "all" if len(group) == len(self.members) > 1 else ", ".join(group)
+            label = "all" if len(group) == len(self.members) > 1 else name_list(group)
             members = tuple(map(sanitize, group))
             yield SettingRow(
                 sanitize(name, 60),

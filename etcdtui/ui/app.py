@@ -19,6 +19,7 @@ from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.runtime.session import Session
 from etcdtui.shared_threads import use_single_malloc_arena
+from etcdtui.suggestions import CONSOLE_WORDING
 from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
 from etcdtui.ui.flow import ActionFlow
@@ -148,6 +149,10 @@ class EtcdtuiApp(AppActions):
             back = (Span(" esc", "key", "app.clusters"), Span(" clusters ")) if self.from_list else ()
             actions = self.actions if self.past.at is None else ()
             useful, room = useful_keys(main.state, main.selected), width - width_of(back)
+            if self.fleet is None or self.from_list:
+                useful.remove("clusters")
+            if "log" in useful and self.session.logs is None:
+                useful.remove("log")
             labels = {"details": "fold/unfold"} if main.is_on_plans else {}
             return *back, *footer_line(
                 self.keys, actions, self.bound, [*labels, *useful], room, main.worst, labels
@@ -162,6 +167,10 @@ class EtcdtuiApp(AppActions):
         )
         main.choice = remembered(self.settings)
         return main
+
+    def on_load(self) -> None:
+        """Word suggested commands as keys. The screens, which start later, inherit this context."""
+        CONSOLE_WORDING.set(self.wording)
 
     def on_mount(self) -> None:
         """Defer the rest of the startup until after the first frame."""
@@ -278,7 +287,8 @@ class EtcdtuiApp(AppActions):
             # For a demo cluster, known issues of the etcd version appear only in the health check.
             visible = [f for f in findings(main.state) if not self._demo or f.check != "known issues"]
             width, height = main.size.width, main.room_for_findings
-            main.show_findings(first_lines(visible, self.remedies(), width, height, self.session.target))
+            key = format_key(self.keys["health"])
+            main.show_findings(first_lines(visible, self.remedies(), width, height, self.session.target, key))
 
     def _check_interrupted(self) -> None:
         """Check for interrupted operations. This repeats, because another console may exit during a plan."""
@@ -365,6 +375,7 @@ class BrowserApp(EtcdtuiApp):
 
     CSS = "Sheet #sheet { margin: 0; }"
     """The browser fills the screen, to hide the header with the cluster health."""
+    HAS_PALETTE = False
     warnings: tuple[str, ...] = ()
     """Messages about the parts of a damaged file that were skipped."""
 

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, ClassVar
 
 from textual.app import App
 from textual.events import Event as InputEvent
@@ -24,7 +24,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.history import Past
-from etcdtui.ui.keymap import format_key
+from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.screens.help import HelpScreen, help_lines
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.panel import Panel
@@ -39,7 +39,9 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.runtime.fleet import Fleet
+    from etcdtui.suggestions import Command as Suggestion
     from etcdtui.ui.screens.commands import Command
+    from etcdtui.ui.suggested import Offers
 
 
 REFRESH_INTERVALS = (0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0)
@@ -49,6 +51,8 @@ REFRESH_INTERVALS = (0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0)
 class AppActions(Console):
     """Implements the actions in the key table. Panels are imported when they are first opened."""
 
+    HAS_PALETTE: ClassVar[bool] = True
+    """Whether the palette opens from lists. Running one of its entries closes them."""
     fleet: Callable[[], Fleet] | None
     """Returns the shared fleet of all clusters; None if only this cluster is available."""
     opened: list[Session]
@@ -120,6 +124,35 @@ class AppActions(Console):
     def start(self, remedy: Remedy) -> None:
         self.action_perform(remedy.action, remedy.row, (remedy,))
 
+    @property
+    def _offers(self) -> Offers:
+        from etcdtui.ui.suggested import Offers
+
+        return Offers(self.actions, self.bound, self.keys)
+
+    def wording(self, command: Suggestion, as_step: bool) -> str:
+        """Return how to run a suggested command here. Any thread may call it."""
+        # A list takes the keys of the main screen, but not the key of the palette.
+        has_keys = all(isinstance(screen, MainScreen | Panel) for screen in self.screen_stack)
+        return self._offers.wording(command, as_step and has_keys)
+
+    def startable(self, commands: Sequence[Suggestion]) -> list[Suggestion]:
+        return list(self._offers.startable(commands, self.main.state))
+
+    def follow(self, command: Suggestion) -> None:
+        if (offer := self._offers.of(command)) is None:
+            return
+        if (remedy := offer.remedy(self.main.state)) is None:
+            self.say(f"No member is named {offer.member}" if offer.member else "Name a member", "warning")
+        elif offer.action is not None:
+            self.start(remedy)
+        elif command.name in ("resume", "undo") and command.arguments and self.past.at is None:
+            self.flow.continue_plan(command.arguments[0], undo=command.name == "undo")
+        elif offer.id == "health":
+            self.action_health(compare_data=len(offer.words) > 1)
+        else:
+            self.call_later(self.run_action, next(key.action for key in KEYS if key.id == offer.id))
+
     def change(self, title: str, make: Callable[[], Plan], ended: Callable[[Result], object]) -> None:
         self.flow.change(title, make, ended)
 
@@ -143,8 +176,11 @@ class AppActions(Console):
                 target = self.main.state.row_by_key(row) if row else self.main.selected
                 self.flow.begin(action, target, self._remedy_options(action_id, target, offered))
                 return
-        reason = "in read-only mode" if self.session.read_only else f"for this cluster{self._reach_hint()}"
-        self.say(f"{_title(action_id)} is not available {reason}", "warning")
+        self.say(f"{_title(action_id)} is not available {self._unavailable}", "warning")
+
+    @property
+    def _unavailable(self) -> str:
+        return "in read-only mode" if self.session.read_only else f"for this cluster{self._reach_hint()}"
 
     def _reach_hint(self) -> str:
         return f": {hint}" if (hint := reach_hint(self.session.provider)) else ""
@@ -182,7 +218,7 @@ class AppActions(Console):
 
         return act
 
-    def action_health(self) -> None:
+    def action_health(self, *, compare_data: bool = False) -> None:
         from etcdtui.ui.screens.reports import HealthScreen, preliminary_report
 
         is_live = self.past.at is None
@@ -203,17 +239,25 @@ class AppActions(Console):
             run(self, self.session.compare_data, screen.show_finding, lambda e: screen.show_error(str(e)))
 
         cached_report = preliminary_report(self.main.state, checked=is_live)
-        # `remedies` shows the palette's key for an action that has none of its own.
+        # Here the palette's key starts a remedy that has no key of its own.
         keys = {action.id: self.bound.get(action.id) or self.keys["palette"] for action in self.actions}
-        screen = HealthScreen(cached_report, start, compare, self.remedies(), keys, self.session.target)
+        remedies = self.remedies(by_name=False)
+        screen = HealthScreen(cached_report, start, compare, remedies, keys, self.session.target)
+        screen.compares = compare_data
         self.push_screen(screen, fix)
 
-    def remedies(self) -> dict[str, str]:
-        """Return the title and key of every available action, by ID."""
-        keys = {a.id: format_key(self.bound[a.id]) for a in self.actions if self.bound.get(a.id)}
-        return {
-            a.id: f"{a.title} ({keys.get(a.id) or format_key(self.keys['palette'])})" for a in self.actions
-        }
+    def remedies(self, *, by_name: bool = True) -> dict[str, str]:
+        """Return the title and key of every available action, by ID.
+
+        Args:
+            by_name: whether an action without a key shows its name after the palette's key.
+        """
+
+        def key_of(action: Action) -> str:
+            key = format_key(self.bound.get(action.id, ""))
+            return key or self._offers.in_palette([action.id] if by_name else []).strip()
+
+        return {action.id: f"{action.title} ({key_of(action)})" for action in self.actions}
 
     def action_open(self) -> None:
         """Open the plans in the focused timeline, or else the selected member's details."""
@@ -266,18 +310,70 @@ class AppActions(Console):
             ]
         return entries
 
+    def _suggested_entries(self) -> list[Command]:
+        """Return palette entries for the commands of the last result, and of the findings' manual fixes."""
+        from etcdtui.model.findings import findings
+        from etcdtui.model.health import Instruction
+        from etcdtui.ui.screens.reports import HealthScreen
+
+        shown = self.screen.findings if isinstance(self.screen, HealthScreen) else findings(self.main.state)
+        purposes = {note.command: note.text for note in self.flow.suggested if note.command}
+        for finding in (finding for finding in shown if not (finding.remedy or finding.follows)):
+            steps = (step for step in finding.manual if isinstance(step, Instruction))
+            purposes |= {command: finding.message for step in steps for command in step.commands}
+        return [self._entry(own, "Next: ", purposes[own]) for own in self.startable(list(purposes))]
+
+    def _entry(self, command: Suggestion, label: str = "", purpose: str = "") -> Command:
+        from etcdtui.ui.screens.commands import Command
+
+        offer = self._offers.of(command)
+        words, action = (offer.words, offer.action) if offer else ((), None)
+        text = purpose or (action.help if action else "")
+        return Command(sanitize(label + " ".join(words)), partial(self.follow, command), sanitize(text))
+
+    def _other_entries(self, text: str) -> list[Command]:
+        """Return palette entries for an input that names no entry."""
+        from etcdtui.ops.registry import ACTIONS
+        from etcdtui.ui.screens.commands import commands, search
+
+        if (command := self._offers.typed(text)) is not None:
+            return [self._entry(command)]
+        missing = {action.id: action for action in ACTIONS if not self.offers(action.id)}
+        entries = commands(tuple(missing.values()), {}, self.keys, self.run_action)
+        reason = f"Not available {self._unavailable}"
+        return [entry._replace(help=reason) for entry in search(list(entries), text) if entry.id in missing]
+
+    def on_key(self, event: Key) -> None:
+        """Open the palette from a list or a report. These screens hide the application's bindings."""
+        if event.key not in self.keys["palette"].split(",") or event.key in self.screen.active_bindings:
+            return
+        from etcdtui.ui.screens.reports import HealthScreen
+        from etcdtui.ui.screens.text import ListSheet
+
+        # Other screens, such as an editor, may have input that closing them would lose.
+        closable = all(isinstance(s, ListSheet | HealthScreen | HelpScreen) for s in self.screen_stack[1:])
+        is_typing = self.focused is not None and self.focused.check_consume_key("x", "x")
+        if self.HAS_PALETTE and closable and not (is_typing or self.busy):
+            self.action_run_command()
+
     def action_run_command(self) -> None:
         """Open the command palette, which runs an action or opens a view or cluster by name."""
         from etcdtui.ui.screens.commands import CommandScreen
 
-        def run_it(command: Command | None) -> None:
-            if command is not None:
-                if screen.row:
-                    self.main.endpoints.move_to(screen.row)
-                self.call_later(command.run)
+        async def run_it(command: Command | None) -> None:
+            if command is None:
+                return
+            # A list may show a snapshot or hide the selected member, while the entry acts on the cluster.
+            for below in reversed(covered):
+                if below is self.screen:
+                    await below.dismiss(None)
+            if screen.row:
+                self.main.endpoints.move_to(screen.row)
+            self.call_later(command.run)
 
+        covered = self.screen_stack[1:]
         rows = {row.name: row.key for row in self.main.state.rows}
-        screen = CommandScreen(self.commands(), rows)
+        screen = CommandScreen(self.commands(), rows, self._suggested_entries(), self._other_entries)
         self.push_screen(screen, run_it)
 
     def action_metrics(self) -> None:

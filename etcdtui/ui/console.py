@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any, cast
 
 from textual.events import Event as InputEvent
@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from etcdtui.model.health import Remedy
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.plan import Plan, Result
+    from etcdtui.suggestions import Command
 
 RESULT_TOAST_DURATION = 12.0
 """Seconds to show the result of an action."""
@@ -72,6 +73,14 @@ class Console(InputApp[int]):
 
     def start(self, remedy: Remedy) -> None:
         """Start an action with its target and options. Its form or review opens above the current screen."""
+        raise NotImplementedError
+
+    def startable(self, commands: Sequence[Command]) -> list[Command]:
+        """Return the suggested commands that `follow` can start."""
+        raise NotImplementedError
+
+    def follow(self, command: Command) -> None:
+        """Start the action or open the view that does what a suggested command does."""
         raise NotImplementedError
 
     def change(self, title: str, make: Callable[[], Plan], ended: Callable[[Result], object]) -> None:

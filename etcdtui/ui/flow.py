@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from etcdtui.errors import EtcdtuiError, OptionNeeded, UsageError
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.notes import Topic
+from etcdtui.model.notes import Note, Topic, task
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import Command
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import folded
 from etcdtui.ui.threads import post, run
@@ -48,6 +49,8 @@ class ActionFlow:
         """Whether to quit when the running plan finishes."""
         self._on_result: Callable[[Result], object] | None = None
         """Called with the result of the next plan."""
+        self.suggested: Sequence[Note] = ()
+        """The notes of the last result or refusal. The palette offers their commands."""
 
     def begin(
         self, action: Action, row: EndpointRow | None, options: Mapping[str, str] | None = None
@@ -66,7 +69,8 @@ class ActionFlow:
             return
         self.busy, self._on_result = True, None
         target = row if needs_row else None
-        if any(field.required for field in action.fields):
+        secrets = (field.name for field in action.fields if str(field.kind) == "secret")
+        if any(field.required for field in action.fields) or any(name in (options or {}) for name in secrets):
             self._ask(action, target, options)
         else:
             self._plan(action, target, options or {})
@@ -219,6 +223,8 @@ class ActionFlow:
 
     def _refused(self, error: EtcdtuiError) -> None:
         self.busy = False
+        if error.command is not None:
+            self.suggested = (task(error.hint, error.command),)
         self._app.say(str(error), "warning")
 
     def _show_review(
@@ -248,7 +254,7 @@ class ActionFlow:
 
         cancel = threading.Event()
         self.running = panel = ProgressPanel(plan, cancel, self._session.target)
-        self._app.push_screen(panel, lambda accepted: self._follow_up(panel.result if accepted else None))
+        self._app.push_screen(panel, lambda answer: self._follow_up(panel.result, answer))
 
         def progress(report: Any) -> None:
             at, note = int(report.step_index), "" if report.is_routine else report.text
@@ -276,6 +282,7 @@ class ActionFlow:
 
         self.busy = False
         self.running = None
+        self.suggested = (*result.summary.warnings, *result.summary.tasks)
         offer, lines = self._offer_after(result), result_lines(result, self._session.target)
         needs_attention = result.summary.warnings or any(
             note.topic is not Topic.ARCHIVE for note in result.notes
@@ -289,7 +296,8 @@ class ActionFlow:
             panel.dismiss(None)
             self._app.call_later(self._app.tell, f"{result.plan.title}: Done", *map(text_of, lines))
         else:
-            panel.finish(result, offer.action if offer else "")
+            commands = [note.command for note in self.suggested if note.command]
+            panel.finish(result, offer.action if offer else "", self._app.startable(commands))
         # Stay open after a failure, so that the user sees it even though they asked to quit.
         if self._leaving and str(result.outcome) in ("done", "cancelled") and not needs_attention:
             self._app.leave()
@@ -303,19 +311,27 @@ class ActionFlow:
 
         return follow_up(result.plan) if result is not None and str(result.outcome) == "done" else None
 
-    def _follow_up(self, result: Result | None) -> None:
-        if result is not None and result.can_resume:
-            self.busy = True
-            self._review_plan(result.plan.title, partial(self._resume, result.plan), self._refused)
+    def _follow_up(self, result: Result | None, answer: bool | Command | None) -> None:
+        if result is None or not answer:
+            return
+        if isinstance(answer, Command):
+            self._app.follow(answer)
+        elif result.can_resume:
+            self.continue_plan(result.plan.id)
         elif offer := self._offer_after(result):
             action = next(action for action in self._session.actions() if action.id == offer.action)
             self.begin(action, self._session.state().row_by_key(offer.row), dict(offer.options))
 
-    def _resume(self, plan: Plan) -> Plan:
-        for interrupted in self._session.interrupted():
-            if interrupted.id == plan.id:
-                return self._session.resume(interrupted)
-        raise UsageError(f"plan {plan.id} is no longer interrupted")
+    def continue_plan(self, plan_id: str, *, undo: bool = False) -> None:
+        """Review the remaining steps of an interrupted plan, or its undo."""
+
+        def make() -> Plan:
+            for interrupted in self._session.interrupted():
+                if interrupted.id == plan_id:
+                    return (self._session.undo if undo else self._session.resume)(interrupted)
+            raise UsageError(f"plan {plan_id} is no longer interrupted")
+
+        self.change("Undo" if undo else "Resume", make, lambda _: None)
 
     def leave(self) -> None:
         """Quit. If a plan is running, ask whether to quit now or after the current step."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import contextvars
 import threading
 from collections.abc import Callable
 from typing import Any, TypeVar
@@ -75,7 +76,7 @@ def run(
         else:
             post(app, lambda: done(result))
 
-    thread = threading.Thread(target=target, name=name, daemon=True)
+    thread = threading.Thread(target=contextvars.copy_context().run, args=(target,), name=name, daemon=True)
     thread.start()
     return thread
 

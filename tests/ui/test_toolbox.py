@@ -32,6 +32,13 @@ from tests.ui.scripted import IDS, ScriptedSession, healthy, newer
         ("logs", "Node log"),
         ("upg", "Upgrade"),
         ("q", "Quit"),
+        ("upd", "Upgrade"),
+        ("lea", "Leases and locks"),
+        ("locks", "Leases and locks"),
+        ("user", "Users"),
+        ("alarm", "Alarms"),
+        ("leader", "Move leader here"),
+        ("snapshot", "Save a snapshot"),
     ],
 )
 def test_palette_finds_commands_by_synonym(typed: str, title: str) -> None:

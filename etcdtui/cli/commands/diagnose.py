@@ -27,7 +27,7 @@ from etcdtui.model.findings.rules import (
     unchecked,
 )
 from etcdtui.model.health import Finding
-from etcdtui.model.observed.network import Link, matrix, unchecked_notes
+from etcdtui.model.observed.network import Link, legend, matrix
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.runtime.diagnosis.sources import find_slow_clients
@@ -67,7 +67,7 @@ def diagnose(args: argparse.Namespace) -> int:
         print(*_lines(finding, result.state, target), sep="\n")
     if result.links:
         rows = ("".join(text for text, _ in row).rstrip() for row in matrix(result.links))
-        print("", *rows, *unchecked_notes(result.links), sep="\n")
+        print("", *rows, *legend(result.links), sep="\n")
     return result.exit_code
 
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from etcdtui.model.observed.mounts import NodeStorage
 from etcdtui.model.settings.setting import Setting, describe
-from etcdtui.model.text import duration, plural, sanitize
+from etcdtui.model.text import duration, name_list, plural, sanitize
 
 DAY = 86_400.0
 LEAF_WARNING_PERIOD, CA_WARNING_PERIOD = 30 * DAY, 180 * DAY
@@ -191,7 +191,7 @@ def shared_problems(facts: Iterable[CertificateFact], now: float) -> Iterator[Sh
         for problem in fact.problems_at(now):
             groups.setdefault((fact.role, fact.file, problem), []).append(fact)
     for (role, file, problem), group in groups.items():
-        members = sanitize(", ".join(dict.fromkeys(fact.member for fact in group)), 200)
+        members = sanitize(name_list({fact.member for fact in group}), 200)
         subject = f"the {role} of {members}" if members else f"your {role}"
         first = group[0].certificate
         if first and first.is_ca and first.subject != first.issuer and not role.name.endswith("_CA"):
@@ -286,7 +286,7 @@ class ClusterFacts:
         for item in self.unchecked:
             if members is None or item.member in members:
                 groups.setdefault((item.check, item.reason), []).append(sanitize(item.member, 60))
-        return [(check, f"{', '.join(names)}: {reason}") for (check, reason), names in groups.items()]
+        return [(check, f"{name_list(names)}: {reason}") for (check, reason), names in groups.items()]
 
     def condensed(self, now: float) -> ClusterFacts:
         """Return only the facts that can cause a finding within a day. The history stores every poll."""

@@ -10,7 +10,7 @@ from etcdtui.model.text import sanitize
 
 
 class Layer(StrEnum):
-    """In the order in which they are checked. The values appear in the matrix and in JSON."""
+    """In the order in which they are checked. The values appear in JSON."""
 
     HOST = "host"
     PROCESS = "process"
@@ -22,6 +22,20 @@ class Layer(StrEnum):
     RAFT = "raft"
     GRPC = "gRPC"
     HTTP_API = "HTTP API"
+
+
+_MEANINGS = {
+    Layer.HOST: "the host does not answer",
+    Layer.PROCESS: "etcd is not running, or is frozen",
+    Layer.SOCKET: "nothing listens at the advertised URL",
+    Layer.DNS: "the name does not resolve, or leads to another machine",
+    Layer.TCP: "the connection times out or is rejected",
+    Layer.TLS: "the handshake fails",
+    Layer.IDENTITY: "the peer port does not answer, or belongs to another cluster",
+    Layer.RAFT: "etcd is not connected to this peer, or has no leader",
+    Layer.GRPC: "the gRPC API fails",
+    Layer.HTTP_API: "the HTTP API fails",
+}
 
 
 class Link(NamedTuple):
@@ -40,6 +54,11 @@ class Link(NamedTuple):
     def result(self) -> str:
         return self.failed or ("ok" if self.is_checked else "not checked")
 
+    @property
+    def cell(self) -> str:
+        """The result in the matrix. `legend` explains it."""
+        return "?" if not self.is_checked else "down" if self.failed is Layer.PROCESS else self.result
+
 
 def matrix(links: Sequence[Link]) -> list[list[tuple[str, Link | None]]]:
     """Return rows of padded cells, each with its link. The columns are numbered if the names are long."""
@@ -52,12 +71,16 @@ def matrix(links: Sequence[Link]) -> list[list[tuple[str, Link | None]]]:
     rows: list[list[tuple[str, Link | None]]] = [[(title, None) for title in ("from \\ to", *titles)]]
     for source, label in zip(members, labels, strict=True):
         own = [by_pair[source, target] for target in members]
-        rows.append([(label, None), *((link.result if link.is_checked else "?", link) for link in own)])
+        rows.append([(label, None), *((link.cell, link) for link in own)])
     widths = [max(len(text) for text, _ in column) + 2 for column in zip(*rows, strict=True)]
     return [[(text.ljust(widths[at]), link) for at, (text, link) in enumerate(row)] for row in rows]
 
 
-def unchecked_notes(links: Sequence[Link]) -> list[str]:
-    """Return the legend of the cells that were not checked."""
+def legend(links: Sequence[Link]) -> list[str]:
+    """Return the meaning of the matrix's cells that have failed or were not checked."""
+    failures = {link.cell: _MEANINGS[link.failed] for link in links if link.failed and link.is_checked}
     reasons = dict.fromkeys(link.detail for link in links if not link.is_checked)
-    return [f"? not checked: {sanitize(reason, 200)}" for reason in reasons]
+    return [
+        *(f"{cell}: {meaning}" for cell, meaning in failures.items()),
+        *(f"? not checked: {sanitize(reason, 200)}" for reason in reasons),
+    ]

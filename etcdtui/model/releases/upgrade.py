@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.releases.versions import Version, known_issues, parse_version
 from etcdtui.model.state.quorum import is_healthy_voter
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 
 DEFAULT_QUOTA = 2 * 1024**3
 """The default of ``--quota-backend-bytes`` (``server/storage/quota.go``)."""
@@ -182,7 +182,7 @@ def downgrade_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
     silent = [mid for mid, version in versions_of(state).items() if version is None]
     gates = [downgrade_gate(low, high, target), *health_gates(state)]
     if silent and low.minor == target.minor:
-        names = ", ".join(sanitize(state.label(mid)) for mid in silent)
+        names = name_list(map(state.label, silent))
         gates.append(Gate(False, f"the etcd version of these members is unknown: {names}"))
     return tuple(gates)
 

@@ -13,6 +13,7 @@ from etcdtui.model.settings.effective import GO_DURATION, startup_problems
 from etcdtui.model.settings.setting import FILE_KEYS, Changes, Setting
 from etcdtui.model.settings.versions import is_version_specific, refused
 from etcdtui.model.text import sanitize
+from etcdtui.suggestions import Command
 
 QUOTA, RETENTION, MODE = "quota-backend-bytes", "auto-compaction-retention", "auto-compaction-mode"
 DEFAULT_QUOTA = 2 << 30
@@ -59,9 +60,9 @@ _PROTECTED = {
     r"data-dir|wal-dir|config-file": (
         "defines where etcd finds its data", "stop the member and move its files manually"),
     r"(listen|advertise|initial-advertise)-(client|peer)(-http)?-urls": (
-        "defines a member's address", "use `etcdtui change-address`"),
+        "defines a member's address", "use {addresses}"),
     r".*((cert|key|ca|crl)-file|auto-tls|cert-auth|allowed-(cn|hostname)|san-verification)": (
-        "can lock out members and clients", "use `etcdtui certs` for certificates, or edit it manually"),
+        "can lock out members and clients", "use {certs} for certificates, or edit it manually"),
     r"unsafe-no-fsync": ("loses acknowledged writes in a crash", "edit it manually"),
     r"raft-(read|write)-timeout|socket-reuse-(address|port)|log-rotation-config-json|log-package-levels": (
         "is not supported by etcdtui", "edit it manually"),
@@ -118,7 +119,8 @@ def check_name(name: str, also: Container[str] = ()) -> None:
     """Raise UsageError unless etcdtui may change a setting. `also` has unknown names that are accepted."""
     for pattern, (reason, hint) in _PROTECTED.items():
         if re.fullmatch(pattern, name):
-            raise UsageError(f"{sanitize(name, 60)} {reason}", hint)
+            advice = hint.format(addresses=Command("change-address"), certs=Command("certs"))
+            raise UsageError(f"{sanitize(name, 60)} {reason}", advice)
     if name not in TYPES and name not in also:
         near = difflib.get_close_matches(name, TYPES, n=1) or [known for known in TYPES if name in known]
         hint = f"did you mean {near[0]}?" if name and near else "see `etcd --help`"

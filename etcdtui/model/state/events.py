@@ -8,7 +8,7 @@ from enum import StrEnum
 
 from etcdtui.model.cluster import NO_ANSWER, Activity, ClusterState, EndpointRow, Route, RunState, State
 from etcdtui.model.state.quorum import cut_off, is_healthy_voter, quorum_status, views
-from etcdtui.model.text import duration, sanitize
+from etcdtui.model.text import duration, natural_order, sanitize
 
 
 class Severity(StrEnum):
@@ -144,7 +144,7 @@ def _alarms(now: float, old: ClusterState, new: ClusterState) -> list[Event]:
         (after - before, Severity.CRITICAL, ""),
         (before - after, Severity.OK, " disarmed"),
     ):
-        for alarm in sorted(alarms, key=lambda a: a.member_id):
+        for alarm in sorted(alarms, key=lambda a: (natural_order(new.label(a.member_id)), a.kind)):
             text = f"alarm {alarm.kind} on {sanitize(new.label(alarm.member_id))}{ending}"
             out.append(Event(now, "alarm", severity, text, alarm.member_id))
     return out

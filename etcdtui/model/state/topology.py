@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, Reading, Route, State
 from etcdtui.model.state.advertised import is_elsewhere, is_loopback
+from etcdtui.model.text import natural_order
 
 
 def _shares(a: Iterable[str], b: Iterable[str]) -> bool:
@@ -92,6 +93,11 @@ def _urls_of(
     return urls, "" if urls else "not read yet"
 
 
+def _in_order(members: Iterable[Member]) -> tuple[Member, ...]:
+    """Return members in the natural order of their names, followed by those that have never started."""
+    return tuple(sorted(members, key=lambda member: (not member.name, natural_order(member.name), member.id)))
+
+
 def join_rows(
     members: Iterable[Member], nodes: Iterable[Node], readings: Mapping[str, Reading]
 ) -> tuple[EndpointRow, ...]:
@@ -102,7 +108,7 @@ def join_rows(
     """
     rows: list[EndpointRow] = []
     nodes = tuple(nodes)
-    members = tuple(sorted(members, key=lambda m: (not m.name, m.name, m.id)))
+    members = _in_order(members)
     listed = {m.id for m in members}
     all_readings, readings = readings, {u: r for u, r in readings.items() if r.route is Route.DIRECT}
     node_by_id = _nodes_of(members, nodes, readings, listed)
@@ -124,7 +130,10 @@ def join_rows(
         if node is not None:
             used_nodes.add(node.name)
         rows.append(EndpointRow(urls[0] if urls else "", reading, member, node))
-    return tuple(rows + _unclaimed(nodes, all_readings, used_endpoints, used_nodes))
+    others = _unclaimed(nodes, all_readings, used_endpoints, used_nodes)
+    if all(row.node is not None for row in others):
+        others.sort(key=lambda row: (not row.endpoint, natural_order(row.name)))
+    return (*rows, *others)
 
 
 def mark_unreachable(rows: Iterable[EndpointRow], seeds: Collection[str]) -> tuple[EndpointRow, ...]:

@@ -12,7 +12,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import Note, effect, task
 from etcdtui.model.observed.facts import CertificateFact, Problem, Role
 from etcdtui.model.state.quorum import quorum_status
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.certs import (
     NewFiles,
     RestartControlPlane,
@@ -48,7 +48,7 @@ def plan_kubeadm_renewal(request: Request) -> Plan:
     else:
         steps += (_restart_step(request, node, pki) for node, pki in pkis.items() if pki.pods)
     if left_out:
-        names = sanitize(", ".join(left_out), 200)
+        names = sanitize(name_list(left_out), 200)
         until = "" if can_recover else "kubectl fails until most control planes are renewed: "
         notes.append(task(f"{until}run this for {names} too, unless you already have"))
     outage = "one node at a time" if len(pkis) > 1 else "so its API server is down for a moment"

@@ -19,7 +19,7 @@ from etcdtui.model.state.space import (
     spaces,
     summary,
 )
-from etcdtui.model.text import duration, plural, sanitize, si_bytes
+from etcdtui.model.text import duration, name_list, plural, sanitize, si_bytes
 from etcdtui.ops.arguments.maintenance import AlarmGone, CanDefragment
 from etcdtui.ops.backups.actions import plan_save
 from etcdtui.ops.backups.save_snapshot import status_of
@@ -195,7 +195,7 @@ def plan_defrag(request: Request) -> Plan:
 def _defrag_plan(
     request: Request, action: str, rows: list[EndpointRow], consequences: tuple[Note | str, ...]
 ) -> Plan:
-    names, alone = ", ".join(sanitize(row.name) for row in rows), len(request.state.voters) == 1
+    names, alone = name_list(row.name for row in rows), len(request.state.voters) == 1
     steps = maintenance_steps.defrag_steps(request.state, rows, request.options.get("pause"))
     # etcd writes the keys to a new file, and deletes the old file afterwards.
     in_use = ((row.node, space.in_use or 0) for row, space in spaces(request.state) if row in rows)

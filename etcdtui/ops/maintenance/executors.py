@@ -14,7 +14,7 @@ from etcdtui.model.monitoring import metrics
 from etcdtui.model.releases.versions import parse_version, safe_defrag
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.state.space import largest_database, space_of, spaces, time_for
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.text import name_list, sanitize, si_bytes
 from etcdtui.ops.arguments.maintenance import Compact, Defragment, DisarmAlarm, VerifyWrites
 from etcdtui.ops.arguments.rolling import MoveLeader
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, executor, report_progress
@@ -202,7 +202,7 @@ def _disarm(args: DisarmAlarm, context: Context) -> str:
     raised = [alarm for alarm in api.alarms(CALL_TIMEOUT) if alarm.kind == kind]
     for alarm in raised:
         api.alarm_disarm(alarm, CALL_TIMEOUT)
-    names = ", ".join(sanitize(context.state().label(alarm.member_id)) for alarm in raised)
+    names = name_list(context.state().label(alarm.member_id) for alarm in raised)
     return f"alarm {kind} disarmed on {names}" if raised else "nothing to disarm"
 
 

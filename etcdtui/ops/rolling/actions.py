@@ -25,7 +25,7 @@ from etcdtui.model.releases.upgrade import (
     versions_of,
 )
 from etcdtui.model.releases.versions import Version, first_fixed, parse_version
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.arguments.rolling import (
     AllRunVersion,
@@ -128,7 +128,7 @@ def plan_rolling_restart(request: Request) -> Plan:
         *_check_restart(request, rolling, changes_version=False),
         effect("if a step fails, the plan stops and the other nodes are not changed"),
     )
-    names = ", ".join(sanitize(node.name) for _, node in rolling.pairs)
+    names = name_list(node.name for _, node in rolling.pairs)
     return make_plan(
         request,
         ROLLING_RESTART.id,

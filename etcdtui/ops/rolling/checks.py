@@ -23,7 +23,7 @@ from etcdtui.model.releases.versions import Version, minor_version, parse_versio
 from etcdtui.model.settings.setting import Setting, variable_of
 from etcdtui.model.settings.versions import ignored, refused
 from etcdtui.model.state.quorum import TRANSFER_LAG, is_healthy_voter, quorum_status, raft_lag
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.rolling import (
     AllRunVersion,
     CanDowngrade,
@@ -339,7 +339,7 @@ def _by_nodes(by_node: Mapping[str, tuple[str, ...]]) -> str:
     same: dict[tuple[str, ...], list[str]] = {}
     for name, texts in by_node.items():
         same.setdefault(texts, []).append(name)
-    return "; ".join(f"{', '.join(names)}: {', '.join(texts)}" for texts, names in same.items() if texts)
+    return "; ".join(f"{name_list(names)}: {', '.join(texts)}" for texts, names in same.items() if texts)
 
 
 def _require_compatible(

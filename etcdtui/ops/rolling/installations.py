@@ -11,7 +11,7 @@ from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, effect, task, warning
 from etcdtui.model.releases.versions import Version, parse_version
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SharesBinary, SwitchVersion
 from etcdtui.ops.engine.action import Field, Kind, Request
 from etcdtui.ops.engine.guards import Answer, guard
@@ -112,7 +112,7 @@ def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
     for (service, runs), names in names_by_user.items():
         if runs == target:
             continue
-        text = f"{service} on {', '.join(names)} uses the same binary"
+        text = f"{service} on {name_list(names)} uses the same binary"
         warnings.append(warning(f"{text}, and gets etcd {target} at its next start; it was not checked"))
         setting = f"`unit: {service}`" if service.endswith(".service") else "its `pid_file`"
         tasks.append(f"run the same {plan.action} for {service}, with a profile that has {setting}")

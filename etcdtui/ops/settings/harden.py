@@ -10,7 +10,7 @@ from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.notes import effect, warning
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.state.membership import hardening_changes, initial_cluster_flag
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.settings import Restart
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
@@ -113,7 +113,7 @@ def plan_harden(request: Request) -> Plan:
         *check_restart(provider, state, restarted),
     )
     rows = tuple(row for row in state.rows if row.node and row.node.name in edits)
-    names = sanitize(", ".join(edits))
+    names = name_list(edits)
     closing = f"Unhardened {names}" if request.options.get("undo") else f"Hardened {names}"
     return make_plan(request, HARDEN.id, f"{verb} {names}", tuple(steps), notes, rows, closing=closing)
 

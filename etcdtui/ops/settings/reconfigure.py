@@ -18,7 +18,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import StepResult
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.state.space import largest_database, time_for
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.base import Arguments
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.arguments.rolling import HealthyAgain
@@ -96,7 +96,7 @@ def change_steps(
     by_node = {change.node: change for change in changes}
     pairs = [(row, node) for row, node in rolling.pairs if node.name in by_node]
     if missing := sorted(by_node.keys() - {node.name for _, node in pairs}):
-        raise UsageError(f"{sanitize(', '.join(missing))}: not a member of the cluster")
+        raise UsageError(f"{name_list(missing)}: not a member of the cluster")
     steps: list[Step] = []
     for turn in rolling_steps.turns(replace(rolling, pairs=tuple(pairs))):
         steps += (*turn.transfer, _step(request, by_node[turn.node.name], restart, backup_id, turn))

@@ -23,7 +23,7 @@ from etcdtui.model.settings import values
 from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
-from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
+from etcdtui.model.text import describe_v2_keys, name_list, sanitize, si_bytes
 from etcdtui.ops.access import lockout
 from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
@@ -246,7 +246,7 @@ def diff_notes(edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:
         for edit in own:
             diffs.setdefault((edit.path, *_diff(edit)), []).append(node)
     for (path, *lines), names in diffs.items():
-        yield effect(sanitize(f"{path} ({', '.join(names)}):"), lines=[sanitize(line, 600) for line in lines])
+        yield effect(sanitize(f"{path} ({name_list(names)}):"), lines=[sanitize(line, 600) for line in lines])
 
 
 def _diff(edit: FileEdit) -> Iterable[str]:

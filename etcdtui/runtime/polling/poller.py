@@ -635,13 +635,16 @@ class Poller:
         alarms = alarms_in(readings.values())
         if known.alarms and alarms is not None:
             alarms = tuple(dict.fromkeys([*alarms, *known.alarms]))
+        if alarms:
+            places = {row.member_id: place for place, row in enumerate(rows)}
+            alarms = tuple(sorted(alarms, key=lambda alarm: places.get(alarm.member_id, len(rows))))
         self._seq += 1
         if current := current_revision(readings.values()):
             self._revisions = with_revision(self._revisions, *current)
         state = ClusterState(
             name=self.provider.name,
             rows=mark_unreachable(rows, self.provider.seeds()) if confirmed else rows,
-            members=known.members,
+            members=tuple(row.member for row in rows if row.member is not None),
             members_known=known.members_known and "members" not in late,
             members_error=known.members_error,
             members_denied=known.members_denied,

@@ -108,10 +108,13 @@ def member_sheet(state: ClusterState) -> Sheet:
     styles = ("dim", "", "strong", "", "", "dim", "")
     rows = []
     # The endpoint table has a row for every member. Use its order.
-    for member in (row.member for row in state.rows if row.member is not None):
+    for row, member in ((row, row.member) for row in state.rows if row.member is not None):
         cells = [Cell(t, style) for t, style in zip(member_cells(state, member), styles, strict=True)]
-        if not member.started and not state.as_planned:
-            cells[1] = Cell(cells[1].text, "warn")
+        if not member.started:
+            cells[1] = Cell(cells[1].text, "" if state.as_planned else "warn")
+        elif row.activity is not None or (row.state in (State.DOWN, State.UNKNOWN) and not row.is_pending):
+            # For etcd, a member is "started" for ever once it has joined.
+            cells[1] = Cell(row.state_text, _status_tone(state, row, "state", ""))
         if member.is_learner:
             cells[5] = Cell(cells[5].text, "learner")
         rows.append((member.hex_id, tuple(cells)))

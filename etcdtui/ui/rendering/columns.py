@@ -35,8 +35,8 @@ MIN_WIDTH = 10
 """Minimum width of a truncated column, in cells."""
 RANKS: Mapping[str, float] = {"node_says": 0.4, "raft_index": 0.5, "errors": 1.5, "raft_applied_index": 2.2}
 """Rank overrides that fine-tune the order in which columns are added. Lower ranks come first."""
-ERRORS_WIDEN_RANK, ERRORS_WIDTH = 2, 32
-"""The errors column grows to `ERRORS_WIDTH` cells before any column above this rank is added."""
+ERRORS_WIDTHS = ((1.5, 20), (2.2, 32))
+"""Ranks, each with the width to which the errors column grows before a column above it is added."""
 GAPS = (3, 2)
 """Preferred gaps between columns, in cells. The gap is 1 if neither fits."""
 
@@ -92,10 +92,11 @@ def fit(
     left = room + 1
     for column in sorted(columns, key=lambda c: RANKS.get(c.key, c.rank)):
         want = wants[column.key]
-        if column.rank > ERRORS_WIDEN_RANK and given.get("errors") == MIN_WIDTH:
-            more = max(0, min(left, ERRORS_WIDTH, wants["errors"]) - MIN_WIDTH)
-            given["errors"] += more
-            left -= more
+        for rank, width in ERRORS_WIDTHS:
+            if RANKS.get(column.key, column.rank) > rank and "errors" in given:
+                more = max(0, min(left, min(width, wants["errors"]) - given["errors"]))
+                given["errors"] += more
+                left -= more
         if column.key == "errors":
             want = min(want, MIN_WIDTH) if any(texts[column.key]) else MIN_WIDTH
         if want + 1 <= left or column.rank == 0:

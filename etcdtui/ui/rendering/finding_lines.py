@@ -24,6 +24,7 @@ def finding_lines(
     *,
     details: bool = False,
     fold: bool = False,
+    is_final: bool = True,
     target: str = "",
 ) -> Iterator[Line]:
     """Yield the problems by urgency, then advice, checks that could not run, and checks that passed.
@@ -32,10 +33,11 @@ def finding_lines(
         remedies: the title and key of every available action, by ID.
         details: whether to include the details of each finding.
         fold: whether to count the passed checks in one line instead of listing them.
+        is_final: False while the check is running. Passed checks are left out, because they may still fail.
         target: see `Session.target`.
     """
     findings, previous = tuple(findings), ""
-    passed = [finding for finding in findings if finding.severity is Severity.OK]
+    passed = [finding for finding in findings if finding.severity is Severity.OK and is_final]
     listed = [finding for finding in passed if not fold or finding.check in _ALWAYS_LISTED]
     problems = ranked(findings) if details else condensed(ranked(findings))
     for finding in (*problems, *advice(findings), *unchecked(findings), *listed):
@@ -45,7 +47,7 @@ def finding_lines(
         glyph, tone = SIGN[finding.severity]
         yield (
             Span(f"{glyph} {finding.severity.value:<8}  ", tone),
-            Span(f"{cut(sanitize(finding.check), 20)}: ", "strong"),
+            Span(f"{cut(sanitize(finding.check), 20)}: ", "strong", hangs=True),
             Span(sanitize(finding.message)),
             Span(f"  → {remedies[finding.remedy]}" if finding.remedy in remedies else "", "key"),
         )
@@ -65,13 +67,20 @@ def finding_lines(
 
 
 def first_lines(
-    findings: Iterable[Finding], remedies: Mapping[str, str], width: int, height: int, target: str
+    findings: Iterable[Finding], remedies: Mapping[str, str], width: int, height: int, target: str, key: str
 ) -> list[Line]:
-    """Return as many finding lines as fit on the screen. The last line shows how many were left out."""
+    """Return as many finding lines as fit on the screen. The last line shows how many were left out.
+
+    Args:
+        key: the key of the health check.
+    """
     lines = [
         (Span(" "), *fitted(line, width - 2)) for line in finding_lines(findings, remedies, target=target)
     ]
     if len(lines) <= height:
         return lines
     missing = plural(len(lines) - height + 1, "more line")
-    return [*lines[: height - 1], (Span(f" {missing}: c", "dim"),)]
+    return [
+        *lines[: height - 1],
+        (Span(f" {missing}: {key}" if key else f" {missing}", "dim", "app.health"),),
+    ]

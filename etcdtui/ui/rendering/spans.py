@@ -21,11 +21,14 @@ class Span(NamedTuple):
     """A key of `STYLES`, or empty for the default color."""
     action: str = ""
     """Textual action to run on a mouse click, if any."""
+    hangs: bool = False
+    """Whether the rest of a wrapped line is indented to the start of this span."""
 
 
 Line = tuple[Span, ...]
 _BULLET = re.compile(r" *(?:(?:\d+(?:-\d+)?\.|\W) )?")
 """Matches the start of a line: indentation and an optional bullet or number."""
+_MIN_WRAP_WIDTH = 24
 
 
 def width_of(line: Sequence[Span]) -> int:
@@ -94,7 +97,7 @@ def wrapped(line: Sequence[Span], width: int) -> list[Line]:
 
 
 def folded(line: Line, width: int) -> list[Line]:
-    """Wrap a line at word boundaries, with a hanging indent after a bullet, number or key.
+    """Wrap a line at word boundaries, with a hanging indent at `Span.hangs`, a bullet or a number.
 
     Long words are split.
     """
@@ -104,6 +107,8 @@ def folded(line: Line, width: int) -> list[Line]:
     start = _BULLET.match(text)
     lead = line[0].text if line[0].tone == "key" else start[0] if start else ""
     hang = min(cell_len(lead), width // 2)
+    if (at := next((at for at, span in enumerate(line) if span.hangs), None)) is not None:
+        hang = min(width_of(line[:at]), max(width // 2, width - _MIN_WRAP_WIDTH))
     lines: list[list[Span]] = [[]]
     used = 0
 

@@ -19,6 +19,7 @@ from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.review import command_lines, passed_checks, summary
+from etcdtui.suggestions import Command
 from etcdtui.ui.rendering.result_lines import TONES, result_lines
 from etcdtui.ui.rendering.spans import Line, Span, cut
 from etcdtui.ui.rendering.step_groups import grouped_steps
@@ -187,8 +188,9 @@ class Review(Panel[Approval]):
     Review Button:focus { background: $cursor; text-style: bold; border: none; }
     Review #run { color: $warning; text-style: bold; }
     Review #run:disabled { color: $tone-dim; opacity: 100%; text-opacity: 100%; }
-    Review #override { display: none; }
-    Review.-override #override { display: block; }
+    Review #override, Review #question { display: none; }
+    Review #question { height: auto; padding: 0 1; color: $warning; text-style: bold; }
+    Review.-override #override, Review.-override #question { display: block; }
     """
     GUARDED = True
     BINDINGS = [  # noqa: RUF012
@@ -216,7 +218,8 @@ class Review(Panel[Approval]):
 
     def extra(self) -> ComposeResult:
         """Return the buttons and the field for the cluster name."""
-        yield Input(id="override", placeholder="cluster name", compact=True)
+        yield Static("", id="question")
+        yield Input(id="override", placeholder="type here", compact=True)
         with Horizontal(id="buttons"):
             yield Button("Cancel (Esc)", id="cancel", compact=True)
             yield Button("Run (y)", id="run", compact=True)
@@ -264,13 +267,13 @@ class Review(Panel[Approval]):
         run.display = not self.refused or self.overridable
         run.label = "Override and run" if self.overridable else "Run (y)"
         if self.overridable:
-            answer, field = sanitize(self._answer), self.query_one("#override", Input)
+            answer = sanitize(self._answer)
+            question = f"To override, type the cluster name ({answer}):"
             if self.loses_data:
-                run.label, field.placeholder = "Lose data and run", "Give up the only copy of this data?"
-                self.hint(f'To accept the loss, type "{answer}" · Esc: cancel')
-            else:
-                field.placeholder = "cluster name"
-                self.hint(f"To override, type the cluster name ({answer}), then press Run · Esc: cancel")
+                run.label = "Lose data and run"
+                question = f'Give up the only copy of this data? Then type "{answer}":'
+            self.query_one("#question", Static).update(Content(question))
+            self.hint("Enter: confirm · Esc: cancel")
             if force or not before:
                 self.query_one("#override").focus()
         else:
@@ -344,8 +347,14 @@ BAR_WIDTH = 20
 """Width of a transfer's progress bar in cells."""
 
 
-class ProgressPanel(Panel[bool]):
-    """Shows the steps of a running plan. Returns True if the operator accepts the offered next action."""
+MAX_NEXT_STEPS = 9
+
+
+class ProgressPanel(Panel[bool | Command]):
+    """Shows the steps of a running plan, and then its result.
+
+    Returns True if the operator accepts the offered next action, or the suggested command that they chose.
+    """
 
     GUARDED = True
     ESCAPABLE = False
@@ -353,6 +362,7 @@ class ProgressPanel(Panel[bool]):
         Binding("c", "cancel_run", "cancel", show=False),
         Binding("enter", "take", "close", show=False),
         Binding("r", "resume", "resume", show=False),
+        *(Binding(str(n), f"next_step({n})", show=False) for n in range(1, MAX_NEXT_STEPS + 1)),
     ]
 
     def __init__(self, plan: Plan, cancel: threading.Event, target: str = "") -> None:
@@ -366,6 +376,7 @@ class ProgressPanel(Panel[bool]):
         self.end = FIRST
         """The point at which the plan stops if it is cancelled."""
         self.result: Result | None = None
+        self._next: Sequence[Command] = ()
 
     def on_mount(self) -> None:
         self._draw()
@@ -381,15 +392,22 @@ class ProgressPanel(Panel[bool]):
         self._at, self._note, self.end, self._fraction = at, sanitize(note), end, fraction
         self._draw()
 
-    def finish(self, result: Result, offer: str = "") -> None:
-        """Show the result. `offer` is the ID of the action that Enter opens."""
-        self.result = result
+    def finish(self, result: Result, offer: str = "", next_steps: Sequence[Command] = ()) -> None:
+        """Show the result.
+
+        Args:
+            offer: the ID of the action that Enter opens.
+            next_steps: the suggested commands that the keys 1 to 9 start.
+        """
+        self.result, self._next = result, next_steps[:MAX_NEXT_STEPS]
         if not self.is_attached:
             return
         word = result.outcome.value.capitalize()
         title = cut(sanitize(self.plan.title), self.app.size.width - len(word) - 4)
         self.heading((Span(f"{title}: "), Span(word, TONES[result.outcome])))
         keys = f"Enter: review {offer} · " if offer else "r: resume · " if result.can_resume else ""
+        if count := len(self._next):
+            keys += f"{'1' if count == 1 else f'1-{count}'}: next step · "
         self.hint(f"{keys}Esc: close")
         self._draw()
         self.guard()
@@ -418,7 +436,7 @@ class ProgressPanel(Panel[bool]):
             lines[:done] = [(Span("✔ ", "ok"), Span(f"{done} of {len(self.plan.steps)} steps done"))]
         if self.result is not None:
             steps = [] if self.result.outcome is Outcome.DONE else lines
-            lines = [*result_lines(self.result, self._target), *steps]
+            lines = [*result_lines(self.result, self._target, self._next), *steps]
         elif self._cancel.is_set() and self.end.down:
             lines.append((Span(f"Cancelling {self.end.sentence(self.plan)}", "warn"),))
             self.hint(f"Cancelling {self.end.sentence(self.plan, why=False)}")
@@ -437,6 +455,11 @@ class ProgressPanel(Panel[bool]):
             self.dismiss(not self.result.can_resume)
         else:
             self.action_close()
+
+    def action_next_step(self, number: int) -> None:
+        """Close the panel and start a suggested command."""
+        if number <= len(self._next):
+            self.dismiss(self._next[number - 1])
 
     def action_resume(self) -> None:
         """Close the panel and review the remaining steps of a failed plan."""

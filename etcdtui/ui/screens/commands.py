@@ -29,8 +29,8 @@ SYNONYMS: Mapping[str, str] = {
     "action.stop-all": "halt shutdown down",
     "action.bootstrap": "create new cluster install init",
     "action.destroy": "destroy delete uninstall remove cluster teardown",
-    "action.auth-enable": "auth rbac users roles login password",
-    "action.auth-disable": "auth rbac users roles login password",
+    "action.auth-enable": "auth rbac-on login password",
+    "action.auth-disable": "auth rbac-off login password",
     "action.move-leader": "failover transfer switchover election leadership",
     "action.add-member": "join new node learner",
     "action.promote": "voter learner",
@@ -46,7 +46,7 @@ SYNONYMS: Mapping[str, str] = {
     "action.defrag": "vacuum disk size",
     "action.defrag-member": "vacuum disk size",
     "action.free-space": "nospace quota full disk",
-    "action.disarm-alarm": "alarm clear",
+    "action.disarm-alarm": "clear",
     "action.restore": "backup import",
     "action.recover-quorum": "disaster force-new-cluster",
     "action.salvage": "corrupt rescue repair wal",
@@ -57,6 +57,11 @@ SYNONYMS: Mapping[str, str] = {
     "action.certs-renew": "certs tls ssl expired",
     "action.certs-renew-kubeadm": "certs tls expired kubernetes kubectl",
     "action.certs-rotate-ca": "certs tls ssl authority",
+    "snapshots": "backups",
+    "leases": "locks ttl expiry revoke",
+    "users": "rbac accounts",
+    "roles": "rbac permissions acl",
+    "alarms": "nospace corrupt",
     "settings": "show flags config",
     "certificates": "show certs tls ssl",
     "health": "check status doctor diagnose pulse",
@@ -80,6 +85,13 @@ SYNONYMS: Mapping[str, str] = {
 """Additional search terms for actions and views, by keymap ID."""
 _ON_ROW = frozenset({"details", "log", "metrics", "copy"})
 """IDs of keys that act on the selected member."""
+_UNNAMED = frozenset({"columns", "wide", "now"})
+"""IDs of keys that are not names in the palette, where these words find other entries."""
+LISTS = frozenset({"snapshots", "leases", "users", "roles", "alarms"})
+"""IDs of the lists that are also found first by the start of their name."""
+MIN_PREFIX = 3
+WIDE_PALETTE = 130
+"""From this screen width, every entry shows its description. Below it, only the selected entry does."""
 
 
 class Command(NamedTuple):
@@ -134,17 +146,20 @@ def commands(
 
 
 def _name(command: Command) -> str:
-    return "" if command.key else command.id
+    """Return the name to type. Suggestions use the names of actions and views that have a key too."""
+    return "" if command.id in _UNNAMED else command.id.removesuffix("-node")
 
 
-def _distance(word: str, command: Command) -> int | None:
+def _distance(word: str, command: Command) -> float | None:
     """Score how well a typed word matches a command. 0 is an exact match, None is no match."""
     title, synonyms = command.title.lower(), command.synonyms.lower()
-    names, others = re.findall(r"[\w-]+", title), [*synonyms.split(), _name(command)]
+    names, others = re.findall(r"[\w-]+", title), [*synonyms.split(), "" if command.key else command.id]
     if word in names:
         return 0
-    if word in others:
+    if word in others or word == _name(command):
         return 1
+    if command.id in LISTS and len(word) >= MIN_PREFIX and command.id.startswith(word):
+        return 1.5
     for distance, matched in enumerate(
         (
             title.startswith(word),
@@ -191,6 +206,8 @@ class CommandScreen(Panel[Command]):
 
     Args:
         rows: row keys by member name.
+        suggested: the next steps that messages have suggested. They are listed first until a name is typed.
+        otherwise: returns more entries for an input: a command with its arguments, or unavailable actions.
     """
 
     BINDINGS = [  # noqa: RUF012
@@ -198,12 +215,20 @@ class CommandScreen(Panel[Command]):
         Binding("shift+tab", "line(-1)", show=False),
     ]
 
-    def __init__(self, commands: Sequence[Command], rows: Mapping[str, str]) -> None:
-        super().__init__("Run", "↑↓: select · Enter: run · with a member's name: kill n2 · Esc: close")
+    def __init__(
+        self,
+        commands: Sequence[Command],
+        rows: Mapping[str, str],
+        suggested: Sequence[Command] = (),
+        otherwise: Callable[[str], Sequence[Command]] = lambda _text: (),
+    ) -> None:
+        super().__init__("Run", "↑↓: select · Enter: run · with arguments: kill n2, scale 5 · Esc: close")
         # Use a fixed height so that the panel does not resize while the user types.
         self.add_class("-tall")
         self._found = tuple(commands)
         self._rows = rows
+        self._suggested = suggested
+        self._otherwise = otherwise
         self._shown: list[Command] = []
         self.row = ""
 
@@ -218,10 +243,15 @@ class CommandScreen(Panel[Command]):
     def _typed(self, text: str) -> None:
         typed, self.row = split_target(text, self._rows)
         matching = [match for match in search(self._found, typed) if match.on_row or not self.row]
-        if matching != self._shown:
-            self._shown = matching
+        matching = (matching or [*self._otherwise(text)]) if text.strip() else [*self._suggested, *matching]
+        if not matching:
+            self._shown = []
+            problem = Span(f'Nothing matches "{sanitize(text.strip(), 40)}". ', "warn")
+            self.show([(problem, Span("Type fewer letters, or clear the field to list everything.", "dim"))])
+        elif matching != self._shown:
+            self._shown, is_wide = matching, self.app.size.width >= WIDE_PALETTE
             self.offer([])
-            self.offer([_entry(number, command) for number, command in enumerate(matching)])
+            self.offer([_entry(number, command, is_wide) for number, command in enumerate(matching)])
 
     def action_take(self) -> None:
         """Close with the selected command."""
@@ -229,10 +259,10 @@ class CommandScreen(Panel[Command]):
             self.dismiss(self._shown[int(self.selected)])
 
 
-def _entry(number: int, command: Command) -> Entry:
-    title = (
-        Span(f"{command.key:<5}", "key"),
-        Span(f"{command.title:<30} ", "strong"),
-        Span(command.help, "dim"),
-    )
-    return Entry((title,), str(number))
+def _entry(number: int, command: Command, is_wide: bool) -> Entry:
+    title = (Span(f"{command.key:<5}", "key"), Span(f"{command.title:<34} ", "strong"))
+    name = Span(f"{_name(command):<21}", "dim")
+    if is_wide:
+        return Entry(((*title, name, Span(command.help, "dim", hangs=True)),), str(number), whole=True)
+    more = ((Span(f"     {command.help}"),),) if command.help else ()
+    return Entry(((*title, name) if command.id else title,), str(number), more=more, whole=True)

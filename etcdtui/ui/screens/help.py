@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
 from typing import TYPE_CHECKING
 
 from textual.binding import Binding
@@ -11,11 +12,15 @@ from etcdtui.config.profiles import OwnCommand
 from etcdtui.model.cluster import ACTIVITY_GLYPH, GLYPHS
 from etcdtui.model.text import sanitize
 from etcdtui.ui.keymap import GROUPS, KEYS, NOT_IN_PALETTE, format_key
-from etcdtui.ui.rendering.spans import Line, Span
+from etcdtui.ui.rendering.spans import Line, Span, width_of
 from etcdtui.ui.screens.panel import Panel
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
+
+COLUMN_WIDTH = 38
+"""Width in cells of a column of short entries. Two fit into 80 cells."""
+KEY_WIDTH = 5
 
 
 def help_lines(
@@ -34,8 +39,8 @@ def help_lines(
         own: the user-defined commands.
     """
 
-    def entry(key: str, text: str, more: str = "", width: int = 7) -> Line:
-        return (Span(f"  {key:<{width}} ", "key"), Span(text), Span(f"  {more}" if more else "", "dim"))
+    def entry(key: str, text: str, more: str = "", width: int = KEY_WIDTH) -> Line:
+        return (Span(f"  {key:<{width}} ", "key"), Span(text), Span(f": {more}" if more else "", "dim"))
 
     def entries(items: Sequence[tuple[str, str, str, str]]) -> Iterator[Line]:
         """Yield the items (keys, name, title, help) that have a key, then the others by palette name."""
@@ -46,7 +51,7 @@ def help_lines(
             else:
                 named.append((f":{name}" if palette == ":" else f"{palette} {name}", title, more))
         for typed, title, more in named:
-            yield entry(sanitize(typed), sanitize(title), sanitize(more), max(len(n[0]) for n in named) + 1)
+            yield entry(sanitize(typed), sanitize(title), sanitize(more), len(typed) + 1)
 
     lines: list[Line] = []
     for group in GROUPS:
@@ -74,9 +79,46 @@ def help_lines(
     return lines
 
 
+def _brief(line: Line) -> Line:
+    """Return an entry without its description. A long palette name also stands for its title."""
+    is_too_long = len(line) > 2 and width_of(line[:2]) > COLUMN_WIDTH and width_of(line[:1]) > KEY_WIDTH + 3
+    return (line[0], Span("")) if is_too_long else line[:2]
+
+
+def in_columns(lines: Sequence[Line], width: int) -> Iterator[Line]:
+    """Yield the lines without descriptions, and short entries side by side. A heading has only one span."""
+    for is_short, group in groupby(
+        map(_brief, lines), lambda line: len(line) > 1 and width_of(line) <= COLUMN_WIDTH
+    ):
+        run = list(group)
+        height = -(-len(run) // max(1, width // COLUMN_WIDTH)) if is_short else len(run)
+        for *left, last in (run[top::height] for top in range(height)):
+            yield (*(s for cell in left for s in (*cell, Span(" " * (COLUMN_WIDTH - width_of(cell))))), *last)
+
+
 class HelpScreen(Panel[None]):
+    """Lists keys in columns, or one on each line with its description while the filter is open."""
+
     BINDINGS = [Binding("question_mark", "close", "close", show=False)]  # noqa: RUF012
 
     def __init__(self, lines: list[Line]) -> None:
-        super().__init__("Keys", "jk: scroll · /: filter · Esc: close", lines)
+        super().__init__("Keys", "jk: scroll · /: filter, and show descriptions · Esc: close")
         self.add_class("-tall")
+        self._entries = lines
+
+    def on_mount(self) -> None:
+        self._draw()
+
+    def on_resize(self) -> None:
+        self._draw()
+
+    def _draw(self) -> None:
+        self.show(self._entries if self._filter else list(in_columns(self._entries, self.app.size.width - 3)))
+
+    async def action_filter(self) -> None:
+        await super().action_filter()
+        self._draw()
+
+    def action_leave(self) -> None:
+        super().action_leave()
+        self._draw()

@@ -28,6 +28,7 @@ from etcdtui.ui.textual_patches.terminal import PartialCompositor
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, Lines
 from etcdtui.ui.widgets.timeline import Timeline
+from etcdtui.ui.widgets.titled_grid import TitledGrid
 
 PANES = ("endpoints", "members", "timeline")
 CHART_LINES = 4
@@ -93,7 +94,7 @@ class MainScreen(Screen[None]):
         """Column layout cache: for each pane, the inputs of the layout and the resulting columns."""
         self._area = Size(0, 0)
         self._header = Lines(id="header")
-        self.endpoints = Grid(id="endpoints")
+        self.endpoints = TitledGrid(id="endpoints")
         self._detail = Lines(id="detail")
         self._members_rule = Lines(id="members-rule", classes="rule")
         self._members = Grid(id="members")
@@ -339,6 +340,7 @@ class MainScreen(Screen[None]):
 
         members, timeline = self._members_rule, self._timeline_rule
         focused = self.pane
+        self.endpoints.show_title(tab("endpoints", focused == "endpoints"))
         if both:
             members.show([rule(tab("members", focused == "members"), width)])
             timeline.show([rule(tab("timeline", focused == "timeline"), width)])

@@ -40,11 +40,12 @@ class Panel(ModalScreen[T]):
     DEFAULT_CSS = """
     Panel { align: center bottom; background: transparent; }
     Panel #panel { width: 100%; height: auto; max-height: 100%; background: $bar; border-top: heavy $accent; }
+    Panel #panel { border-title-align: right; border-title-color: $foreground; }
     Panel #panel-title { height: 1; padding: 0 1; }
     Panel #panel-text { width: 100%; height: auto; padding: 0 1; scrollbar-size: 1 1; }
     Panel #panel-text { background: $bar; scrollbar-background: $bar; overflow-x: hidden; }
     Panel #panel-hint { height: 1; padding: 0 1; color: $tone-dim; }
-    Panel.-tall #panel { height: 80%; }
+    Panel.-tall #panel { height: 80%; min-height: 22; }
     Panel.-tall #panel-text { height: 1fr; }
     Panel.-zoomed #panel { height: 100%; max-height: 100%; border-top: none; }
     Panel.-zoomed #panel-text { height: 1fr; }

@@ -15,7 +15,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import advice, ranked
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
-from etcdtui.model.observed.network import Link, matrix, unchecked_notes
+from etcdtui.model.observed.network import Link, legend, matrix
 from etcdtui.model.state.quorum import loss_sentence
 from etcdtui.model.state.space import space_of
 from etcdtui.model.text import sanitize
@@ -95,13 +95,19 @@ def _took(seconds: float | None) -> str:
 
 
 def report_lines(
-    report: HealthReport, remedies: Mapping[str, str], *, details: bool = False, target: str = ""
+    report: HealthReport,
+    remedies: Mapping[str, str],
+    *,
+    details: bool = False,
+    is_final: bool = True,
+    target: str = "",
 ) -> list[Line]:
     """Render a health report: the endpoints, the findings by severity, then the matrix of the members.
 
     Args:
         remedies: title and key of each available action, by action ID.
         details: whether to include the details of each finding, and the checks that passed.
+        is_final: False until a check has finished.
     """
     names = [sanitize(e.name, 16) for e in report.endpoints]
     width = max([len("name"), *map(len, names)])
@@ -118,15 +124,18 @@ def report_lines(
                 Span(f"{address:<{address_width}}  "),
                 verdict._replace(text=f"{verdict.text:<11}  "),
                 Span(f"{took:>8}  "),
-                Span(sanitize(item.error), "bad"),
+                Span(sanitize(item.error), "bad", hangs=True),
                 Span(sanitize(item.note), "dim"),
             )
         )
     lines.append(())
-    lines += finding_lines(report.findings, remedies, details=details, fold=not details, target=target)
+    lines += finding_lines(
+        report.findings, remedies, details=details, fold=not details, is_final=is_final, target=target
+    )
     if len(report.links) > 1:
-        lines += ((), *(tuple(Span(text, _tone(link)) for text, link in row) for row in matrix(report.links)))
-        lines += ((Span(note, "dim"),) for note in unchecked_notes(report.links))
+        lines += ((), (Span("Connections between the members", "strong"),))
+        lines += (tuple(Span(text, _tone(link)) for text, link in row) for row in matrix(report.links))
+        lines += ((Span(note, "dim"),) for note in legend(report.links))
     return lines
 
 
@@ -175,11 +184,12 @@ class HealthScreen(Panel[Finding]):
         """Timer that animates the title while the check is running."""
         self._last_run = ""
         self._details = False
+        self.compares = False
+        """Whether to compare the members' data when the check has finished."""
 
     def on_mount(self) -> None:
         """Show the preliminary report and start the check."""
         self.action_again()
-        self._show(self._report)
 
     def on_key(self, event: Key) -> None:
         """If the key's action fixes a finding, close the panel with the most urgent such finding."""
@@ -188,6 +198,10 @@ class HealthScreen(Panel[Finding]):
                 event.stop().prevent_default()
                 self.dismiss(finding)
                 return
+
+    @property
+    def findings(self) -> tuple[Finding, ...]:
+        return self._report.findings
 
     def _show_state(self, state: Span) -> None:
         self.heading((Span("Health check  ", "title"), state, Span(self._last_run, "dim")))
@@ -205,6 +219,7 @@ class HealthScreen(Panel[Finding]):
 
         spin()
         self._spinner = self.set_interval(0.5, spin)
+        self._show(self._report)
         self._start_check()
 
     def action_take(self) -> None:
@@ -237,15 +252,25 @@ class HealthScreen(Panel[Finding]):
         self._stop_spinner()
         self._last_run = f"  last run {time.strftime('%H:%M:%S', time.localtime(report.wall_time))}"
         self._show(report)
+        if self.compares:
+            self.compares = False
+            self.action_compare()
 
     def _show(self, report: HealthReport) -> None:
         """Show a report. The title shows its verdict unless a check is running."""
         self._report = report
         if self._spinner is None:
             self._show_state(Span(" Healthy ", "badge") if report.healthy else Span(" Unhealthy ", "alert"))
-        self.show(report_lines(report, self._remedies, details=self._details, target=self._target))
+        is_final = self._spinner is None and not any(item.is_waiting for item in report.endpoints)
+        lines = report_lines(
+            report, self._remedies, details=self._details, is_final=is_final, target=self._target
+        )
+        self.show(
+            [*lines, (Span("· The other checks are still running", "dim"),)] if self._spinner else lines
+        )
 
     def show_error(self, reason: str) -> None:
         self._stop_spinner()
+        self._show(self._report)
         self.hint(self.KEYS)
         self._show_state(Span(sanitize(reason), "bad"))

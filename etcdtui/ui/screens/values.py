@@ -38,7 +38,9 @@ class ValuesScreen(Panel[None]):
         for title, value in pairs:
             seen[title] += 1
             self._values[key := f"{title} {seen[title]}"] = (title, value)
-            entries.append(Entry(((Span(f"{title:<{width}}  ", "dim"), Span(value)),), key, whole=True))
+            entries.append(
+                Entry(((Span(f"{title:<{width}}  ", "dim"), Span(value, hangs=True)),), key, whole=True)
+            )
         self.offer(entries)
 
     def action_copy(self) -> None:

@@ -11,8 +11,9 @@ from textual.geometry import Region, Size
 from textual.message import Message
 from textual.scroll_view import ScrollView
 from textual.strip import Strip
+from textual.widget import Widget
 
-from etcdtui.model.text import has_words
+from etcdtui.model.text import has_words, plural
 from etcdtui.ui.rendering.spans import Line, Span, fitted, folded, tone_style, variables_of
 from etcdtui.ui.widgets.tables import strip_of
 
@@ -109,6 +110,7 @@ class Listing(ScrollView, can_focus=False):
     def _wrap(self) -> None:
         old, self._lines = self._lines, list(self._wrapped())
         size = Size(self._room, len(self._lines))
+        self._show_position()
         if size != self.virtual_size:
             self.virtual_size = size
             self.refresh(layout=True)
@@ -116,6 +118,18 @@ class Listing(ScrollView, can_focus=False):
         for row, (before, now) in enumerate(zip(old, self._lines, strict=False), -self.scroll_offset.y):
             if before != now:
                 self.refresh(Region(0, row, self.size.width, 1).intersection(self.size.region))
+
+    def watch_scroll_y(self, old_value: float, new_value: float) -> None:
+        super().watch_scroll_y(old_value, new_value)
+        self._show_position()
+
+    def _show_position(self) -> None:
+        """Say in the panel's border that there is more text. The thin scroll bar is easy to miss."""
+        height = self.size.height
+        below = len(self._lines) - self.scroll_offset.y - height
+        text = f"↓ {plural(below, 'more line')}" if height and below > 0 else None
+        if isinstance(self.parent, Widget) and self.parent.border_title != text:
+            self.parent.border_title = text
 
     @property
     def _room(self) -> int:

@@ -1,6 +1,6 @@
 """Tests joining members, nodes and endpoint statuses into rows."""
 
-from etcdtui.model.cluster import RunState, State
+from etcdtui.model.cluster import Member, RunState, State
 from etcdtui.model.state.topology import join_rows
 from etcdtui.runtime.polling.readings import unsettled, wanted_urls
 from tests.model.build import down, member, node, snapshot, up, url
@@ -81,3 +81,8 @@ def test_node_of_another_cluster_is_not_matched_by_name() -> None:
     assert [row.node for row in join_rows([ours], [moved], {})] == [moved]
     # The node responds as a member of another cluster and only has the same name.
     assert join_rows([ours], [moved], {"http://b:2379": up(7)})[0].node is None
+
+
+def test_members_are_in_natural_order_with_unstarted_ones_last():
+    members = [Member(1, "n10"), Member(2), Member(3, "n2"), Member(4, "n1")]
+    assert [row.member_id for row in join_rows(members, (), {})] == [4, 3, 1, 2]

@@ -12,13 +12,13 @@ from rich.cells import cell_len
 
 from etcdtui.model.cluster import State
 from etcdtui.model.state.events import Event, Severity
-from etcdtui.ui.rendering.cluster import MEMBER_COLUMNS, header_lines, status_sheet
+from etcdtui.ui.rendering.cluster import MEMBER_COLUMNS, header_lines, member_sheet, status_sheet
 from etcdtui.ui.rendering.columns import fit, title_lines, title_width
-from etcdtui.ui.rendering.spans import Span, cut, fitted, spread, width_of, wrapped
+from etcdtui.ui.rendering.spans import Span, cut, fitted, folded, spread, width_of, wrapped
 from etcdtui.ui.widgets.tables import MIN_SKIPPED_CELLS, differences
 from etcdtui.ui.widgets.timeline import index_of
 from tests.ui.scripted import Ep as _Ep
-from tests.ui.scripted import newer, snapshot
+from tests.ui.scripted import leader_killed, newer, snapshot
 
 COLUMNS, SHEET = status_sheet(newer())
 TEXTS = {key: [cells[i].text for _, cells in SHEET.rows] for i, key in enumerate(SHEET.columns)}
@@ -156,3 +156,21 @@ def test_late_event_is_inserted_in_time_order() -> None:
     assert [index_of(told(second), events) for second in (118, 110.1, 109.9, 99)] == [4, 3, 1, 0]
     # If the clock was set back, the event goes to the end so that it stays visible.
     assert index_of(told(50), events) == 4
+
+
+def test_reason_of_a_down_member_is_readable_at_120_columns() -> None:
+    columns, sheet = status_sheet(leader_killed())
+    widths = {slot.key: slot.width for slot in fit(columns, sheet.texts(), 120)}
+    assert widths["errors"] > len("connection refused")
+
+
+def test_member_list_does_not_call_a_dead_member_started() -> None:
+    assert member_sheet(leader_killed()).texts()["status"] == ["✖ down", "started", "started"]
+
+
+def test_wrapped_text_stays_below_its_start() -> None:
+    lines = folded((Span("▲ warning   "), Span("one two three four", hangs=True)), 24)
+    assert ["".join(s.text for s in line).rstrip() for line in lines] == [
+        "▲ warning   one two",
+        f"{'':12}three four",
+    ]

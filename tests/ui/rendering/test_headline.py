@@ -83,8 +83,8 @@ def footer(state: ClusterState, width: int = 80, row: int = 0) -> str:
 
 
 def test_footer_shows_only_the_keys_that_apply() -> None:
-    assert footer(healthy()).startswith(" c health  x stop  S scale")
-    assert "S scale" in footer(SCENES["nospace"]())
+    assert footer(healthy()).startswith(" c health  x stop  b keys  v logs  f clusters")
+    assert "S scale" in footer(SCENES["nospace"](), 120)
     for label in ("s start", "start all", "promote", "free space", "bootstrap", "move leader"):
         assert label not in footer(healthy(), 500)
     assert "P promote" in footer(SCENES["learner"](), row=3)
@@ -93,9 +93,9 @@ def test_footer_shows_only_the_keys_that_apply() -> None:
 
 async def test_footer_follows_the_selected_member() -> None:
     async with console(ScriptedSession(leader_killed())) as (app, pilot):
-        await shows(app, pilot, "s start  c health  S scale")
+        await shows(app, pilot, "s start  c health  b keys  S scale")
         await pilot.press("j")
-        await shows(app, pilot, "s start  c health  x stop  S scale")
+        await shows(app, pilot, "s start  c health  x stop  b keys  S scale")
 
 
 def test_footer_starts_with_the_key_that_fixes_the_problem() -> None:

@@ -89,9 +89,8 @@ async def test_summary_stays_in_the_panel_if_it_is_too_long_for_a_toast(monkeypa
         await pilot.press("x")
         await shows(app, pilot, "y: run")
         await pilot.press("y")
-        text = await shows(
-            app, pilot, "Done", "Changed. 1 voter.", "Next: grow: `etcdtui scale 3 demo`", *sizes
-        )
+        step = "`:scale 3`" if is_toast else "press 1 (later: `:scale 3`)"
+        text = await shows(app, pilot, "Done", "Changed. 1 voter.", f"Next: grow: {step}", *sizes)
         assert "so it ended" not in text and on_main(app) == is_toast
 
 
@@ -286,6 +285,7 @@ async def test_health_check_shows_known_findings_immediately() -> None:
         await pilot.press("c")
         text = await shows(app, pilot, "running", "4.2 ms", "n1 is down", "waiting for its answer")
         assert text.count("waiting for its answer") == 2
+        assert "passed" not in text and "still running" in text
         await pilot.press("s")
         await shows(app, pilot, "Stop n1?")
         session.health_gate.set()

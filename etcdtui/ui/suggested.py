@@ -1,0 +1,142 @@
+"""Translates the commands that messages suggest into the console's keys, palette names and actions."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.health import Remedy
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.action import Action, Kind, Scope
+from etcdtui.suggestions import Command
+from etcdtui.ui.keymap import format_key
+
+VIEWS: Mapping[str, str] = {
+    **dict.fromkeys(("diagnose", "health", "status"), "health"),
+    **dict.fromkeys(("plans", "resume", "undo", "forget"), "unfinished"),
+    "certs": "certificates",
+    "snapshot list": "snapshots",
+    "undelete": "undelete",
+}
+"""The ID of the key that opens a command's view, by the command's name."""
+COMPARE_DATA = ("--data",)
+"""The arguments with which the health check also compares the members' data."""
+_PLAN_COMMANDS = ("resume", "undo", "forget")
+_ASKED_IN_REVIEW = ("override", "accept-data-loss", "yes")
+"""Flags that a suggestion does not pass on, because the operator must answer them in the review."""
+
+
+class Offer(NamedTuple):
+    """A command that the console can perform."""
+
+    id: str
+    """The ID of an action, or of the key that opens a view."""
+    words: tuple[str, ...]
+    """The words to type in the palette."""
+    key: str = ""
+    """The key, for display; empty if there is none, or if it would not pass the options."""
+    action: Action | None = None
+    member: str = ""
+    """The name of the target of an action on a node."""
+    options: tuple[tuple[str, str], ...] = ()
+
+    def remedy(self, state: ClusterState) -> Remedy | None:
+        """Return the action with its target. None if it needs a member, and no member has the name."""
+        if self.action is None or self.action.scope is Scope.CLUSTER:
+            return Remedy(self.id, "", self.options)
+        row = state.find(self.member) if self.member else None
+        return None if row is None else Remedy(self.id, row.key, self.options)
+
+
+class Offers(NamedTuple):
+    """What the console offers for a cluster.
+
+    Args:
+        actions: the available actions.
+        bound: keys by action ID.
+        keys: keys by keymap ID.
+    """
+
+    actions: Sequence[Action]
+    bound: Mapping[str, str]
+    keys: Mapping[str, str]
+
+    def of(self, command: Command) -> Offer | None:
+        """Return the console's equivalent of a command; None if only a shell can run it."""
+        words = (*command.arguments, *command.flags)
+        if (view := VIEWS.get(command.name, "")) in self.keys:
+            if not words or command.name in _PLAN_COMMANDS:
+                return Offer(view, (view,), format_key(self.keys[view]))
+            return Offer(view, (view, *words)) if (view, words) == ("health", COMPARE_DATA) else None
+        name = command.name.replace(" ", "-")
+        action = next((action for action in self.actions if name in (action.id, name_of(action))), None)
+        return None if action is None else self._action(action, words)
+
+    def typed(self, text: str) -> Command | None:
+        """Return the command for a palette input with arguments, such as ``scale 5``; None if it is none."""
+        try:
+            name, *arguments = shlex.split(text)
+        except ValueError:
+            return None
+        command = Command(name, tuple(arguments))
+        return command if arguments and self.of(command) else None
+
+    def _action(self, action: Action, words: Sequence[str]) -> Offer | None:
+        fields = {field.name: field for field in action.fields}
+        plain, flags, options = list[str](), list[str](), dict[str, str]()
+        remaining = iter(words)
+        for word in remaining:
+            flag, has_value, value = word.removeprefix("--").partition("=")
+            name = flag.replace("-", "_")
+            if not word.startswith("--"):
+                plain.append(word)
+            elif flag in _ASKED_IN_REVIEW:
+                continue
+            elif (field := fields.get(name.removesuffix("_file"))) and field.kind is Kind.SECRET:
+                # The form asks for the secret, so its file is not needed.
+                options[field.name], _ = "", has_value or next(remaining, "")
+            elif field := fields.get(name):
+                is_switch = field.kind is Kind.BOOL and not has_value
+                options[name] = "yes" if is_switch else value if has_value else next(remaining, "")
+                flags.append(word if is_switch else f"--{flag}={options[name]}")
+            else:
+                return None
+        typed = (name_of(action), *plain, *flags)
+        member = plain.pop(0) if plain and action.scope is Scope.NODE else ""
+        if plain:
+            field = next((f for f in action.fields if f.required and f.kind is not Kind.SECRET), None)
+            if field is None:
+                return None
+            options[field.name] = " ".join(plain)
+        key = "" if options else format_key(self.bound.get(action.id, ""))
+        return Offer(action.id, typed, key, action, member, tuple(options.items()))
+
+    def in_palette(self, words: Sequence[str]) -> str:
+        """Return what to type for a palette entry, such as ``:scale 5``. Empty if the palette has no key."""
+        palette = format_key(self.keys["palette"])
+        return palette and sanitize(f"{palette}{'' if palette == ':' else ' '}{shlex.join(words)}")
+
+    def wording(self, command: Command, as_step: bool) -> str:
+        """Return how to run a command in the console; empty if only a shell can run it.
+
+        Args:
+            as_step: whether to word it as an instruction, ``press s on n1``, if it has a key.
+        """
+        if (offer := self.of(command)) is None:
+            return ""
+        if as_step and offer.key:
+            return sanitize(f"press {offer.key}" + (f" on {offer.member}" if offer.member else ""))
+        return f"`{typed}`" if (typed := self.in_palette(offer.words)) else ""
+
+    def startable(self, commands: Sequence[Command], state: ClusterState) -> Iterator[Command]:
+        """Yield the commands that can be started as they are, each once."""
+        for command in dict.fromkeys(commands):
+            if (offer := self.of(command)) is not None and offer.remedy(state) is not None:
+                yield command
+
+
+def name_of(action: Action) -> str:
+    """Return an action's name on the command line and in the palette."""
+    return action.id.removesuffix("-node")

@@ -1,0 +1,124 @@
+"""Suggested commands appear as keys and palette names, and start with their target and options."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from etcdtui.errors import GuardRefused
+from etcdtui.model.health import Remedy
+from etcdtui.model.notes import Note, task
+from etcdtui.ops.engine.plan import Outcome, Summary
+from etcdtui.ops.registry import ACTIONS
+from etcdtui.suggestions import Command
+from etcdtui.ui.keymap import effective_keys
+from etcdtui.ui.screens.commands import commands, search, split_target
+from etcdtui.ui.screens.main import MainScreen
+from etcdtui.ui.suggested import Offers
+from tests.ui.pilot import console, shows, until
+from tests.ui.scripted import IDS, ScriptedSession, healthy, interrupted
+
+OFFERS = Offers(ACTIONS, {action.id: action.key for action in ACTIONS}, effective_keys({}))
+N2 = f"{IDS[1]:x}"
+
+
+@pytest.mark.parametrize(
+    ("command", "step", "remedy"),
+    [
+        (Command("start", ("n2",)), "press s on n2", Remedy("start-node", N2)),
+        (Command("stop-all", ("--override=demo",)), "press X", Remedy("stop-all")),
+        (Command("replace-member", ("n2", "--accept-data-loss")), "press R on n2",
+         Remedy("replace-member", N2)),
+        (Command("snapshot save"), "press T", Remedy("snapshot-save")),
+        (Command("certs rotate-ca"), "`:certs-rotate-ca`", Remedy("certs-rotate-ca")),
+        (Command("diagnose"), "press c", Remedy("health")),
+        (Command("diagnose", ("--data",)), "`:health --data`", Remedy("health")),
+        (Command("plans"), "press u", Remedy("unfinished")),
+        (Command("scale", ("3",)), "`:scale 3`", Remedy("scale", "", (("voters", "3"),))),
+        (Command("free-space", (), ("--before-alarm",)), "`:free-space --before-alarm`",
+         Remedy("free-space", "", (("before_alarm", "yes"),))),
+        (Command("settings set", ("a=1", "b=2")), "`:settings-set a=1 b=2`",
+         Remedy("settings-set", "", (("settings", "a=1 b=2"),))),
+        (Command("update-peer-urls", ("n2", "http://a:1")), "`:update-peer-urls n2 http://a:1`",
+         Remedy("update-peer-urls", N2, (("peer_urls", "http://a:1"),))),
+    ],
+)  # fmt: skip
+def test_typing_a_suggestion_starts_the_same_action(command: Command, step: str, remedy: Remedy) -> None:
+    offer = OFFERS.of(command)
+    assert OFFERS.wording(command, True) == step
+    assert offer is not None and offer.remedy(healthy()) == remedy
+    text = OFFERS.wording(command, False).strip("`:")
+    name, row = split_target(text, {"n2": N2})
+    if found := search(list(commands(*OFFERS, str)), name):
+        assert Remedy(found[0].id, row) == remedy and "--" not in text
+    else:
+        typed = OFFERS.typed(text)
+        assert typed is not None and OFFERS.of(typed) == offer
+
+
+def test_command_stays_a_command_line_if_the_console_cannot_do_it() -> None:
+    for command in (Command("rights"), Command("compact", ("5",)), Command("scale", ("3", "--unknown"))):
+        assert OFFERS.wording(command, True) == ""
+    assert OFFERS._replace(actions=()).wording(Command("start", ("n2",)), True) == ""
+    assert OFFERS.typed("scale 'open") is None
+
+
+def test_suggestion_without_a_known_member_cannot_be_started() -> None:
+    vague = [Command("replace-member", ("NODE",)), Command("replace-member")]
+    assert list(OFFERS.startable(vague, healthy())) == []
+
+
+def finishing_with(monkeypatch, session: ScriptedSession, *tasks: Note) -> None:
+    execute, summary = session.execute, Summary("Changed.", tasks=tasks)
+    monkeypatch.setattr(session, "execute", lambda *a, **k: replace(execute(*a, **k), summary=summary))
+
+
+async def test_toast_names_the_key_and_the_palette_starts_the_step(monkeypatch) -> None:
+    session, note = ScriptedSession(healthy()), task("start it", Command("start", ("n3",)))
+    finishing_with(monkeypatch, session, note, task("check", Command("rights")))
+    async with console(session) as (app, pilot):
+        await pilot.press("x")
+        await shows(app, pilot, "y: run")
+        await pilot.press("y")
+        await shows(app, pilot, "Next: start it: press s on n3", "Next: check: `etcdtui rights demo`")
+        await pilot.press("colon")
+        await shows(app, pilot, "Next: start n3")
+        await pilot.press("enter")
+        await until(pilot, lambda: session.prepared[-1] == ("start-node", IDS[2]))
+    assert note.sentence(["demo"]) == "start it: `etcdtui start n3 demo`"
+
+
+async def test_digit_in_the_result_panel_reviews_the_undo(monkeypatch) -> None:
+    session = ScriptedSession(healthy(), outcome=Outcome.FAILED)
+    finishing_with(monkeypatch, session, task("a", Command("diagnose")), task("b", Command("undo", ("p7",))))
+    async with console(session) as (app, pilot):
+        await pilot.press("x")
+        await shows(app, pilot, "y: run")
+        await pilot.press("y")
+        await shows(app, pilot, "Next: b: press 2", "1-2: next step")
+        session.left = (interrupted("p7", "stop n2", "it failed"),)
+        await pilot.press("3", "2")
+        await shows(app, pilot, "undo: stop n2?")
+
+
+async def test_refusal_suggests_a_palette_entry_with_its_options() -> None:
+    refusal = GuardRefused("too few", "grow first", command=Command("scale", ("7",)))
+    async with console(ScriptedSession(healthy(), refuse=refusal)) as (app, pilot):
+        await pilot.press("x")
+        await shows(app, pilot, "too few (grow first: `:scale 7`)")
+        await pilot.press("colon", *"scale 7", "enter")
+        await shows(app, pilot, "Voters")
+        assert app.screen.query_one("#field-0").value == "7"  # type: ignore[attr-defined]
+
+
+async def test_palette_opens_from_a_list_and_explains_unknown_names() -> None:
+    async with console(ScriptedSession(healthy())) as (app, pilot):
+        await pilot.press("e")
+        await shows(app, pilot, "Audit log")
+        await pilot.press("colon", *"zzz")
+        await shows(app, pilot, 'Nothing matches "zzz"')
+        await pilot.press("ctrl+u", *"harden")
+        await shows(app, pilot, "Not available for this cluster")
+        await pilot.press("ctrl+u", *"pause", "enter")
+        await until(pilot, lambda: isinstance(app.screen, MainScreen) and app.session.paused)
