@@ -419,7 +419,13 @@ def _writes(ctl: CtlEndpoint) -> None:
     assert ctl.put_if(b"a/3", b"held", 0, WAIT, lease=lease)
     assert ctl.lease_keep_alive(lease, WAIT) == 60
     assert 0 < ctl.lease_ttl(lease, WAIT) <= 60
+    held = ctl.lease(lease, WAIT, keys=True)
+    assert held is not None and (held.granted_ttl, held.keys) == (60, [b"a/3"]) and 0 < held.ttl <= 60
+    assert ctl.lease_ids(WAIT) == (lease,)
     ctl.lease_revoke(lease, WAIT)
+    assert ctl.lease(lease, WAIT) is None and ctl.lease_ids(WAIT) == ()
+    with pytest.raises(Refused, match="users and roles cannot be read"):
+        ctl.role_permissions("root", WAIT)
     assert ctl.lease_ttl(lease, WAIT) == -1
     assert ctl.get(b"a/3", WAIT) is None
     assert ctl.delete(b"a/none", WAIT) == 0

@@ -144,8 +144,16 @@ class LeasesScreen(_CountdownScreen[int]):
         super().action_reload()
 
     def show_items(self, items: Sequence[int]) -> None:
-        super().show_items(items)
+        self._arrange_again(items)
         self._scan_if_needed()
+
+    def _arrange_again(self, items: Sequence[int]) -> None:
+        if self.order and self.shown and self.selected == self.shown[0]:
+            # The cursor stays in the first row, instead of following its lease down the list.
+            self.items, self._problem = items, ""
+            self._arrange(to_top=True)
+        else:
+            super().show_items(items)
 
     def key_of(self, item: int) -> str:
         return _hex(item)
@@ -251,11 +259,7 @@ class LeasesScreen(_CountdownScreen[int]):
         is_due = not self.reader.unread or time.monotonic() - self._arranged_at > _ARRANGE_INTERVAL
         if self._is_scanning and is_due and self.app.screen is self:
             self._is_scanning, self._arranged_at = self.reader.unread > 0, time.monotonic()
-            if self.order and self.shown and self.selected == self.shown[0]:
-                # The cursor stays in the first row, instead of following its lease down the list.
-                super().sort_by(self.order, descending=self.descending)
-            else:
-                super().show_items(self.items)
+            self._arrange_again(self.items)
         super().update_leases()
 
 
@@ -268,6 +272,7 @@ class LeaseKeysScreen(_CountdownScreen[bytes]):
         super().__init__(session)
         self._lease = lease_id
         self._uses: dict[bytes, Use] = {}
+        self._keys_reader = KeyReader(session)
         self._has_kubernetes = False
 
     def list_title(self) -> str:
@@ -279,7 +284,11 @@ class LeaseKeysScreen(_CountdownScreen[bytes]):
         self.reader.forget((self._lease,))
         self._uses = UseFinder(self.session.changes.lock_key, TIMEOUT).find(api, lease) if lease else {}
         with contextlib.suppress(NotPermitted):
-            self._has_kubernetes = KeyReader(self.session).has_kubernetes()
+            if lease and lease.keys:
+                # The first read chooses the member that `ValueScreen` asks.
+                self._keys_reader = self._keys_reader.renew()
+                self._keys_reader.read(lease.keys[0], keys_only=True)
+                self._has_kubernetes = self._keys_reader.has_kubernetes()
         return lease.keys if lease else ()
 
     def key_of(self, item: bytes) -> str:
@@ -311,4 +320,4 @@ class LeaseKeysScreen(_CountdownScreen[bytes]):
         )
 
     def _open(self, key: bytes) -> None:
-        self.app.push_screen(ValueScreen(self.session, KeyReader(self.session), key, self._has_kubernetes))
+        self.app.push_screen(ValueScreen(self.session, self._keys_reader, key, self._has_kubernetes))
