@@ -26,7 +26,7 @@ class Script(str):
         return self
 
 
-def script(text: str, *args: str) -> list[str]:
+def script(text: Script, *args: str) -> list[str]:
     """Return the command that runs a script with arguments."""
     return ["sh", "-c", text, "sh", *args]
 
@@ -41,3 +41,8 @@ def scripts_in(name: str) -> dict[str, Script]:
         for key, value in vars(module).items()
         if isinstance(value, Script)
     }
+
+
+def tools_of(*names: str) -> set[str]:
+    """Return the tools that the scripts of these modules or packages need."""
+    return {tool for name in names for text in scripts_in(name).values() for tool in text.needs}

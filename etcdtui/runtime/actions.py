@@ -34,6 +34,7 @@ from etcdtui.ops.engine.records.node_names import find_target, with_current_node
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
+from etcdtui.ops.engine.safety.tools import require_tools
 from etcdtui.ops.members.host_setup import adds_on_hosts, learner_removal
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.nodes.restart_check import check_resumed
@@ -181,6 +182,7 @@ class ActionService:
         )
         plan = with_owner_warnings(plan, session.provider, state)
         plan = guards.record_timeout(with_dependents(plan, session.provider, state), state)
+        require_tools(plan, session.provider, state)
         plan = with_patroni(plan, state, session.reader)
         if action_id not in _REBUILDING_ACTIONS:
             self._check_data(plan, state)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 
 BUILTINS = frozenset(
     [
@@ -52,6 +53,8 @@ class _Parser:
     def __init__(self, text: str) -> None:
         self.text, self.at = text, 0
         self.commands: set[str] = set()
+        self.calls: list[list[str]] = []
+        """The words of each simple command, with their quotes."""
         self.functions: set[str] = set()
         self._documents: list[str] = []
 
@@ -99,35 +102,40 @@ class _Parser:
 
     def statements(self) -> None:
         """Read commands up to the end of the text, or the parenthesis that closes them."""
-        is_first, is_wrapped = True, False
+        is_first, is_wrapped, call = True, False, list[str]()
         while (word := self.token()) not in ("", ")"):
             if word == "(":
                 self.statements()
             elif word == ";;" or (is_first and word == "case"):
                 while self.token() not in ("", ")", "esac"):
                     pass
-                is_first, is_wrapped = True, False
+                is_first, is_wrapped, call = True, False, []
             elif _OPERATOR.fullmatch(word):
                 if word.strip("0123456789")[0] in "<>":
                     self.token()
                 else:
-                    is_first, is_wrapped = True, False
+                    is_first, is_wrapped, call = True, False, []
             elif is_wrapped and word == "-v":
                 is_first = is_wrapped = False
             elif not is_first or word in KEYWORDS or _ASSIGNMENT.match(word):
                 is_first = is_first or word == "do"
+                call.append(word)
             elif self.text.startswith("()", self.at):
                 self.functions.add(word)
                 self.at += 2
             elif word == "trap":
-                self.commands |= _Parser(self.token()[1:-1]).parsed().commands
+                handler = _Parser(shlex.split(self.token())[0]).parsed()
+                self.commands |= handler.commands
+                self.calls += handler.calls
                 is_first = False
             elif _NAME.fullmatch(word):
                 self.commands |= {word} - {"for", "esac"}
                 is_first = is_wrapped = word in WRAPPERS
+                self.calls.append(call := [word])
             else:
                 # An unquoted variable is a prefix such as `$as`.
-                is_first = is_wrapped = (is_wrapped or word[0] == "$") and word != '"$@"'
+                is_program = word.startswith('"$') and call[-1:] not in (["timeout"], ["limit"])
+                is_first = is_wrapped = (is_wrapped or word[0] == "$") and not is_program
 
     def parsed(self) -> _Parser:
         self.statements()
@@ -139,3 +147,8 @@ def programs(text: str) -> set[str]:
     """Return the names of the programs that a script runs, without builtins and its own functions."""
     parser = _Parser(text).parsed()
     return parser.commands - parser.functions - BUILTINS
+
+
+def calls(text: str) -> list[list[str]]:
+    """Return the words of each command that has a literal name, with their quotes."""
+    return _Parser(text).parsed().calls

@@ -83,6 +83,30 @@ def test_first_failing_layer_is_found(member, tmp_path, tools):
     assert probe(access, process.client_url).failed is Layer.IDENTITY
 
 
+OLD_CURL = """#!/bin/sh
+[ "$1" != -V ] || { echo 'curl 7.29.0 libcurl/7.29.0 NSS/3.53.1'; exit; }
+echo 'curl: (58) unable to load client key: -8178 (SEC_ERROR_BAD_KEY)' >&2; exit 58
+"""
+OLD_OPENSSL = "#!/bin/sh\necho 'unknown option -partial_chain' >&2; exit 1\n"
+
+
+@pytest.mark.parametrize(
+    ("real", "old", "passed"),
+    [
+        ((), {"curl": OLD_CURL}, Layer.TCP),
+        ((), {"openssl": OLD_OPENSSL}, Layer.TCP),
+        (("openssl",), {"curl": OLD_CURL}, Layer.IDENTITY),
+    ],
+)
+def test_tool_that_cannot_use_the_key_is_no_tls_failure(member, tmp_path, real, old, passed):
+    """The old tools are stand-ins that only print an error."""
+    access = only(tmp_path, "bash", *real)
+    for name, text in old.items():
+        (tmp_path / name).write_text(text)
+        (tmp_path / name).chmod(0o755)
+    assert probe(access, member[2], peer_files(member[1]))[:2] == (passed, None)
+
+
 def test_node_without_tools_is_not_checked(member, tmp_path):
     assert probe(only(tmp_path), member[0].peer_url)[:2] == (None, None)
 

@@ -13,8 +13,10 @@ from etcdtui.etcd.starts import parse_time
 from etcdtui.model.observed.evidence import Address, FileStatus, NodeEvidence
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
+from etcdtui.providers.script import Script, script
 
-_SCRIPT = r"""
+_SCRIPT = Script(
+    r"""
 pid=$1 cwd=$2; shift 2; PATH=$PATH:/sbin:/usr/sbin
 exec 2>/dev/null
 date '+clock %s %z'
@@ -33,11 +35,18 @@ for file; do
         printf '%s\n' "$line"
     done
 done
-"""
-_FIREWALL = r"""
+""",
+    needs="awk cat date grep ls sed stat wc",
+    optional="hostname ip",
+)
+_FIREWALL = Script(
+    r"""
 PATH=$PATH:/sbin:/usr/sbin
 { nft list ruleset; iptables -S; } 2>/dev/null | grep -iwE 'drop|reject' | head -n 200
-"""
+""",
+    needs="grep head",
+    optional="iptables nft",
+)
 _FILE = r"^file ([\da-f]{1,4}) (\d{1,20}) (\S+) (\d+) (\S+) (\d+) (\S+ \S+(?: [+-]\d{4})?) (.+)"
 
 
@@ -48,7 +57,7 @@ def read_node(access: NodeAccess, paths: Iterable[str], evidence: NodeEvidence) 
         paths: the files to look at. ``DIRECTORY/*`` stands for the WAL files in that directory.
     """
     before, files = time.time(), (path for path in dict.fromkeys(paths) if path and path.isprintable())
-    output = access.run(["sh", "-c", _SCRIPT, "sh", str(access.pid or ""), access.cwd, *files], TIMEOUT)
+    output = access.run(script(_SCRIPT, str(access.pid or ""), access.cwd, *files), TIMEOUT)
     return parse_node(output, evidence, before, time.time())
 
 
@@ -80,7 +89,7 @@ def parse_node(output: str, evidence: NodeEvidence, before: float, after: float)
 
 def read_firewall(access: NodeAccess) -> list[str]:
     """Return the rules that drop or reject packets. Empty without root."""
-    return [line.strip() for line in access.run(["sh", "-c", _FIREWALL], TIMEOUT).splitlines()]
+    return [line.strip() for line in access.run(script(_FIREWALL), TIMEOUT).splitlines()]
 
 
 def _name(name: str, number: str) -> str:

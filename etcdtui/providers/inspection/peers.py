@@ -16,6 +16,7 @@ from etcdtui.model.observed.network import Layer
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
+from etcdtui.providers.script import Script, script
 from etcdtui.shared_threads import run_all
 
 PROBE_TIMEOUT = 2.0
@@ -24,11 +25,17 @@ _TIMED_OUT = ("124", "137", "143")
 _UNRESOLVED = re.compile(r"bad address|resolve host|not known|name resolution|lookup \S+(:| on )")
 _TCP_ERROR = re.compile(r"(?i)connection refused|no route to host|network is unreachable|not permitted")
 _TLS_ERROR = re.compile(r"curl: \(\d+\) (.*)|verify error:num=\d+:(.*)|:error:\w+:[^:]*:[^:]*:([^:]*)")
+_LIMIT_OF_TOOL = re.compile(
+    r"(?i)curl: \((?:58|77)\) (?!SSL peer)|unable to load|could not (?:read|find|load)|unknown option"
+    r"|error (?:sett|gett)ing (?:private key|certificate)|no common encryption|(?:unsupported|alert) protocol"
+)
+"""curl or openssl could not load the key, or is too old for the peer. That says nothing about the link."""
 # Every output line starts with the number of its URL. "@ STEP CODE" follows the output of each step.
 # The request comes before the plain connection, because etcd logs a connection without a TLS handshake.
-_SCRIPT = r"""
+_SCRIPT = Script(
+    r"""
 t=$1 container=$2 cwd=$3 ca=$4 cert=$5 key=$6; shift 6
-cd -- "${cwd:-.}" 2>/dev/null
+cd -- "${cwd:-.}" 2>/dev/null || :
 if [ -n "$container" ]; then
     [ "/proc/$container/ns/net" -ef /proc/self/ns/net ] || { echo 'other network'; exit; }
     root=/proc/$container/root/; ca=${ca:+$root$ca} cert=${cert:+$root$cert} key=${key:+$root$key}
@@ -44,15 +51,26 @@ request() {
         else get | limit "$t" nc "$@"; fi
     elif [ ! -r "$cert" ] || [ ! -r "$key" ] || [ ! -r "${ca:-/}" ]; then return 127
     elif has curl; then
-        if [ -n "$ca" ]; then set -- --cacert "$ca"; else set -- --insecure; fi
-        set -- "$@" --cert "$cert" --key "$key" --pass none
-        # The peer port offers HTTP/2 but does not serve it. curl before 7.33 has neither that nor the flag.
-        fetch --http1.1 "$@"; code=$?; [ $code = 2 ] || return $code
-        fetch "$@"
-    else
-        get | limit "$t" openssl s_client -quiet -connect "${url#*//}" -cert "$cert" -key "$key" -pass pass: \
-            ${ca:+-CAfile "$ca" -partial_chain -verify_return_error}
-    fi
+        answer=$(with_curl 2>&1); code=$?
+        # curl with NSS cannot load EC keys, and has few ciphers.
+        case $code in 35 | 58 | 77)
+            if has openssl && curl -V | grep -q NSS; then with_openssl; return; fi;;
+        esac
+        printf '%s\n' "$answer"; return $code
+    else with_openssl; fi
+}
+with_curl() {
+    # NSS takes a name without a slash for an entry in its database.
+    case $cert in */*) ;; *) cert=./$cert;; esac
+    if [ -n "$ca" ]; then set -- --cacert "$ca"; else set -- --insecure; fi
+    set -- "$@" --cert "$cert" --key "$key" --pass none
+    # The peer port offers HTTP/2 but does not serve it. curl before 7.33 has neither that nor the flag.
+    fetch --http1.1 "$@"; code=$?; [ $code = 2 ] || return $code
+    fetch "$@"
+}
+with_openssl() {
+    get | limit "$t" openssl s_client -quiet -connect "${url#*//}" -cert "$cert" -key "$key" -pass pass: \
+        ${ca:+-CAfile "$ca" -partial_chain -verify_return_error}
 }
 connect() {
     if has bash; then limit "$t" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$@"
@@ -80,7 +98,10 @@ while [ $# -gt 3 ]; do
     n=$((n + 1)); shift 4
 done
 wait
-"""
+""",
+    needs="grep",
+    optional="bash curl getent nc openssl timeout",
+)
 
 
 def probe_urls(
@@ -94,7 +115,7 @@ def probe_urls(
     addresses = {url: address for url in urls if (address := parse_address(url))}
     seconds, timeout = math.ceil(PROBE_TIMEOUT * time_factor), TIMEOUT * time_factor
     pair = "peer-client-" if settings.get("peer-client-cert-file") else "peer-"
-    argv = ["sh", "-c", _SCRIPT, "sh", str(seconds), str(access.pid) * access.is_contained, access.cwd]
+    argv = script(_SCRIPT, str(seconds), str(access.pid) * access.is_contained, access.cwd)
     argv += map(settings.get, ("peer-trusted-ca-file", f"{pair}cert-file", f"{pair}key-file"))
     for url, address in addresses.items():
         argv += ("peer" if urls[url] else "client", address.url, address.host, str(address.port))
@@ -140,6 +161,10 @@ def parse_probe(address: Address, lines: Sequence[str]) -> Probe:
         return probe(Layer.TCP, error="TCP works; TLS needs curl or openssl, and access to the peer key")
     if request_code in ("28", *_TIMED_OUT):
         return probe(Layer.TCP, Layer.IDENTITY, "the port accepts connections, but does not answer")
+    if address.scheme == "https" and _LIMIT_OF_TOOL.search(reply):
+        return probe(
+            Layer.TCP, error="TCP works; the node's curl or openssl cannot use the peer key or its TLS"
+        )
     error = "".join(match.groups("")) if (match := _TLS_ERROR.search(reply)) else "the connection is closed"
     return probe(Layer.TCP, Layer.TLS if address.scheme == "https" else Layer.IDENTITY, error)
 

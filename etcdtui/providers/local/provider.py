@@ -44,6 +44,7 @@ from etcdtui.providers.local.provisioning import LocalProvisioning
 from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.offline import v2store
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.script import script
 from etcdtui.providers.settings.node_config import NodeConfig
 
 STARTUP_FAILURE_WINDOW = 0.3
@@ -398,7 +399,7 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
             binary.path for binary in self._installed().values() if minor_version(binary.version) == (3, 5)
         ]
         tool = str(Path(binaries_3_5[-1]).with_name("etcdutl")) if binaries_3_5 else ""
-        argv = ["sh", "-c", v2store.SCRIPT, "sh", tool, str(data), str(data / "member" / "wal")]
+        argv = script(v2store.SCRIPT, tool, str(data), str(data / "member" / "wal"))
 
         def perform() -> str:
             result = subprocess.run(

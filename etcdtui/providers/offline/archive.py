@@ -23,6 +23,8 @@ from etcdtui.model.state.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.data_dir import restore_timeout
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.preludes import LIKE
+from etcdtui.providers.script import Script, script
 
 SHELF, ASIDE = "shelf", "aside"
 """The kinds of archives: one that its plan can move back, and one for the data of a former member."""
@@ -33,13 +35,18 @@ OCCUPIED, NOTHING = 21, 22
 COMMAND_TIMEOUT = 60.0
 _MAX_SUMMARY = 2000
 
-SYNCED = """
+SYNCED = Script(
+    """
 synced() { sync "$@" 2>/dev/null || sync; }
-"""
+""",
+    needs="sync",
+)
 """Flushes the named files, or with ``-f`` their file system. Other file systems may be busy or hang."""
 # An empty file named `member` is no data: it only keeps etcd from starting. The target of `mv` is the parent,
 # so that it fails instead of moving the data into a `member` that has appeared since the check.
-MOVE = f"""{SYNCED}\
+MOVE = Script(
+    SYNCED,
+    f"""\
 holds() {{ [ -d "$1/member" ] || [ -s "$1/member" ]; }}
 require_empty() {{ rmdir -- "$1/member" 2>/dev/null || ! holds "$1" || exit {OCCUPIED}; }}
 move() {{
@@ -47,45 +54,66 @@ move() {{
     [ ! -f "$2/member" ] || rm -f -- "$2/member"
     mv -- "$1/member" "$2/"; synced -- "$2" "$2/.." "$1"
 }}
-"""
+""",
+    needs="mkdir mv rm rmdir",
+)
 """Shell functions. ``move FROM TO`` moves ``member`` between two directories, durably."""
-_START = """\
+DATA = Script(
+    """\
 set -e; data=$1 other=$2
-case $data:$other in /?*:/?*) ;; *) echo "not an absolute path: $data, $other" >&2; exit 1;; esac"""
-_SAVE_NOTE = """\
+case $data:$other in /?*:/?*) ;; *) echo "not an absolute path: $data, $other" >&2; exit 1;; esac""",
+    MOVE,
+)
+"""The start of every script for `NodeData.script`."""
+_SAVE_NOTE = Script(
+    DATA,
+    """\
 ! holds "$other" || require_empty "$data"
 [ ! -e "$3" ] || exit 0
 mkdir -p -m 700 -- "${3%/*}"; head -c "$4" >"$3.part"
-[ $(wc -c <"$3.part") -eq "$4" ] || { rm -f -- "$3.part"; echo "only a part of $3 arrived" >&2; exit 1; }
+[ "$(wc -c <"$3.part")" -eq "$4" ] || { rm -f -- "$3.part"; echo "only a part of $3 arrived" >&2; exit 1; }
 synced -- "$3.part"; mv -- "$3.part" "$3"; synced -- "${3%/*}"
-"""
-_READ_NOTE = f'[ -e "$3" ] || exit {NOTHING}; cat -- "$3"'
-_DELETE_NOTE = 'rm -f -- "$3"; rmdir -- "$other" "${3%/*}" 2>/dev/null || :'
-_ARCHIVE = f"""\
-! holds "$other" || require_empty "$data"
-! holds "$data" || move "$data" "$other"
-{{}}
-holds "$other" || exit {NOTHING}
-"""
-_UNARCHIVE = f"""\
+""",
+    needs="head wc",
+)
+_READ_NOTE = Script(DATA, f'[ -e "$3" ] || exit {NOTHING}; cat -- "$3"', needs="cat")
+_DELETE_NOTE = Script(DATA, 'rm -f -- "$3"; rmdir -- "$other" "${3%/*}" 2>/dev/null || :')
+_REQUIRE_EMPTY = Script(DATA, 'require_empty "$data"')
+_DELETE = f'case $other in *{PART}) rm -rf -- "$other";; *) exit 1;; esac'
+_DELETE_PART = Script(DATA, _DELETE)
+# A file that is named after the token marks a complete restore. It contains the name of the tool.
+_MARK = Script(DATA, 'synced -f -- "$other"; echo "$4" >"$other/$3"')
+
+
+def archiving(after: str = "") -> Script:
+    """Return the script that moves ``$data/member`` to the archive ``$other``, and then runs `after`."""
+    move = '! holds "$other" || require_empty "$data"\n! holds "$data" || move "$data" "$other"\n'
+    return Script(DATA, move, after, f'\nholds "$other" || exit {NOTHING}\n')
+
+
+def unarchiving(after: str = "") -> Script:
+    """Return the script that moves the archive ``$other`` back, and then runs `after`."""
+    move = """\
 if holds "$other"; then
     if [ ! -d "$data" ]; then
-        mkdir -p -m 700 -- "$data"; (chown "$(stat -c %u:%g "$other/member")" "$data") 2>/dev/null || :
+        mkdir -p -m 700 -- "$data"; label_like "$other/member" "$data"
+        own_like "$other/member" "$data" 2>/dev/null || :
     fi
     move "$other" "$data"
 fi
-{{}}
-holds "$data" || exit {NOTHING}
 """
-_DELETE_PART = f'case $other in *{PART}) rm -rf -- "$other";; *) exit 1;; esac'
-# A file that is named after the token marks a complete restore. It contains the name of the tool.
-_MARK = 'synced -f -- "$other"; echo "$4" >"$other/$3"'
-_MOVE_IN = f"""\
+    return Script(DATA, LIKE, move, after, f'\nholds "$data" || exit {NOTHING}\n')
+
+
+def moving_in(before: str = "") -> Script:
+    """Return the script that runs `before`, and then moves the restored data in ``$other`` into place."""
+    check = f"""\
 [ -s "$other/$3" ] && [ -d "$other/member" ] && [ ! -L "$other" ] || exit {NOTHING}
 require_empty "$data"
-{{}}
-move "$other" "$data"; cat -- "$other/$3"; {_DELETE_PART}
 """
+    return Script(
+        DATA, check, before, f'\nmove "$other" "$data"; cat -- "$other/$3"; {_DELETE}\n', needs="cat"
+    )
 
 
 class Output(NamedTuple):
@@ -142,8 +170,7 @@ class NodeData(ABC):
     """Says at the start of a summary where the commands run."""
     knows_tool = True
     """Whether `find_tool` works while etcd is running, and so for a review."""
-    after_archive = after_unarchive = ""
-    """Shell code that runs after the move. ``$data`` is the data directory, and ``$other`` the archive."""
+    archive_script, unarchive_script, move_in_script = archiving(), unarchiving(), moving_in()
 
     # -- commands ----------------------------------------------------------------------------------
 
@@ -207,10 +234,9 @@ class NodeData(ABC):
         del snapshot
         restore()
 
-    def before_move_in(self, restore: Restore) -> str:
-        """Return shell code that completes the restored data in ``$other``. The token is in ``$3``."""
-        del restore
-        return ""
+    def move_in_arguments(self, restore: Restore) -> tuple[str, ...]:
+        """Return the arguments of `move_in_script`. The first one, ``$3``, is the token."""
+        return (restore.token,)
 
     # -- archives ------------------------------------------------------------------------------------
 
@@ -260,7 +286,7 @@ class NodeData(ABC):
         return datetime.now(UTC).strftime(self.stamp_format)
 
     def move_out_command(self, archive: Archive) -> list[str]:
-        return self.script(_ARCHIVE.format(self.after_archive), archive.data)
+        return self.script(self.archive_script, archive.data)
 
     def move_out(self, archive: Archive) -> StepResult | None:
         """Move the data, if there is any. Returns None if the archive holds other data."""
@@ -276,7 +302,7 @@ class NodeData(ABC):
     def plan_unarchive(self, archive_id: str) -> Operation:
         """Move archived data back, and revert the node's start settings. Does nothing without an archive."""
         archive = self.archive_of(SHELF, archive_id)
-        move = self.script(_UNARCHIVE.format(self.after_unarchive), archive.data)
+        move = self.script(self.unarchive_script, archive.data)
         delete = self.script(_DELETE_NOTE, archive.data, self.note_of(archive))
 
         def perform() -> str:
@@ -363,7 +389,7 @@ class NodeData(ABC):
         Args:
             staged: whether `plan_stage_restore` has run. If its result is gone, it is repeated.
         """
-        move = self.script(_MOVE_IN.format(self.before_move_in(restore)), self.part, restore.token)
+        move = self.script(self.move_in_script, self.part, *self.move_in_arguments(restore))
         staging = self._staging(restore) if self.knows_tool and not staged else None
 
         def perform() -> str:
@@ -398,11 +424,11 @@ class NodeData(ABC):
 
     def holds_member(self) -> bool:
         """Return whether a stopped node has data. Deletes an empty ``member`` directory."""
-        return bool(self.run(self.script('require_empty "$data"', self.part), OCCUPIED).code)
+        return bool(self.run(self.script(_REQUIRE_EMPTY, self.part), OCCUPIED).code)
 
-    def script(self, text: str, other: str, *args: str) -> list[str]:
-        """Return the command for a script. It gets `MOVE`, ``$data``, ``$other``, and `args` from ``$3``."""
-        return ["sh", "-c", f"{_START}{MOVE}{text}", "sh", self.data_dir, other, *args]
+    def script(self, text: Script, other: str, *args: str) -> list[str]:
+        """Return the command for a script that starts with `DATA`. It gets `args` from ``$3``."""
+        return script(text, self.data_dir, other, *args)
 
     def run(
         self, argv: Sequence[str], *allow: int, stdin: bytes = b"", timeout: float = COMMAND_TIMEOUT

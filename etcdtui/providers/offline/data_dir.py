@@ -33,6 +33,7 @@ from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record,
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.offline.raft_log import FIRST_WAL, LogStart, count_writes, read_start
+from etcdtui.providers.script import Script, script
 from etcdtui.suggestions import Command
 
 DATABASE = "snap/db"
@@ -368,23 +369,34 @@ class LocalFiles:
 
 # A request has its method, the tag and the length of its path, and the path. The length can be a line break.
 # Without -a, grep takes zeros for line ends, and so needs little time and memory for a preallocated file.
-_FIND_V2 = r"""
+_FIND_V2 = Script(
+    r"""
 pattern=$(printf '(PUT|POST)\032..?/[12]/|^/[12]/|"Path":"/[12]/')
 for file in "$1"/member/snap/*.snap "$2"/*.wal; do
     [ ! -e "$file" ] || { LC_ALL=C grep -qE "$pattern" "$file"; [ $? = 1 ] || exit 0; }
 done
 echo none
-"""
-_LIST = """
+""",
+    needs="grep",
+)
+_LIST = Script(
+    """
 [ -e "$1/member" ] || exit 0
 for file in "$1/member/snap/db" "$1"/member/snap/*.snap "$2"/*.wal; do
     [ ! -e "$file" ] || stat -c "%s %Y %n" -- "$file" || exit 1
 done
-"""
-_READ = """
+""",
+    needs="stat",
+)
+_HAS_ONLY_ZEROS = Script('! cmp -s -n "$3" "$1" /dev/zero "$2" 0 2>/dev/null || echo yes', optional="cmp")
+_READ = Script(
+    """
 file=$1; shift
+# shellcheck disable=SC2086
 for operands; do dd if="$file" $operands 2>/dev/null || exit 1; done
-"""
+""",
+    needs="dd",
+)
 
 
 def _dd_operands(first: int, count: int) -> str:
@@ -409,7 +421,7 @@ class ShellFiles:
 
     def list(self) -> Mapping[str, tuple[int, int]]:
         listing: dict[str, tuple[int, int]] = {}
-        for line in self._run(["sh", "-c", _LIST, "sh", self.path, self._wal]).decode().splitlines():
+        for line in self._run(script(_LIST, self.path, self._wal)).decode().splitlines():
             size, modified, path = line.split(" ", 2)
             name = path.rpartition("/")[2]
             listing[f"wal/{name}" if name.endswith(".wal") else f"snap/{name}"] = int(size), int(modified)
@@ -420,13 +432,12 @@ class ShellFiles:
         return f"{self._wal}/{name[4:]}" if name.startswith("wal/") else f"{self.path}/member/{name}"
 
     def has_only_zeros(self, name: str, offset: int) -> bool:
-        script = '! cmp -s -n "$3" "$1" /dev/zero "$2" 0 2>/dev/null || echo yes'
         length = self._sizes[name] - offset
-        return self._run(["sh", "-c", script, "sh", self._path(name), str(offset), str(length)]) == b"yes\n"
+        return self._run(script(_HAS_ONLY_ZEROS, self._path(name), str(offset), str(length))) == b"yes\n"
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
         path = self._path(name)
-        output = self._run(["sh", "-c", _READ, "sh", path, *(_dd_operands(*part) for part in parts)])
+        output = self._run(script(_READ, path, *(_dd_operands(*part) for part in parts)))
         out, at = [], 0
         for first, count in parts:
             length = max(0, min(count * BLOCK, self._sizes[name] - first * BLOCK))
@@ -435,7 +446,7 @@ class ShellFiles:
         return out
 
     def may_have_v2(self) -> bool:
-        return self._run(["sh", "-c", _FIND_V2, "sh", self.path, self._wal]).strip() != b"none"
+        return self._run(script(_FIND_V2, self.path, self._wal)).strip() != b"none"
 
 
 @dataclass(frozen=True, slots=True)
@@ -450,13 +461,16 @@ class Disk:
     """The free space in bytes."""
 
 
-_MEASURE = """
+_MEASURE = Script(
+    """
 for place; do
     path=$place
     while [ ! -e "$path" ] && [ "$path" != / ]; do path=$(dirname -- "$path"); done
     echo "$(stat -c %d -- "$path") $(stat -f -c '%a %S' -- "$path") $place"
 done
-"""
+""",
+    needs="dirname stat",
+)
 
 
 def measure(node: str, run: Callable[[Sequence[str]], bytes], *paths: str) -> tuple[Disk, ...]:
@@ -466,7 +480,7 @@ def measure(node: str, run: Callable[[Sequence[str]], bytes], *paths: str) -> tu
         run: runs a remote command and returns its output; raises ProviderError.
     """
     disks = []
-    for line in run(["sh", "-c", _MEASURE, "sh", *paths]).decode(errors="replace").splitlines():
+    for line in run(script(_MEASURE, *paths)).decode(errors="replace").splitlines():
         words = line.split(" ", 3)
         # The numbers are missing if this account may not access the path.
         if len(words) == 4 and all(word.isdecimal() for word in words[:3]):

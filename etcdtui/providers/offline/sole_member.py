@@ -23,6 +23,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.archive import MOVE, PART, SHELF, Archive, NodeData
 from etcdtui.providers.offline.data_dir import DataFiles, StoredData, inspect_survivor
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.preludes import BECOME, LIKE
+from etcdtui.providers.script import Script, script
 
 READY = "ready to serve client requests"
 """The message that etcd logs once it has applied its own first entry, and so all earlier entries."""
@@ -126,7 +128,12 @@ def _original_members(name: str, held: StoredData, token: str) -> dict[str, str]
     }
 
 
-COMMIT = '[ -z "$2" ] || printf "$4" | dd of="$1/member/$2" bs=1 seek="$3" conv=notrunc 2>/dev/null'
+COMMIT = Script(
+    """\
+# shellcheck disable=SC2059
+[ -z "$2" ] || printf "$4" | dd of="$1/member/$2" bs=1 seek="$3" conv=notrunc 2>/dev/null""",
+    needs="dd",
+)
 """Writes a `CommitRecord`. Arguments: the data directory, then `commit_arguments`."""
 
 
@@ -137,24 +144,32 @@ def commit_arguments(commit: CommitRecord | None) -> list[str]:
     return [commit.file, str(commit.offset), "".join(f"\\{byte:03o}" for byte in commit.frame)]
 
 
-AS_OWNER = """
-as='' owner=$(stat -c %u -- "$like")
-if [ "$(id -u)" = 0 ] && [ "$owner" != 0 ]; then
-    as="setpriv --reuid=$owner --regid=$(stat -c %g -- "$like") --clear-groups --"
-fi
-"""
-"""Sets ``as`` to a command prefix that switches from root to the owner of the file ``$like``."""
+AS_OWNER = Script(
+    BECOME,
+    LIKE,
+    """
+as_owner() {
+    as=''
+    owner=$(stat -c %u -- "$1") && group=$(stat -c %g -- "$1") && me=$(id -u) || return 1
+    [ "$me" != 0 ] || [ "$owner" = 0 ] || become "$owner" "$group"
+}
+""",
+    needs="setpriv",
+)
+"""``as_owner FILE`` sets ``as`` to a command prefix that switches from root to the owner of a file."""
 # etcd listens on Unix sockets, named like addresses, in a directory that only its account can access. It runs
 # through a symlink with another name, so that no console mistakes it for the host's member.
-SCRIPT = (
-    MOVE
-    + r"""
+SCRIPT = Script(
+    MOVE,
+    AS_OWNER,
+    r"""
 set -e
 data=${1:?} archive=${2:?} copied=$3 applies=$4 etcd=$5 tool=$6 flags=$7; shift 7
 seconds=$1 wal=$2 offset=$3 record=$4; shift 4
 [ ! -e "$data/member" ] || exit 0
 like=$archive/member # the account that etcd runs as
-if [ ! -d "$data" ]; then mkdir -m 700 -- "$data"; chown --reference="$like" -- "$data"; fi
+as_owner "$like"
+if [ ! -d "$data" ]; then mkdir -m 700 -- "$data"; own_like "$like" "$data"; label_like "$like" "$data"; fi
 for left in "$data"/PART.*; do
     kill -0 "${left##*.}" 2>/dev/null || rm -rf -- "$left"
 done
@@ -168,8 +183,7 @@ end() {
 trap 'end; rm -rf -- "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 mkdir -m 700 -- "$work"
-chown --reference="$like" -- "$work"
-AS_OWNER
+own_like "$like" "$work"
 failed() { tail -n 40 -- "$work/log" >&2; exit 1; }
 alone() {
     ln -sf -- "$etcd" "$work/alone"
@@ -185,13 +199,13 @@ alone() {
     end
 }
 from=$archive
-chown --reference="$like" -- "$archive"
+chown -- "$owner:$group" "$archive"
 if [ "$applies" = 1 ]; then
     if [ "$copied" = 1 ]; then
         from=$work/copy
         mkdir -m 700 -- "$from"
         cp -a --reflink=auto -- "$archive/member" "$from/member"
-        chown --reference="$like" -- "$from"
+        chown -- "$owner:$group" "$from"
     fi
     $as sh -c 'COMMIT' sh "$from" "$wal" "$offset" "$record"
     alone "$from"
@@ -202,12 +216,13 @@ if [ -n "$tool" ]; then
     from=$work/new
     alone "$from"
 fi
+label_like "$like" "$from/member"
 synced -f -- "$from"
 move "$from" "$data"
 """.replace("PART", PART)
-    .replace("AS_OWNER", AS_OWNER)
     .replace("READY", READY)
-    .replace("COMMIT", COMMIT)
+    .replace("COMMIT", COMMIT.splitlines()[-1]),
+    needs="cp dd env grep ln sleep tail",
 )
 """Creates the data of a single-member cluster from archived data.
 
@@ -285,7 +300,7 @@ class RecoverableData(NodeData):
             shlex.join(flags), str(_START_TIMEOUT + time_for(sole.size)), *commit_arguments(sole.commit),
             *sole.flags,
         )  # fmt: skip
-        if (output := self.call(["sh", "-c", SCRIPT, "sh", *arguments], sole.timeout)).code:
+        if (output := self.call(script(SCRIPT, *arguments), sole.timeout)).code:
             lines = output.err.splitlines()
             reason = sanitize(exit_reason(lines) or (lines[-1] if lines else "no reason given"), 240)
             raise NodeError(f"{self.node}: cannot create a new cluster from its data: {reason}")

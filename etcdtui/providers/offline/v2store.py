@@ -4,17 +4,21 @@ from __future__ import annotations
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
+from etcdtui.providers.script import Script
 
 # etcdutl renames snapshot files that it cannot read, and etcd may be writing one, so give it copies. The WAL
 # needs no copy: etcdutl only reads it and tolerates an incomplete last record.
-SCRIPT = """
+SCRIPT = Script(
+    """
 tool=$1; [ -x "$tool" ] || tool=$(command -v etcdutl) || { echo "there is no etcdutl"; exit 1; }
 work=$(mktemp -d) || exit 1
 trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/member/snap"
 cp "$2"/member/snap/*.snap "$work/member/snap/" 2>/dev/null
 "$tool" check v2store --data-dir "$work" --wal-dir "$3" 2>&1
-"""
+""",
+    needs="cp mkdir mktemp rm",
+)
 """Script arguments: the path of etcdutl, the data directory and the WAL directory."""
 TIMEOUT = 120.0
 """Timeout in seconds for reading the WAL since the last snapshot."""

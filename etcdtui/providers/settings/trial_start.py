@@ -13,19 +13,23 @@ from etcdtui.etcd.errors import exit_reason
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.trial import isolated
+from etcdtui.providers.script import Script
 
 TIMEOUT = 60.0
-SHELL = 'env -i "PATH=$PATH" sh'
+SHELL = Script('env -i "PATH=$PATH" sh', needs="env")
 """Runs a script from standard input, so that no setting appears in the arguments of ssh or sudo."""
 _SERVING = "serving (insecure )?client (traffic|requests)"
 LOW_MEMORY = "the container is too close to its memory limit for a second etcd"
 # The trial must not fill the member's disk or get its container killed; page cache can be reclaimed.
 # With another name, no console mistakes the process for a member.
-_SCRIPT = f"""
+_SCRIPT = Script(
+    f"""
+: "${{work:?}}" "${{etcd:?}}" "${{config?}}"
 g=/sys/fs/cgroup
 limit=$(cat $g/memory.max $g/memory/memory.limit_in_bytes 2>/dev/null)
 used=$(cat $g/memory.stat $g/memory/memory.stat 2>/dev/null | sed -nE 's/^(anon|total_rss) //p')
 if [ "$limit" -lt $((used + 64000000)) ] 2>/dev/null; then echo '{LOW_MEMORY}'; exit; fi
+# shellcheck disable=SC2004 # dash evaluates no expression in a variable
 free=$(stat -f -c '%a * %S' /tmp) && [ $(($free)) -lt 200000000 ] && echo '/tmp is nearly full' && exit
 mkdir -m 700 "$work" || exit
 trap 'kill -9 $pid 2>/dev/null; wait; rm -rf "$work"' EXIT
@@ -39,7 +43,9 @@ while kill -0 $pid 2>/dev/null && [ $((n += 1)) -lt 300 ]; do
 done
 if kill -0 $pid 2>/dev/null; then echo running; else wait $pid; echo "exit status $?"; pid=; fi
 for log in "$work"/*.log; do head -n 400 "$log"; done
-"""
+""",
+    needs="cat grep head ln mkdir rm sed sleep stat",
+)
 _LIMIT_OF_TRIAL = re.compile(
     r"permission denied|not permitted|no space left|quota exceeded|read-only file|allocate memory"
     r"|out of memory|temporarily unavailable|new OS thread|listen tcp|(create|preallocate).* WAL",

@@ -19,7 +19,8 @@ from etcdtui.errors import NodeError
 from etcdtui.providers.kube.statefulset.data.data_dir import PodData
 from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace
 from etcdtui.providers.local.demo import open_demo
-from etcdtui.providers.offline.archive import OCCUPIED, NodeData, Output, Restore, RestoreTool
+from etcdtui.providers.offline.archive import DATA, OCCUPIED, NodeData, Output, Restore, RestoreTool
+from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.host.data.data_dir import DataDir
 
@@ -176,7 +177,7 @@ def test_scripts_refuse_an_unusable_path(tmp_path: Path, monkeypatch: pytest.Mon
     monkeypatch.chdir(tmp_path)
     node = Plain(tmp_path)
     node.data_dir = path
-    assert call(node.script("echo ran", str(tmp_path)))[:2] == (1, "")
+    assert call(node.script(Script(DATA, "echo ran"), str(tmp_path)))[:2] == (1, "")
 
 
 # -- Kubernetes ------------------------------------------------------------------------------------

@@ -15,8 +15,9 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.providers.local.reconfigure import LocalFiles
+from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
-from etcdtui.providers.ssh.host.files import UNDO, UNDO_FILES, WRITE, Files, InstallRecord
+from etcdtui.providers.ssh.host.files import NOTE, UNDO_FILES, WRITE, Files, InstallRecord
 from etcdtui.providers.ssh.host.service import static_pod
 from etcdtui.providers.ssh.host.writer import WRITER
 
@@ -31,7 +32,7 @@ def run(argv, stdin=b"", cut=None, timeout=None):
 
 
 def write(record, path, backup=""):
-    return record.script(WRITER + WRITE, str(path), "3", "644", "", backup, stdin=b"new")
+    return record.script(Script(NOTE, WRITER, WRITE), str(path), "3", "644", "", backup, stdin=b"new")
 
 
 def on_host(directory, cut=None):
@@ -116,7 +117,7 @@ def test_write_and_undo_keep_links_and_attributes(tmp_path, writer, kind):
     assert (real.read_text(), link.samefile(real), attributes(real)) == ("new", True, before)
 
     if writer == "bootstrap":
-        assert not run(["sh", "-c", UNDO + WRITER + UNDO_FILES, "sh", record.path, "", str(link)]).code
+        assert not run(["sh", "-c", UNDO_FILES, "sh", record.path, "", str(link)]).code
     else:
         on_host(tmp_path).restore_files("n1", [link.name], "id")
         assert [file.read_text() for file in tmp_path.glob("*.undone-id")] == ["new"]

@@ -17,8 +17,9 @@ from etcdtui.etcd.values import prefix_range
 from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, Tls
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.connection import ChannelException
-from etcdtui.providers.ssh.connection.shell import checked, script
+from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.host import Host
 
 SRV = 33
@@ -98,11 +99,19 @@ def _parse_name(packet: bytes, at: int) -> tuple[str, int]:
 
 
 _NO_TOOL = 127
-_HTTP_GET_SCRIPT = """
+_HTTP_GET_SCRIPT = Script(
+    """
 if command -v curl >/dev/null; then exec curl -sS -m 20 -- "$1"; fi
-if command -v wget >/dev/null; then exec wget -q -T 20 -O - -- "$1"; fi
+if command -v wget >/dev/null; then
+    wget -q -T 20 -O - -- "$1" && exit
+    # The wget of BusyBox fails with many TLS servers that work.
+    wget --help 2>&1 | grep -q BusyBox || exit 1
+fi
 exit 127
-"""
+""",
+    needs="grep",
+    optional="curl wget",
+)
 Dial = Callable[[str], EtcdWriter]
 
 DNS_PORT = 53

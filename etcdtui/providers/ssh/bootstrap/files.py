@@ -24,18 +24,18 @@ from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.parse import describe, load, trust_anchor
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.setup import bootstrap
-from etcdtui.providers.ssh.connection.shell import HostCommand, script
+from etcdtui.providers.ssh.connection.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.files import UNDO, UNDO_DATA, UNDO_FILES, UNDO_LINK, InstallRecord, Run
+from etcdtui.providers.ssh.host.files import UNDO_DATA, UNDO_FILES, UNDO_LINK, InstallRecord, Run
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.join import installer
 from etcdtui.providers.ssh.host.join.installer import Installer, Item
 from etcdtui.providers.ssh.host.join.new_host_files import UNIT
 from etcdtui.providers.ssh.host.releases import versions as releases
 from etcdtui.providers.ssh.host.settings.sources import ADMIN_UNIT_DIR
-from etcdtui.providers.ssh.host.writer import WRITER
 
 BOOTSTRAP_PROBE_TIMEOUT = 20.0
 """Timeout in seconds for a probe during a bootstrap, when the previous step may still load the host."""
@@ -155,20 +155,28 @@ def _writable_dir(data_dir: str) -> str:
     return data_dir if parent in _SHARED_DIRS else parent
 
 
-_MOVE_DATA = r"""
+_MOVE_DATA = Script(
+    r"""
 [ -e "$1" ] || { echo "no data there"; exit 0; }
-to=$1.destroyed.$(date -u +%Y%m%dT%H%M%SZ)
+to=$1.destroyed.$(date -u +%Y%m%dT%H%M%SZ) || exit
 mv -T -- "$1" "$to" && echo "data moved to $to"
-"""
-_DELETE_DATA = r"""
+""",
+    needs="date mv",
+)
+_DELETE_DATA = Script(
+    r"""
 [ -e "$1" ] || { echo "no data there"; exit 0; }
 rm -rf -- "$1" && echo "deleted $1"
-"""
+""",
+    needs="rm",
+)
 # Removes only files that contain the "written by etcdtui" header.
-_REMOVE_FILES = r"""
+_REMOVE_FILES = Script(
+    r"""
 unit=$1 config=$2 tls=$3 record=$4 pid=$5
 for file in "$unit" "$config"; do
-    if [ -n "$file" ] && grep -q 'ritten by etcdtui' "$file" 2>/dev/null; then
+    [ -n "$file" ] || continue
+    if grep -q 'ritten by etcdtui' "$file" 2>/dev/null; then
         rm -f -- "$file" && echo "removed $file"
         [ "$file" = "$config" ] && [ -d "$tls" ] && rm -rf -- "$tls" && echo "removed $tls"
         rmdir -- "$(dirname "$tls")" 2>/dev/null
@@ -182,13 +190,19 @@ rm -f -- "$record"
 [ -z "$pid" ] || rm -f -- "$pid"
 [ -z "$unit" ] || systemctl daemon-reload
 :
-"""
+""",
+    needs="dirname grep rm rmdir",
+    optional="systemctl",
+)
 # systemd 219 (CentOS 7) does not support `disable --now`.
-_DISABLE = """
+_DISABLE = Script(
+    """
 systemctl cat "$1" >/dev/null 2>&1 || exit 0
 systemctl disable --quiet "$1" && systemctl stop "$1"
-"""
-_COMMAND_EXISTS = 'command -v -- "$1" >/dev/null'
+""",
+    optional="systemctl",
+)
+_COMMAND_EXISTS = Script('command -v -- "$1" >/dev/null')
 REMOVAL_TIMEOUT = 300.0
 """Long enough to stop a unit, or to delete an 8 GiB database and its WAL on a slow disk."""
 
@@ -447,11 +461,11 @@ class MemberInstall:
 
     def plan_undo_certificates(self) -> Operation:
         paths = [file.path for file in self._certificates]
-        return self._undo(f"delete {self._tls_dir}/*.pem", WRITER + UNDO_FILES, "", *paths)
+        return self._undo(f"delete {self._tls_dir}/*.pem", UNDO_FILES, "", *paths)
 
     def plan_undo_files(self) -> Operation:
         paths = [file.path for file in self._files]
-        return self._undo(f"delete {' and '.join(paths)}", WRITER + UNDO_FILES, self._unit_file, *paths)
+        return self._undo(f"delete {' and '.join(paths)}", UNDO_FILES, self._unit_file, *paths)
 
     def plan_undo_start(self) -> Operation:
         """Stop the member, but only if this bootstrap created its configuration file."""
@@ -460,8 +474,8 @@ class MemberInstall:
             stop, perform=lambda: stop.perform() if self.record.has(f"file {self.config}") else skipped
         )
 
-    def _undo(self, summary: str, text: str, *args: str) -> Operation:
-        return self._removal(summary, script(UNDO + text, self._record, *args), "nothing was created")
+    def _undo(self, summary: str, text: Script, *args: str) -> Operation:
+        return self._removal(summary, script(text, self._record, *args), "nothing was created")
 
     def _removal(self, summary: str, argv: Sequence[str], otherwise: str = "") -> Operation:
         """Return an operation whose result is the output of a command, or `otherwise` if there is none."""

@@ -18,10 +18,11 @@ from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import BACKDATE_PERIOD, utc_now
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.setup.bootstrap import PreflightResult, changes, is_bootstrapped
 from etcdtui.providers.ssh.bootstrap import files
 from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
-from etcdtui.providers.ssh.connection.shell import SAFELY, checked, script
+from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.releases import versions as releases
@@ -39,11 +40,10 @@ FSYNC_SAMPLES = 100
 # Arguments: data directory, configuration file, unit file, etcd binary, other directories that must be
 # writable, required tools, member host names (each list is one argument), then the ports. The script leaves
 # no files behind.
-PROBE = (
-    SAFELY
-    + r"""
+PROBE = Script(
+    SAFELY,
+    r"""
 data=$1 config=$2 unit=$3 program=$4 folders=$5 tools=$6 names=$7; shift 7
-export LC_ALL=C
 echo "clock $(date +%s.%N)"
 echo "machine $(uname -s) $(uname -m)"
 if [ -n "$program" ]; then
@@ -81,7 +81,7 @@ for name in $names; do
 done
 wait
 for place in $folders "$data"; do
-    while [ ! -d "$place" ]; do place=$(dirname "$place"); done
+    while [ ! -d "$place" ]; do place=$(dirname "$place") || exit; done
     [ -w "$place" ] || echo "closed $place"
 done
 df -Pk "$place" 2>/dev/null | awk 'NR == 2 { print "space " $4 }'
@@ -97,7 +97,9 @@ if (: > "$probe") 2>/dev/null; then
     done 2>&1 | sed -n 's/.*copied, \([0-9.e-]*\) s,.*/fsync \1/p'
 fi
 :
-"""
+""",
+    needs="awk cat date dd df dirname grep ls rm uname",
+    optional="getent timeout",
 )
 
 MACHINES = {
@@ -167,9 +169,11 @@ def parse(text: str, asked: float, answered: float) -> HostReport:
     report, config = HostReport(), []
     for line in text.splitlines():
         word, _, rest = line.partition(" ")
-        if word == "clock" and re.fullmatch(r"\d+(\.\d+)?", rest):
+        if word == "clock" and (clock := re.fullmatch(r"(\d+)(?:(\.\d+)|\.%?N?)?", rest)):
             # Only the clock query is timed, so the run time of the other checks adds no error.
-            report.clock, report.uncertainty = float(rest) - asked, answered - asked
+            report.clock, report.uncertainty = float(clock[1] + (clock[2] or "")) - asked, answered - asked
+            # The date of BusyBox prints whole seconds.
+            report.uncertainty += 0 if clock[2] else 1
         elif word == "machine":
             report.system, _, report.machine = rest.partition(" ")
         elif word == "etcd":

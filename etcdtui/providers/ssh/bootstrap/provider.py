@@ -55,8 +55,10 @@ from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.provisioning import is_remembered
 from etcdtui.providers.ssh.host.join.requirements import port_faults
 from etcdtui.providers.ssh.host.releases import versions as releases
+from etcdtui.providers.ssh.host.required_tools import missing_tools
 from etcdtui.providers.ssh.host.settings.sources import member_name
 from etcdtui.providers.ssh.provider import SshProvider
+from etcdtui.providers.tools import Work
 from etcdtui.suggestions import Command
 
 
@@ -277,6 +279,10 @@ class SshBootstrapProvider(SshProvider):
             return results
         of_all = next((result for result in results if not result.place), PreflightResult(""))
         return (*(s for s in results if s.place), replace(of_all, wrong=(*of_all.wrong, *wrong)))
+
+    def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
+        unpacks = Work.INSTALL in work and self.boot.release.source is not Source.INSTALLED
+        return missing_tools(self._host(node).files, (*work, *[Work.UNPACK] * unpacks))
 
     def wants_users(self) -> bool:
         return self.boot.auth

@@ -13,8 +13,8 @@ from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import LineReader
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.script import Script
-from etcdtui.providers.script import script as script
+from etcdtui.providers.preludes import BECOME
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.launcher import Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -47,6 +47,7 @@ replace a good one.
 """
 
 SAFELY = Script(
+    BECOME,
     r"""
 me=$(id -u)
 ours() {
@@ -65,8 +66,9 @@ ours() {
 }
 trusted() { ours "$(command -v -- "$1")"; }
 safely() {
+    local as
     if trusted "$1"; then "$@"
-    elif [ "$me" = 0 ]; then setpriv --reuid=65534 --regid=65534 --clear-groups -- "$@"
+    elif [ "$me" = 0 ]; then become 65534 65534 && $as "$@"
     else echo "other accounts can replace $1" >&2; return 1; fi
 }
 version() {
@@ -74,7 +76,6 @@ version() {
 }
 """,
     needs="head id readlink sed stat",
-    optional="setpriv",
 )
 """Shell prelude for running binaries on the host safely. Anyone who can replace such a binary would gain our
 privileges.
@@ -167,6 +168,8 @@ class Shell:
     def __init__(self, name: str, connection: Connection, secrets: Secrets, *, may_sudo: bool = True) -> None:
         self.name = name
         self.connection = connection
+        self.tools: frozenset[str] = frozenset()
+        """The programs that are known to be installed."""
         self._sudo = Sudo(name, connection.hop, secrets, self.run, allowed=may_sudo)
         self.has_passwordless_root = self._sudo.is_passwordless
         self.unlock = self._sudo.unlock

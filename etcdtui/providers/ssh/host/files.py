@@ -13,7 +13,9 @@ from typing import Any
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError, os_errors
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.preludes import LIKE
 from etcdtui.providers.progress import report_progress
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_files import MIN_FREE_BYTES, mode_of_new_file
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.shell import HostCommand, checked
@@ -21,7 +23,11 @@ from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.writer import CHECK, READ, REPLACE, RESTORE, WRITER
 
-_RENAME = 'for f; do [ ! -e "$f" ] || mv -nT -- "$f" "$f.$0" || exit 1; done'
+_RENAME = Script(
+    'end=$1; shift; for f; do [ ! -e "$f" ] || mv -nT -- "$f" "$f.$end" || exit 1; done', needs="mv"
+)
+_IN_HOME = Script('cd && mkdir -p -m 700 "$1" && cd "$1" && pwd', needs="mkdir")
+_SHA256 = Script('sha256sum -- "$1"', needs="sha256sum")
 MOVE_TIMEOUT = 60.0
 HASH_TIMEOUT = 120.0
 PROGRESS_STEP = 16 * 1024 * 1024
@@ -77,7 +83,7 @@ class Files:
         """
         record, data = InstallRecord(self.host, "", self.run), text.encode()
         args = [path, str(len(data)), f"{mode:o}", owner, f"before-{stamp()}"]
-        record.script(WRITER + WRITE, *args, about=path, stdin=data, timeout=MOVE_TIMEOUT)
+        record.script(_WRITE, *args, about=path, stdin=data, timeout=MOVE_TIMEOUT)
 
     def read(self, path: str) -> bytes | None:
         """Return the content of a file, or None if it does not exist."""
@@ -104,18 +110,18 @@ class Files:
         restored = self._script(RESTORE, [backup_id], paths).splitlines()
         return f"restored {', '.join(restored)}" if restored else "no file had to be restored"
 
-    def _script(self, script: str, args: Sequence[str], paths: Sequence[str], stdin: bytes = b"") -> str:
+    def _script(self, text: Script, args: Sequence[str], paths: Sequence[str], stdin: bytes = b"") -> str:
         host = self.host
         cwd = host.etcd.cwd or host.unit_property("WorkingDirectory").removeprefix("!") or "/"
         absolute = [posixpath.join(cwd, path) for path in paths]
         for path in absolute:
             if not path.startswith("/") or "\n" in path:
                 raise NodeError(f"{host.name}: cannot resolve the path {sanitize(path, 200)}")
-        return self.run(["sh", "-c", f"set -e{WRITER}{script}", "sh", *args, *absolute], stdin=stdin).text
+        return self.run(script(text, *args, *absolute), stdin=stdin).text
 
     def rename(self, paths: Sequence[str], ending: str) -> None:
         """Append a suffix to the names of the files that exist, so that they are no longer used."""
-        self.run(["sh", "-c", _RENAME, ending, *paths])
+        self.run(script(_RENAME, ending, *paths))
 
     def upload(self, local: Path, path: str, digest: str) -> str:
         """Upload a file to the login account's home unless it is already there. Returns its absolute path.
@@ -146,13 +152,12 @@ class Files:
     def in_home(self, path: str) -> str:
         """Create the parent directory of a path under the account's home, and return the absolute path."""
         folder, _, name = path.rpartition("/")
-        script = ["sh", "-c", 'cd && mkdir -p -m 700 "$1" && cd "$1" && pwd', "sh", folder]
-        return f"{checked(self.host.shell.run(script), self.host.name).text.strip()}/{name}"
+        return f"{checked(self.host.shell.run(script(_IN_HOME, folder)), self.host.name).text.strip()}/{name}"
 
     def sha256(self, path: str, size: int = 0) -> str:
         """Return the SHA-256 of a file of about `size` bytes on the host; empty if it does not exist."""
         try:
-            result = self.host.shell.run(["sha256sum", "--", path], timeout=HASH_TIMEOUT + time_for(size))
+            result = self.host.shell.run(script(_SHA256, path), timeout=HASH_TIMEOUT + time_for(size))
         except OutcomeUnknown as error:
             raise ProviderError(error.message) from None
         return result.text.partition(" ")[0] if result.code == 0 else ""
@@ -160,12 +165,13 @@ class Files:
 
 Run = Callable[..., CommandResult]
 
-NOTE = r"""
+NOTE = Script(
+    r"""
 record=$1; shift
 noted() { [ -n "$record" ] && grep -qxF -- "$*" "$record" 2>/dev/null; }
 note() {
     [ -n "$record" ] || return 0
-    made=; at=$(dirname "$record")
+    made=''; at=$(dirname "$record")
     while [ ! -d "$at" ]; do made="dir $at
 $made"; at=$(dirname "$at"); done
     mkdir -p "$(dirname "$record")"
@@ -180,7 +186,9 @@ folders() {
     note dir "$1"
     mkdir -p "$1"
 }
-"""
+""",
+    needs="dirname grep mkdir sync",
+)
 """Shell prelude for scripts whose first argument is the install record's path (empty to record nothing).
 
 Paths must not contain spaces.
@@ -212,13 +220,17 @@ fi
 commit "$part" "$file"
 echo written
 """
-UNDO = r"""
+_WRITE = Script(NOTE, WRITER, WRITE, optional="cmp")
+_HAS = Script(NOTE, '! noted "$1" || echo yes')
+_ADD = Script(NOTE, 'set -e; note "$1"')
+UNDO = Script(
+    r"""
 set -e
 record=$1; shift
 [ -e "$record" ] || { echo "no unfinished bootstrap is recorded"; exit 0; }
 noted() { grep -qxF -- "$*" "$record" 2>/dev/null; }
 drop() {
-    grep -vxF -- "$*" "$record" > "$record.part" || :
+    grep -vxF -- "$*" "$record" > "$record.part" || [ $? = 1 ]
     mv -f "$record.part" "$record"
 }
 finish() {
@@ -228,12 +240,17 @@ finish() {
     for folder in $made; do rmdir -- "$folder" 2>/dev/null || :; done
 }
 aside() {
-    to=$1.undone.$(date -u +%Y%m%dT%H%M%SZ)
+    to=${1:?}.undone.$(date -u +%Y%m%dT%H%M%SZ)
     mv -T -- "$1" "$to"
     echo "data moved to $to"
 }
-"""
-UNDO_FILES = r"""
+""",
+    needs="date grep mv rm rmdir sed tac",
+)
+UNDO_FILES = Script(
+    UNDO,
+    WRITER,
+    r"""
 unit=$1; shift
 if [ -n "$unit" ] && noted "file $unit" && [ -e "$unit" ]; then
     systemctl disable --quiet "$(basename "$unit")" || :
@@ -252,9 +269,15 @@ for file in "$@"; do
 done
 [ -z "$unit" ] || systemctl daemon-reload
 finish
-"""
-UNDO_DATA = r"""
-data=$1
+""",
+    needs="basename",
+    optional="systemctl",
+)
+UNDO_DATA = Script(
+    UNDO,
+    LIKE,
+    r"""
+data=${1:?}
 if noted "data $data"; then
     if [ -d "$data" ]; then rmdir -- "$data" 2>/dev/null && echo "removed $data" || aside "$data"; fi
     drop "data $data"
@@ -262,14 +285,18 @@ if noted "data $data"; then
 elif noted "held $data"; then
     if [ -d "$data" ] && [ -n "$(ls -A "$data" | head -n 1)" ]; then
         aside "$data"
-        mkdir -m 700 -- "$data" && chown --reference="$to" -- "$data"
+        mkdir -m 700 -- "$data"; own_like "$to" "$data"; label_like "$to" "$data"
     fi
     drop "held $data"
     rm -f -- "$data.pid"
 fi
 finish
-"""
-UNDO_LINK = r"""
+""",
+    needs="head ls mkdir",
+)
+UNDO_LINK = Script(
+    UNDO,
+    r"""
 link=$1 target=$2
 was=$(sed -n "s|^link $link ||p" "$record" | head -n 1)
 if [ -n "$was" ]; then
@@ -280,7 +307,10 @@ if [ -n "$was" ]; then
     drop "link $link $was"
 fi
 finish
-"""
+""",
+    needs="head ln readlink",
+)
+_DROP = Script(UNDO, 'drop "$1"; finish')
 
 
 class InstallRecord:
@@ -300,25 +330,25 @@ class InstallRecord:
         self.path, self.run = path, run
         self._name = host.name
 
-    def script(self, text: str, *args: str, **options: Any) -> str:
-        """Run a script that can call `note` to record the files it creates, and return its output.
+    def script(self, text: Script, *args: str, **options: Any) -> str:
+        """Run a script that starts with `NOTE` or `UNDO`, and return its output.
 
         Args:
             options: passed to `run`, except for `about`, which is the subject of error messages.
         """
-        return self._checked(["sh", "-c", f"{NOTE}{text}", "sh", self.path, *args], **options)
+        return self._checked(script(text, self.path, *args), **options)
 
     def has(self, line: str) -> bool:
         """Return whether the record contains a line."""
-        return self.script('! noted "$1" || echo yes', line) == "yes"
+        return self.script(_HAS, line) == "yes"
 
     def add(self, line: str) -> None:
         """Add a line for something that was created outside of `script`."""
-        self.script('set -e; note "$1"', line)
+        self.script(_ADD, line)
 
     def drop(self, line: str) -> None:
         """Remove a line from the record after its change has been undone."""
-        self._checked(["sh", "-c", UNDO + 'drop "$1"; finish', "sh", self.path, line])
+        self.script(_DROP, line)
 
     def _checked(self, argv: Sequence[str], about: str = "", **options: Any) -> str:
         what = f"{self._name}: {about}" if about else self._name

@@ -17,6 +17,7 @@ from etcdtui.model.settings.effective import ReadFile, read_settings
 from etcdtui.model.settings.environment import read_environment_file
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.shell import TAKE, CommandLost, Shell, Watch, checked
 from etcdtui.providers.ssh.connection.sudo import Root
@@ -40,7 +41,7 @@ from etcdtui.providers.ssh.host.detect.manifest import (
 from etcdtui.providers.ssh.host.detect.probe import PROBE, ProbeResult, Process, parse_probe, probe_arguments
 from etcdtui.providers.ssh.host.detect.status import describe
 from etcdtui.providers.ssh.host.detect.supervision import KNOWN_UNITS, Action, Supervisor, supervisor_named
-from etcdtui.providers.ssh.host.detect.survey import SURVEY
+from etcdtui.providers.ssh.host.detect.survey import FULL_PROBE
 from etcdtui.providers.ssh.host.detect.unit import environment_files, unit_variables
 
 
@@ -96,6 +97,17 @@ RETIRED = "retired"
 """Name of the record that stores a decommissioned host's former service, for setting the host up again."""
 RECORDS = ".local/state/etcdtui"
 """Directory under the login account's home that stores the command lines of stopped etcd processes."""
+_IS_GONE = Script('[ -x "$(dirname "$1")" ] && [ ! -e "$2" ]', needs="dirname")
+_KEEP = Script(
+    TAKE,
+    "umask 077; ",
+    'cd && mkdir -p "$1" && take "$1/$2.json.part" "$3" && mv "$1/$2.json.part" "$1/$2.json"',
+    needs="mkdir mv",
+)
+_KEPT = Script('cat "$HOME/$1/$2.json" 2>/dev/null', needs="cat")
+_RETIRE = Script(
+    'cd || exit; [ ! -e "$1/$2.json" ] || mv -- "$1/$2.json" "$1/$2.json.retired-$3"', needs="mv"
+)
 
 
 class Host:
@@ -193,7 +205,7 @@ class Host:
         if full:
             # On a new connection, this also detects sudo.
             self._load_other_units()
-            result = self.shell.run_privileged(["sh", "-c", PROBE + SURVEY, "sh", *args], timeout=timeout)
+            result = self.shell.run_privileged(script(FULL_PROBE, *args), timeout=timeout)
             probe = parse_probe(result.text)
         else:
             if self._watch is None or self._watch.args != tuple(args):
@@ -285,8 +297,7 @@ class Host:
 
     def _is_gone(self, path: str, within: str = "") -> bool:
         # A path in an unreadable directory may still exist, so do not report it as gone.
-        test = ["sh", "-c", '[ -x "$(dirname "$1")" ] && [ ! -e "$2" ]', "sh", within or path, path]
-        return self.shell.run_privileged(test).code == 0
+        return self.shell.run_privileged(script(_IS_GONE, within or path, path)).code == 0
 
     def require(self, action: Action) -> None:
         """Raise ManagedElsewhere if the detected service does not support an action."""
@@ -387,10 +398,9 @@ class Host:
 
     def keep(self, what: str, values: Mapping[str, Any]) -> None:
         """Save values as a JSON record in the login account's home. Raises NodeError on failure."""
-        script = 'cd && mkdir -p "$1" && take "$1/$2.json.part" "$3" && mv "$1/$2.json.part" "$1/$2.json"'
         text, name = json.dumps(values).encode(), self._record + (f".{what}" if what else "")
         self._beside = None
-        result = self.shell.run(["sh", "-c", TAKE + script, "sh", RECORDS, name, str(len(text))], stdin=text)
+        result = self.shell.run(script(_KEEP, RECORDS, name, str(len(text))), stdin=text)
         if result.code:
             raise NodeError(
                 f"{self.name}: cannot save the start command in ~/{RECORDS}: {sanitize(result.err, 120)}",
@@ -400,7 +410,7 @@ class Host:
     def kept(self, what: str = "") -> dict[str, Any]:
         """Return the values of a saved record. Empty if it is missing or has a newer format."""
         name = self._record + (f".{what}" if what else "")
-        text = self.shell.output_of(["sh", "-c", 'cat "$HOME/$1/$2.json" 2>/dev/null', "sh", RECORDS, name])
+        text = self.shell.output_of(script(_KEPT, RECORDS, name))
         with contextlib.suppress(ValueError):
             values = read_json(text)
             return values if isinstance(values, dict) and not newer(values) else {}
@@ -408,8 +418,7 @@ class Host:
 
     def drop_command(self, tag: str) -> None:
         """Retire the saved start command by renaming its file."""
-        script = 'cd && [ ! -e "$1/$2.json" ] || mv -- "$1/$2.json" "$1/$2.json.retired-$3"'
-        checked(self.shell.run(["sh", "-c", script, "sh", RECORDS, self._record, tag]), self.name)
+        checked(self.shell.run(script(_RETIRE, RECORDS, self._record, tag)), self.name)
 
     @property
     def _record(self) -> str:

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError, NodesLocked, ProviderError
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 
 if TYPE_CHECKING:
@@ -17,7 +18,8 @@ if TYPE_CHECKING:
 
 TIMEOUT = 8.0
 """Timeout in seconds for a host to report the state of its lock."""
-_SCRIPT = r"""
+_SCRIPT = Script(
+    r"""
 if [ "$(id -u)" = 0 ]; then dir=/run/etcdtui; else dir=${HOME:?}/.local/state/etcdtui; fi
 lock=$dir/$3.lock
 [ "$1" != look ] || [ -e "$lock" ] || { echo free; exit; }
@@ -33,14 +35,17 @@ done
 if [ "$1" = force ] && ! flock -n 9; then
     pid=$(sed -n 1p "$lock")
     [ "$(readlink "/proc/$pid/fd/9")" != "$lock" ] || kill "$pid"
-    flock -w 5 9
+    n=0; until flock -n 9 || [ $((n += 1)) -gt 50 ]; do sleep 0.1; done # BusyBox has no -w
 fi
 flock -n 9 || { echo taken; sed -n 2p "$lock"; exit; }
 [ "$1" != look ] || { echo free; exit; }
 printf '%s\n%s\n' "$$" "$2" > "$lock"
 echo held
 exec cat > /dev/null
-"""
+""",
+    needs="cat id mkdir readlink sed sleep",
+    optional="flock",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,7 +120,7 @@ def _ask(host: EtcdHost, data_dir: str, mode: str, holder: str) -> _Answer:
     if mode != "look" and host.etcd.manager is not ServiceManager.UNKNOWN and host.files.need_root:
         # Take the lock as root if the member needs root, so that all users' consoles share the lock.
         host.shell.unlock()
-    command = host.shell.start(["sh", "-c", _SCRIPT, "sh", mode, holder, name], timeout=TIMEOUT)
+    command = host.shell.start(script(_SCRIPT, mode, holder, name), timeout=TIMEOUT)
     try:
         return command, command.lines("held", TIMEOUT)
     except NodeError:

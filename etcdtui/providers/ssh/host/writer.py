@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
-WRITER = r"""
+from etcdtui.providers.preludes import LIKE
+from etcdtui.providers.script import Script
+
+WRITER = Script(
+    LIKE,
+    r"""
 fail() { echo "$*" >&2; exit 1; }
 flush() { sync "$1" 2>/dev/null || sync; }
 real() {
@@ -13,6 +18,7 @@ clone() {
     [ -f "$1" ] || fail "$1: not a regular file"
     rm -f -- "$2"
     cp -a -- "$1" "$2" || { rm -f -- "$2"; exit 1; }
+    label_like "$1" "$2"
 }
 back_up() {
     clone "$1" "$2.part"
@@ -42,7 +48,7 @@ in_place() { # a rename would detach hard links, or lose an owner that only root
 }
 commit() {
     if in_place "$1" "$2"; then
-        [ "$(id -u)" != 0 ] || { chown "$(stat -c %u:%g -- "$1")" "$2"; chmod "$(stat -c %a -- "$1")" "$2"; }
+        [ "$(id -u)" != 0 ] || { own_like "$1" "$2"; chmod "$(stat -c %a -- "$1")" "$2"; }
         [ -z "$3" ] || cp -a -- "$2" "$3" 2>/dev/null || :
         cat -- "$1" > "$2"
         flush "$2"
@@ -52,17 +58,22 @@ commit() {
         mv -fT -- "$1" "$2"
     fi
 }
-"""
+""",
+    needs="cat chmod cp id ln mv readlink rm sync wc",
+)
 """Shell prelude for scripts that run with ``set -e``. FILE must come from ``real``, so that symlinks stay.
 
 ``real PATH``: prints the file that a path leads to.
-``back_up FILE BACKUP``: copies a file. ``cp -a`` preserves its owner, mode, ACL and SELinux label.
+``back_up FILE BACKUP``: copies a file. It keeps the owner, mode, ACL and SELinux label.
 ``stage FILE BYTES MODE [OWNER]``: writes stdin to ``FILE.etcdtui-part``, which has the attributes of FILE.
 MODE applies only to a new file, or together with OWNER. The caller removes the part after a failure.
 ``commit SOURCE FILE [OLD]``: replaces FILE with a staged file or a backup, and tries to keep it as OLD.
 """
 
-CHECK = r"""
+CHECK = Script(
+    WRITER,
+    r"""
+set -e
 least=$1; shift
 for path; do
     file=$(real "$path"); dir=$(dirname "$file")
@@ -75,16 +86,21 @@ for path; do
         fail "$path: the disk is full"
     df -Pi "$dir" | awk 'NR == 2 && $2 > 0 && $4 < 16 { exit 1 }' || fail "$path: the disk has no free inodes"
 done
-"""
+""",
+    needs="awk df dirname",
+)
 # Standard input has a line "MODE BYTES BASE64 end" for each file, so that no private key is in a command
 # line. All files are staged first: a full disk or a lost connection then leaves the old files in place.
-REPLACE = r"""
+REPLACE = Script(
+    WRITER,
+    r"""
+set -e
 backup=before-$1; shift
-trap 'for path; do rm -f -- "$(real "$path").etcdtui-part"; done' EXIT
+trap 'for path; do if file=$(real "$path"); then rm -f -- "$file.etcdtui-part"; fi; done' EXIT
 for path; do
     file=$(real "$path"); owner=
     read -r mode size content end && [ "$end" = end ] || fail "$path: only a part of it arrived"
-    (umask 022; mkdir -p -- "$(dirname "$file")")
+    mkdir -p -- "${file%/*}/"
     if [ -e "$file" ]; then
         [ -e "$file.$backup" ] || [ -e "$file.$backup.absent" ] || back_up "$file" "$file.$backup"
     else
@@ -97,9 +113,14 @@ for path; do
     file=$(real "$path")
     [ ! -e "$file.etcdtui-part" ] || commit "$file.etcdtui-part" "$file" # two paths can lead to one file
 done
-"""
+""",
+    needs="base64 dirname mkdir",
+)
 # The replaced file is kept too, because someone may have edited it since.
-RESTORE = r"""
+RESTORE = Script(
+    WRITER,
+    r"""
+set -e
 backup=before-$1 undone=undone-$1; shift
 for path; do
     file=$(real "$path")
@@ -111,8 +132,14 @@ for path; do
     fi
     echo "$path"
 done
-"""
-READ = r"""
+""",
+)
+READ = Script(
+    WRITER,
+    r"""
+set -e
 [ -e "$1" ] || { [ ! -d "$(dirname "$1")" ] || [ -x "$(dirname "$1")" ] || fail "$1: not readable"; exit 0; }
 echo present; base64 < "$1"
-"""
+""",
+    needs="base64 dirname",
+)

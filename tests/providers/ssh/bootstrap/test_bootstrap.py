@@ -309,6 +309,11 @@ def test_installed_version_is_checked_against_the_plan() -> None:
     assert (all_of_them.place, all_of_them.wrong, all_of_them.advice) == ("", (), (text,))
 
 
+def test_clock_without_fractions_is_less_certain() -> None:
+    report = preflight.parse("clock 1400.%N\n", 1000.0, 1000.5)
+    assert (report.clock, report.uncertainty) == (400, 1.5)
+
+
 def test_clock_skew_between_host_and_console_is_reported() -> None:
     made = HostsBootstrap(members=(MemberPlan("a", "m", "10.0.0.1"),), tls=Tls.GENERATED)
 

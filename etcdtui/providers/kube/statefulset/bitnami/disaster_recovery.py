@@ -21,11 +21,14 @@ from etcdtui.providers.kube.statefulset.bitnami.image_scripts import (
 from etcdtui.providers.kube.statefulset.bitnami.scripts import BITNAMI_SCRIPTS
 from etcdtui.providers.kube.statefulset.observe.resources import DISASTER_RECOVERY, environment
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
+from etcdtui.providers.script import Script
 
 SUSPENDED = "etcdtui/disaster-recovery"
 """Annotation that records the value of `DISASTER_RECOVERY` while it is set to ``no``."""
 _MARKER = "/snapshots/.disaster_recovery"
 _IS_HEALTHY = f"{BITNAMI_SCRIPTS}/etcd/healthcheck.sh"
+_IS_UNAFFECTED = Script(f"[ ! -e {_MARKER} ] && {_IS_HEALTHY}")
+_END_RECOVERY = Script(f"{_IS_HEALTHY} && rm -f {_MARKER}", needs="rm")
 
 
 class DisasterRecovery:
@@ -58,7 +61,7 @@ class DisasterRecovery:
         if not (value := self._enabling_value()):
             return
         # One of two members has no quorum without the other.
-        if not (node and len(others) > 1 and self._succeeds(others, f"[ ! -e {_MARKER} ] && {_IS_HEALTHY}")):
+        if not (node and len(others) > 1 and self._succeeds(others, _IS_UNAFFECTED)):
             self._set("no", value)
 
     def resume(self) -> tuple[Note, ...]:
@@ -69,7 +72,7 @@ class DisasterRecovery:
         staying = [
             n for n in running_containers(state) if "deletionTimestamp" not in state.pods[n]["metadata"]
         ]
-        if len(staying) < state.etcd.size or not self._succeeds(staying, f"{_IS_HEALTHY} && rm -f {_MARKER}"):
+        if len(staying) < state.etcd.size or not self._succeeds(staying, _END_RECOVERY):
             text = (
                 f"{DISASTER_RECOVERY} stays off until a plan finishes with all pods healthy. "
                 "Do not run helm upgrade before then: "
@@ -79,7 +82,7 @@ class DisasterRecovery:
         self._set(str(value), None)
         return ()
 
-    def _succeeds(self, pods: list[str], script: str) -> bool:
+    def _succeeds(self, pods: list[str], script: Script) -> bool:
         with contextlib.suppress(ProviderError):
             return all(self._scripts.run(pod, script).code == 0 for pod in pods)
         return False

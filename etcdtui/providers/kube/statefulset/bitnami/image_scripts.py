@@ -13,15 +13,20 @@ from etcdtui.providers.kube.statefulset.bitnami.scripts import code_of
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.script import Script, script
 
 EXEC_TIMEOUT = 30.0
-_PRINT_SCRIPTS = """
+_PRINT_SCRIPTS = Script(
+    """
+# shellcheck disable=SC2048
 for path in $*; do
     [ -f "$path" ] || continue
     case $path in *.sh) ;; *) [ "$(head -c 2 "$path")" = '#!' ] || continue ;; esac
     cat "$path" && echo || exit
 done
-"""
+""",
+    needs="cat head",
+)
 """Prints the scripts among the files that match the patterns. Binaries and credentials are skipped."""
 
 
@@ -63,10 +68,10 @@ class ImageScripts:
             raise error
         return self._cache[key]
 
-    def run(self, pod: str, script: str, *args: str) -> EtcdctlResult:
+    def run(self, pod: str, text: Script, *args: str) -> EtcdctlResult:
         """Run a shell script in a pod's etcd container. Raises ProviderError; NodeError if the pod fails."""
         try:
-            return execute(self._client.container(pod), ["sh", "-c", script, "sh", *args], EXEC_TIMEOUT)
+            return execute(self._client.container(pod), script(text, *args), EXEC_TIMEOUT)
         except ExecTimedOut as error:
             raise NodeError(error.message) from None
         except ApiError as error:

@@ -16,6 +16,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     environment,
     without_join_command,
 )
+from etcdtui.providers.script import Script
 
 _SCRIPTS = "/opt/bitnami/scripts"
 _ENTRYPOINT, _RUN = f"{_SCRIPTS}/etcd/entrypoint.sh", f"{_SCRIPTS}/etcd/run.sh"
@@ -41,7 +42,7 @@ def join_command(container: Json, node: NewNode, initial_cluster: str) -> list[s
     original, words = without_join_command(container).get("command") or [], command_of(container)
     flags = words[words.index(_RUN) + 1 :] if words else []
     as_before = '"$@"' if original else f'{_ENTRYPOINT} "${{@:-{_RUN}}}"'
-    script = (
+    lines = (
         f'[ "$ETCD_NAME" = {shlex.quote(node.name)} ] || exec {as_before}',
         # Older preStop scripts read the ID from this file to remove the member when Helm scales down.
         f'if [ ! -d "$ETCD_DATA_DIR/member" ] && grep -qs /member_id {_SCRIPTS}/etcd/prestop.sh; then',
@@ -54,4 +55,4 @@ def join_command(container: Json, node: NewNode, initial_cluster: str) -> list[s
         'export ETCD_INITIAL_CLUSTER_STATE=existing PATH="$PATH:/opt/bitnami/etcd/bin"',
         shlex.join(("exec", "etcd", *flags)),
     )
-    return ["sh", "-c", "\n".join(script), JOIN_MARKER, *original]
+    return ["sh", "-c", Script("\n".join(lines), needs="etcd grep mkdir"), JOIN_MARKER, *original]

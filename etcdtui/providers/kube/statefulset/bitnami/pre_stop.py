@@ -25,13 +25,14 @@ from etcdtui.providers.kube.statefulset.bitnami.scripts import (
 from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.observe.volumes import data_dir_of
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
+from etcdtui.providers.script import Script
 
 PRESTOP_HINT = "remove the preStop hook from its template first, and let the StatefulSet recreate the pods"
 STATUS_DELAY = 10.0
 """Seconds that the kubelet may take to report that a container has exited."""
 _TARGET = "/dev/null/etcdtui-keeps-the-member"
-BLOCK = f'ln -sf {_TARGET} "$1"; ! (: >>"$1") 2>/dev/null'
-UNBLOCK = '[ ! -L "$1" ] || rm -f -- "$1"'
+BLOCK = Script(f'ln -sf {_TARGET} "$1"; ! (: >>"$1") 2>/dev/null', needs="ln")
+UNBLOCK = Script('[ ! -L "$1" ] || rm -f -- "$1"', needs="rm")
 
 
 class PreStop:

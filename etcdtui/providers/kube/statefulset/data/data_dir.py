@@ -36,10 +36,21 @@ from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, p
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.pods.scaling import Scaling, changed_file
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.offline.archive import SYNCED, NodeData, Output, Restore, RestoreTool
+from etcdtui.providers.offline.archive import (
+    DATA,
+    SYNCED,
+    NodeData,
+    Output,
+    Restore,
+    RestoreTool,
+    archiving,
+    moving_in,
+    unarchiving,
+)
 from etcdtui.providers.offline.data_dir import Disk, ShellFiles, StoredData, download, inspect, measure
 from etcdtui.providers.offline.sole_member import COMMIT, commit_arguments
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.script import Script, tools_of
 
 _STATE = "initial-cluster-state"
 # Keeps an empty node from bootstrapping a new cluster: etcd does not start if `member` is a file.
@@ -55,24 +66,43 @@ move_files() {{
 FILE = f"{SCRATCH}/snapshot.db"
 APPLIED = f"{SCRATCH}/applied"
 """Scratch copy of a member's data directory, in which the WAL is replayed."""
-_COPY = 'set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/member"'
+_COPY = Script(
+    'set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/member"', needs="cp mkdir rm"
+)
 TOKEN = "etcdtui-token"  # noqa: S105  # a file name, not a secret
 """Marker file that holds the cluster token and proves that the restore of a data directory finished."""
-_COMPLETE_RESTORED = f"""\
+_MOVE_FILES_OUT = _SCRIPT_FILES + 'move_files "$data" "$other" "$data/.." "$other"'
+_ARCHIVE, _ARCHIVE_AND_FENCE = (
+    archiving(_MOVE_FILES_OUT),
+    archiving(Script(_FENCE, _MOVE_FILES_OUT, needs="chmod")),
+)
+_UNARCHIVE = unarchiving(_SCRIPT_FILES + 'move_files "$other" "$data" "$other" "$data/.."')
+_MOVE_IN = moving_in(
+    Script(
+        f"""\
 printf %s "$3" >"$other/member/{TOKEN}"
 mkdir -p -m 700 -- "$data"; chown "$(stat -c %u:%g "$other")" "$data" 2>/dev/null || :
-{{}}synced -f -- "$other\""""
-_REQUIRED_COMMANDS = (
-    "cat", "chmod", "chown", "cp", "dd", "head", "mkdir", "mv", "rm", "rmdir", "sha256sum", "stat", "sync",
-    "wc",
-)  # fmt: skip
-_CHECK_COMMANDS = (
+[ -z "$4" ] || echo "$4" >"$data/{MEMBER_ID}"
+synced -f -- "$other\"""",
+        needs="chown stat",
+    )
+)
+_READ_TOKEN = Script(DATA, f'cat -- "$data/member/{TOKEN}" 2>/dev/null || :', needs="cat")
+_MAKE_EMPTY = Script('rm -rf -- "$1"; mkdir -p -- "${1:?}/member/snap" "$1/member/wal"', needs="mkdir rm")
+_SHARE = Script('chmod -R a+rwX -- "$1"', needs="chmod")
+_DELETE = Script('rm -rf -- "$1"', needs="rm")
+_SIZE = Script('[ ! -e "$1" ] || wc -c <"$1"', needs="wc")
+_CHECK_COMMANDS = Script(
     'for each in "$@"; do command -v "$each" >/dev/null || { echo "there is no $each" >&2; exit 1; }; done'
 )
-_REPLACE = f"""
-set -e{SYNCED}cp -p -- "$2" "$2.part"; cat -- "$1" >"$2.part"; synced -f -- "$2.part"
+_REPLACE = Script(
+    SYNCED,
+    """\
+set -e; cp -p -- "$2" "$2.part"; cat -- "$1" >"$2.part"; synced -f -- "$2.part"
 mv -- "$2.part" "$2"; synced -f -- "$2"
-"""
+""",
+    needs="cat cp mv",
+)
 
 
 class PodData(NodeData):
@@ -83,7 +113,7 @@ class PodData(NodeData):
 
     note_name = "as-it-started"
     knows_tool = False
-    after_unarchive = _SCRIPT_FILES + 'move_files "$other" "$data" "$other" "$data/.."'
+    unarchive_script, move_in_script = _UNARCHIVE, _MOVE_IN
 
     def __init__(
         self, client: KubeProviderBase, pods: HelperPods, scaling: Scaling, node: str, peer_urls: str = ""
@@ -93,8 +123,7 @@ class PodData(NodeData):
         place = pods.place(node)
         self.data_dir, self.is_mount = place.data_dir, place.data_dir == place.mount
         self.prefix = f"in {pods.describe(node)}: "
-        fence = "" if client.state().etcd.own_file else _FENCE
-        self.after_archive = f'{fence}{_SCRIPT_FILES}move_files "$data" "$other" "$data/.." "$other"'
+        self.archive_script = _ARCHIVE if client.state().etcd.own_file else _ARCHIVE_AND_FENCE
 
     @cached_property
     def _helper(self) -> Helper:
@@ -134,13 +163,12 @@ class PodData(NodeData):
         self._pods.upload(self._helper, Path(snapshot), FILE)
         restore()
 
-    def before_move_in(self, restore: Restore) -> str:
+    def move_in_arguments(self, restore: Restore) -> tuple[str, ...]:
         member = member_id(restore.members[self.node].split(","), restore.token)
-        is_needed = self._client.state().etcd.joins_itself
-        return _COMPLETE_RESTORED.format(f'echo {member:x} >"$data/{MEMBER_ID}"; ' if is_needed else "")
+        return restore.token, f"{member:x}" if self._client.state().etcd.joins_itself else ""
 
     def stored_token(self) -> str:
-        return self.run(self.script(f'cat -- "$data/member/{TOKEN}" 2>/dev/null || :', self.part)).out.strip()
+        return self.run(self.script(_READ_TOKEN, self.part)).out.strip()
 
     # -- the pod's configuration file ---------------------------------------------------
 
@@ -242,7 +270,7 @@ class DataDir:
         def perform() -> str:
             helper = self._pods.create_trial()
             try:
-                self._pods.script(helper, _CHECK_COMMANDS, *_REQUIRED_COMMANDS)
+                self._pods.script(helper, _CHECK_COMMANDS, *sorted(tools_of(__name__, HelperPods.__module__)))
                 tool = self._pods.find_tool(helper)
             finally:
                 self._client.delete_helpers(helper.pod, wait=False)
@@ -334,15 +362,15 @@ class DataDir:
         return ScratchEtcd(self._pods.etcd_version(helper), run, Place(APPLIED, *PRIVATE_URLS))
 
     def _run_scratch(self, helper: Helper, directory: Path, flags: Sequence[str]) -> str:
-        self._pods.script(helper, 'rm -rf -- "$1"; mkdir -p -- "$1/member/snap" "$1/member/wal"', APPLIED)
+        self._pods.script(helper, _MAKE_EMPTY, APPLIED)
         for path in directory.glob("member/*/*"):
             self._pods.upload(helper, path, f"{APPLIED}/{path.relative_to(directory)}")
         # The two containers can have different users. Only this pod sees the directory.
-        self._pods.script(helper, 'chmod -R a+rwX -- "$1"', APPLIED)
+        self._pods.script(helper, _SHARE, APPLIED)
         argv = ["etcd", *flags]
         result = self._pods.run(helper, argv, etcd=True, timeout=HELPER_DATABASE_TIMEOUT, allow=range(256))
         download(self._files(helper, APPLIED), directory / "member", "snap/*")
-        self._pods.script(helper, 'rm -rf -- "$1"', APPLIED)
+        self._pods.script(helper, _DELETE, APPLIED)
         return result.err
 
     def _files(self, helper: Helper, data_dir: str = "") -> ShellFiles:
@@ -369,7 +397,7 @@ class DataDir:
             self._pods.script(helper, COMMIT, APPLIED, *commit_arguments(data.commit))
             self._pods.apply_log(helper, APPLIED)
             path = f"{APPLIED}/member/snap/db"
-        size = self._pods.script(helper, '[ ! -e "$1" ] || wc -c <"$1"', path).out.strip()
+        size = self._pods.script(helper, _SIZE, path).out.strip()
         if not size.isdecimal():
             raise NodeError(f"{node}: no database at {path}", "name another node")
         return int(size), self._read(helper, path, int(size))

@@ -24,8 +24,9 @@ from etcdtui.providers.kube.statefulset.observe.volumes import data_dir_of
 from etcdtui.providers.kube.statefulset.pods.joining import config_maps_of
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.node_config import config_map_data
+from etcdtui.providers.script import Script, script
 
-_OPEN_FILES = ("sh", "-c", "ls -l /proc/[0-9]*/fd 2>/dev/null")
+_OPEN_FILES = Script("ls -l /proc/[0-9]*/fd 2>/dev/null", needs="ls")
 _DATABASE, _LOG = "/member/snap/db", "/member/wal"
 _LOG_HEAD_BYTES = 1 << 16
 """Number of bytes to read from the start of the etcd log, where etcd prints its directories."""
@@ -70,7 +71,7 @@ def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | None:
     """Detect a pod's directories from the files etcd has open, or else from the start of its log."""
     dirs = None
     with contextlib.suppress(ProviderError):
-        dirs = dirs_from_open_files(execute(client.container(pod), _OPEN_FILES, _TIMEOUT).out)
+        dirs = dirs_from_open_files(execute(client.container(pod), script(_OPEN_FILES), _TIMEOUT).out)
     if dirs is None:
         reader = client.reader()
         query: dict[str, str | int] = {

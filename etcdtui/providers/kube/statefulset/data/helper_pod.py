@@ -40,6 +40,7 @@ from etcdtui.providers.kube.statefulset.provider_base import (
 from etcdtui.providers.kube.statefulset.settings.node_config import read_config
 from etcdtui.providers.offline.archive import RestoreTool
 from etcdtui.providers.offline.sole_member import READY
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_config import settings_or_unknown
 
 JsonView = Mapping[str, Any]
@@ -59,7 +60,14 @@ PRIVATE_URLS = "http://127.0.0.1:12381", "http://127.0.0.1:12382"
 """The client and peer URL of an etcd that replays a WAL in a helper pod."""
 HELPER_POD_TTL = 7200
 """activeDeadlineSeconds of a helper pod, so that Kubernetes terminates it even if etcdtui has exited."""
-IDLE_COMMAND = ("sh", "-c", f"trap 'exit 0' TERM; sleep {HELPER_POD_TTL} & wait")
+_EXIT = Script('exit "$1"')
+_PUT = Script(
+    'umask 022; head -c "$1" >"$2.part" && [ "$(wc -c <"$2.part")" -eq "$1" ] && mv "$2.part" "$2"',
+    needs="head mv wc",
+)
+_DIGEST = Script('[ ! -e "$1" ] || sha256sum -- "$1"', needs="sha256sum")
+_IDLE = Script(f"trap 'exit 0' TERM; sleep {HELPER_POD_TTL} & wait", needs="sleep")
+IDLE_COMMAND = ("sh", "-c", _IDLE)
 """Command that keeps a container running so that we can exec into it."""
 _COPIED_FIELDS = (
     "serviceAccountName", "imagePullSecrets", "securityContext", "nodeSelector", "tolerations",
@@ -266,7 +274,7 @@ class HelperPods:
                 # Container runtimes report a missing binary in different ways.
                 result = execute(
                     self._client.container(running[0]),
-                    ["sh", "-c", f"exit {SHELL_CODE}"],
+                    script(_EXIT, str(SHELL_CODE)),
                     HELPER_COMMAND_TIMEOUT,
                 )
                 self._shells[image] = result.code == SHELL_CODE
@@ -427,14 +435,13 @@ class HelperPods:
             reason = sanitize(exit_reason(output.splitlines()) or "etcd exited", 200)
             raise NodeError(f"{helper.node}: cannot replay the WAL into the database: {reason}")
 
-    def script(self, helper: Helper, text: str, *args: str) -> EtcdctlResult:
+    def script(self, helper: Helper, text: Script, *args: str) -> EtcdctlResult:
         """Run a shell script with positional parameters. Raises the same errors as `run`."""
-        return self.run(helper, ["sh", "-c", text, "sh", *args], timeout=HELPER_DATABASE_TIMEOUT)
+        return self.run(helper, script(text, *args), timeout=HELPER_DATABASE_TIMEOUT)
 
     def put(self, helper: Helper, content: Iterable[bytes], size: int, path: str) -> None:
         """Write a file of `size` bytes. Raises the same errors as `run`."""
-        text = 'umask 022; head -c "$1" >"$2.part" && [ "$(wc -c <"$2.part")" -eq "$1" ] && mv "$2.part" "$2"'
-        argv = ["sh", "-c", text, "sh", str(size), path]
+        argv = script(_PUT, str(size), path)
         self.run(helper, argv, timeout=HELPER_DATABASE_TIMEOUT, stdin=content)
 
     def upload(self, helper: Helper, path: Path, target: str) -> None:
@@ -452,8 +459,7 @@ class HelperPods:
 
     def digest(self, helper: Helper, path: str) -> str:
         """Return the SHA-256 of a file in the pod, in hex; empty if it does not exist."""
-        text = '[ ! -e "$1" ] || sha256sum -- "$1"'
-        return self.script(helper, text, path).out.partition(" ")[0].lstrip("\\")
+        return self.script(helper, _DIGEST, path).out.partition(" ")[0].lstrip("\\")
 
     def find_tool(self, helper: Helper) -> RestoreTool:
         """Return ``etcdutl``, else ``etcdctl``. Raises ProviderError."""

@@ -16,7 +16,10 @@ from etcdtui.model.settings.values import TYPES
 from etcdtui.providers.kube.connection.websocket import execute, run_until
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.node_config import read_launch
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.trial_start import LOW_MEMORY, SHELL, TIMEOUT, run_trial
+
+_SCRIPT = Script("exec ", SHELL)
 
 
 class _LowMemory(NodeError):
@@ -37,8 +40,8 @@ def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str
     launch = replace(launch, given=tuple(given))
     etcd, container = next(iter(launch.argv), "etcd"), provider.container(node)
 
-    def run(script: bytes) -> str:
-        result = execute(container, ["sh", "-c", f"exec {SHELL}"], TIMEOUT, [script])
+    def run(stdin: bytes) -> str:
+        result = execute(container, script(_SCRIPT), TIMEOUT, [stdin])
         if result.out.strip() == LOW_MEMORY:  # text of the trial's script
             raise _LowMemory(LOW_MEMORY)
         return result.out or result.err

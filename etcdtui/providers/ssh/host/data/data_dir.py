@@ -22,10 +22,12 @@ from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.state.membership import hardening_changes
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
-from etcdtui.providers.offline.archive import NOTHING, Archive, Output, Restore, RestoreTool
+from etcdtui.providers.offline.archive import NOTHING, Archive, Output, RestoreTool, moving_in
 from etcdtui.providers.offline.data_dir import Disk, ShellFiles, StoredData, inspect, measure
 from etcdtui.providers.offline.sole_member import RecoverableData, RecoveryTools
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.preludes import LIKE
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_config import settings_or_unknown
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
@@ -44,38 +46,76 @@ DEFAULT_TOKEN = "etcd-cluster"  # noqa: S105  # etcd's default --initial-cluster
 _LOCATION_TTL = 3.0
 """Seconds for which the location of the data is cached. A plan asks for it several times."""
 # Prints the real path, whether it is a mount point, and the archives that older versions put next to a link.
-_LOCATE = r"""
-set -e; data=$(readlink -m -- "$1"); up=$(dirname "$data") mount=''
-if [ -d "$data" ] && [ "$(stat -c %d -- "$data")" != "$(stat -c %d -- "$up")" ]; then mount=1; fi
+_LOCATE = Script(
+    r"""
+set -e; data=${1:?} rest='' links=0 mount=''
+# The end of the path may not exist, and BusyBox has no `readlink -m`.
+until [ -e "$data" ]; do
+    if [ -L "$data" ]; then
+        [ $((links += 1)) -le 40 ] || { echo "$1: too many levels of symlinks" >&2; exit 1; }
+        link=$(readlink -- "$data")
+        case $link in /*) data=$link;; *) data=${data%/*}/$link;; esac
+    else
+        rest=/${data##*/}$rest data=${data%/*}
+        data=${data:-/}
+    fi
+done
+data=$(readlink -f -- "$data")
+data=${data%/}$rest
+if [ -d "$data" ]; then
+    own=$(stat -c %d -- "$data"); above=$(stat -c %d -- "${data%/*}/")
+    [ "$own" = "$above" ] || mount=1
+fi
 printf '%s\0' "$data" "$mount"
 for old in "$1".shelf-*; do
     [ -e "$old/member" ] || continue
     [ -z "$mount" ] && [ "$old" -ef "$data${old#"$1"}" ] || printf '%s\0' "$old"
 done
-"""
-_ROOM = """
+""",
+    needs="readlink stat",
+)
+_ROOM = Script(
+    """
 set -e
 if [ -e "$1/member" ]; then echo "$1 holds a member's data: move it elsewhere first" >&2; exit 1; fi
 [ ! -d "$1" ] || exit 0
 mkdir -p -m 755 -- "$(dirname "$1")"; mkdir -m 700 -- "$1"
-[ -z "$2" ] || chown "$2" -- "$1"
-"""
+[ -z "$2" ] || chown -- "$2" "$1"
+PATH=$PATH:/usr/sbin:/sbin restorecon -- "$1" 2>/dev/null || :
+""",
+    needs="chown dirname mkdir",
+    optional="restorecon",
+)
 # Symlinks are resolved, because the path of etcd is the real one only while it runs.
-_TOOL = (
-    FIND_TOOL
-    + """
+_TOOL = Script(
+    FIND_TOOL,
+    """
 if [ -z "$tool" ]; then echo "${why:-there is no etcdutl to restore with}" >&2; exit 1; fi
 real=$(readlink -f -- "$tool") && [ "${real##*/}" = "${tool##*/}" ] && tool=$real
 echo "$tool"
-"""
+""",
 )
-_HAND_OVER = f"""\
+_MOVE_IN = moving_in(
+    Script(
+        LIKE,
+        f"""\
 [ -d "$data" ] && [ -O "$other" ] || exit {NOTHING}
-chown -R --reference="$data" -- "$other/member\""""
+own_like "$data" "$other/member"; label_like "$data" "$other/member\"""",
+    )
+)
+_WRITE_FILE = Script(
+    WRITER,
+    """set -e; [ ! -L "$1" ] || fail "$1 is a symlink"
+stage "$1" "$2" 600; commit "$1.etcdtui-part" "$1"; flush "${1%/*}\"""",
+)
+_HOLDS_MEMBER = Script('[ ! -e "$1/member" ] || echo yes')
+_HOME = Script("cd && pwd")
 
 
 class HostData(RecoverableData):
     """The data of a host. Its note has the initial-cluster settings."""
+
+    move_in_script = _MOVE_IN
 
     def __init__(self, directory: DataDir, configured: str, location: Sequence[str]) -> None:
         self._directory, self._configured = directory, configured
@@ -108,7 +148,7 @@ class HostData(RecoverableData):
 
     def find_tool(self) -> RestoreTool:
         self._directory.path()
-        tool = self.run(["sh", "-c", _TOOL, "sh", *tool_arguments(self._host)]).out.strip()
+        tool = self.run(script(_TOOL, *tool_arguments(self._host))).out.strip()
         return RestoreTool(tool, tool)
 
     def tool_command(self, tool: str, *args: str) -> list[str]:
@@ -126,10 +166,6 @@ class HostData(RecoverableData):
         self._host.shell.run(["rm", "-f", "--", upload])
         staged = self.files_in(self.part)
         directory.staged = staged.list(), inspect(self.node, staged)
-
-    def before_move_in(self, restore: Restore) -> str:
-        del restore
-        return _HAND_OVER
 
     # -- start settings ------------------------------------------------------------------------------
 
@@ -205,14 +241,18 @@ class DataDir:
             self.host.probe()
         path, (cached, expires, location) = self._full_path(), self._location
         if cached != path or time.monotonic() > expires:
-            location = self.files.run(["sh", "-c", _LOCATE, "sh", path]).text.split("\0")[:-1]
+            location = self.files.run(script(_LOCATE, path)).text.split("\0")[:-1]
+            # Work directories are named after this path, and deleted.
+            if len(location) < 2 or not location[0].startswith("/") or not location[0].strip("/."):
+                raise NodeError(f"{self.host.name}: cannot resolve its data directory {sanitize(path)}")
+            location[0] = posixpath.normpath(location[0])
             self._location = path, time.monotonic() + _LOCATION_TTL, location
         return HostData(self, path, location)
 
     @cached_property
     def home(self) -> str:
         """The home directory of the login account, to which snapshots are uploaded."""
-        return checked(self.host.shell.run(["sh", "-c", "cd && pwd"]), self.host.name).text.strip()
+        return checked(self.host.shell.run(script(_HOME)), self.host.name).text.strip()
 
     def inspect(self) -> StoredData:
         """Describe the contents of a stopped etcd's data directory. Read-only."""
@@ -255,9 +295,8 @@ class DataDir:
     def write_file(self, name: str, content: bytes) -> None:
         """Replace a file in the ``member`` directory."""
         self.host.require_stopped("restored")
-        script = 'set -e; stage "$1" "$2" 600; commit "$1.etcdtui-part" "$1"; flush "${1%/*}"'
         self._run(
-            WRITER + '[ ! -L "$1" ] || fail "$1 is a symlink"; ' + script,
+            _WRITE_FILE,
             f"{self.path()}/member/{name}",
             str(len(content)),
             stdin=content,
@@ -291,7 +330,7 @@ class DataDir:
         self._run(_ROOM, posixpath.normpath(path), owner)
 
     def holds_member(self) -> bool:
-        return bool(self._run('[ ! -e "$1/member" ] || echo yes', self._full_path()))
+        return bool(self._run(_HOLDS_MEMBER, self._full_path()))
 
-    def _run(self, script: str, *args: str, **options: Any) -> str:
-        return self.files.run(["sh", "-c", script, "sh", *args], **options).text.strip()
+    def _run(self, text: Script, *args: str, **options: Any) -> str:
+        return self.files.run(script(text, *args), **options).text.strip()

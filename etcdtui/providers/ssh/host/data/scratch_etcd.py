@@ -12,25 +12,26 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.providers.offline.data_dir import ShellFiles, download
 from etcdtui.providers.offline.sole_member import AS_OWNER, TIMEOUT
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.tools import find_tools
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import sha256
 from etcdtui.providers.ssh.host.host import RECORDS
 
 # etcd runs as the owner of the member's data, who may not have access to the login account's home.
-_SCRIPT = (
+_SCRIPT = Script(
+    AS_OWNER,
     """
 set -e
-uploads=$1 work=$2 like=$3/member etcd=$4; shift 4
-"""
-    + AS_OWNER
-    + """
+uploads=${1:?} work=${2:?} like=${3:?}/member etcd=$4; shift 4
+as_owner "$like"
 mkdir -m 700 -- "$work"; cd -- "$work"; mkdir -p member/snap member/wal
 mv -- "$uploads"/*.wal member/wal/; mv -- "$uploads"/* member/snap/
 ln -s -- "$etcd" alone
-chown -hR --reference="$like" .
+own_like "$like" "$work"
 $as env -i ./alone "$@" 2>&1 </dev/null | tail -n 200 | cut -c 1-2000
-"""
+""",
+    needs="cut env ln mkdir mv tail",
 )
 
 
@@ -47,7 +48,7 @@ def _run(host: EtcdHost, data_dir: str, etcd: str, directory: Path, flags: Seque
     try:
         for path in directory.glob("member/*/*"):
             files.upload(path, f"{RECORDS}/{name}/{path.name}", sha256(path))
-        log = files.run(["sh", "-c", _SCRIPT, "sh", uploads, work, data_dir, etcd, *flags], timeout=TIMEOUT)
+        log = files.run(script(_SCRIPT, uploads, work, data_dir, etcd, *flags), timeout=TIMEOUT)
         download(ShellFiles(work, lambda argv: files.run(argv).out), directory / "member", "snap/*")
         return log.text
     finally:

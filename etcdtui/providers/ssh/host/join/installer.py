@@ -9,7 +9,8 @@ import base64
 import shlex
 from collections.abc import Collection, Iterable, Mapping
 
-from etcdtui.providers.ssh.connection.shell import HostCommand, Shell, script
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import HostCommand, Shell
 from etcdtui.providers.ssh.host.files import NOTE, WRITE
 from etcdtui.providers.ssh.host.writer import WRITER
 
@@ -21,12 +22,18 @@ Item = tuple[str, ...]
 _FUNCTIONS = {
     "account": r"""
 account() (
-    user=$1 group=$2; shift 2
+    user=$1 group=$2 shell=$3 home=$4
     PATH=$PATH:/usr/sbin:/sbin
-    add_group() { getent group "$1" >/dev/null || groupadd -r "$1"; }
+    add_group() {
+        if getent group "$1" >/dev/null; then :
+        elif command -v groupadd >/dev/null; then groupadd -r "$1"
+        else addgroup -S "$1"; fi
+    }
     if ! id "$user" >/dev/null 2>&1; then
         add_group "$user"
-        useradd -r -M -g "$user" "$@" "$user"
+        if command -v useradd >/dev/null; then
+            useradd -r -M -g "$user" -s "$shell" ${home:+-d "$home"} "$user"
+        else adduser -S -D -H -G "$user" -s "$shell" ${home:+-h "$home"} "$user"; fi
         echo "made account $user"
     fi
     [ -z "$group" ] || add_group "$group"
@@ -36,7 +43,7 @@ account() (
 directory() {
     [ ! -d "$1" ] || return 0
     if [ -z "$2" ]; then folders "$1"
-    else install -d -m "$2" -o "${3%:*}" -g "${3#*:}" -- "$1"; fi
+    else mkdir -p -- "$1"; chown -- "$3" "$1"; chmod -- "$2" "$1"; fi
     echo "made $1"
 }
 """,
@@ -46,6 +53,7 @@ data_directory() {
         folders "$(dirname "$1")"
         note data "$1"
         mkdir -p "$1"
+        PATH=$PATH:/usr/sbin:/sbin restorecon -- "$1" 2>/dev/null || :
         echo "made $1"
     elif ! noted data "$1" && [ -z "$(ls -A "$1" | head -n 1)" ]; then
         note held "$1"
@@ -56,7 +64,7 @@ data_directory() {
 """,
     "binary": r"""
 binary() (
-    umask 022; upload=$1 part=$2.part
+    upload=$1 part=${2:?}.part
     trap 'rm -f -- "$upload" "$part"' EXIT
     mkdir -p -- "${2%/*}"; cp -- "$upload" "$part"; chmod 755 "$part"
     sync "$part" 2>/dev/null || sync
@@ -72,7 +80,7 @@ put() (
     path=$1
     fail() { echo "$path: $*" >&2; exit 1; }
     read -r how size content end && [ "$end" = end ] || fail "only a part of it arrived"
-    case $how in skip) exit 0;; unrecorded) record=;; esac
+    case $how in skip) exit 0;; unrecorded) record='';; esac
     result=$(printf %s "${content#:}" | base64 -d | write_file "$path" "$size" "$2" "$3" "")
     [ "$result" = same ] || echo "wrote $path"
 )
@@ -80,10 +88,24 @@ put() (
 }
 
 
+def _installing(functions: Iterable[str], items: Iterable[Item]) -> Script:
+    """Return the script for items. It defines only these functions, which keeps a review short."""
+    return Script(
+        "set -e", NOTE, *(_FUNCTIONS[name] for name in functions),
+        *(f"\n{shlex.join(item)}" for item in items),
+        needs="base64 cat chmod chown cp head id ls mv readlink rm stat wc",
+        optional="addgroup adduser chcon cmp getent groupadd ln restorecon systemctl useradd",
+    )  # fmt: skip
+
+
+_EVERY_FUNCTION = _installing(_FUNCTIONS, [("systemctl", "daemon-reload")])
+"""Tells the check of a host's tools what the script needs."""
+
+
 def account(owner: str, shell: str = "/sbin/nologin", home: str = "") -> Item:
     """Create the system account and the group in ``USER[:GROUP]`` unless they exist."""
     user, _, group = owner.partition(":")
-    return ("account", user, group, "-s", shell, *(("-d", home) if home else ()))
+    return ("account", user, group, shell, home)
 
 
 def directory(path: str, mode: int = 0, owner: str = "") -> Item:
@@ -120,8 +142,7 @@ class Installer:
     def __init__(self, items: Iterable[Item], *, root: bool, record: str = "") -> None:
         self._items, self._root = list(dict.fromkeys(items)), root
         used = {item[0] for item in self._items}
-        functions = "".join(text for name, text in _FUNCTIONS.items() if name in used)
-        self.argv = script("\n".join([f"set -e{NOTE}{functions}", *map(shlex.join, self._items)]), record)
+        self.argv = script(_installing((name for name in _FUNCTIONS if name in used), self._items), record)
 
     def command(self, shell: Shell) -> HostCommand:
         return HostCommand(shell, self.argv, self._root, INSTALL_TIMEOUT)

@@ -11,6 +11,7 @@ from pathlib import Path, PurePosixPath
 from etcdtui.errors import NodeError, os_errors
 from etcdtui.model.text import sanitize
 from etcdtui.providers.progress import report_progress
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import sha256
@@ -23,14 +24,18 @@ COPY_TIMEOUT = 600.0
 MAX_BINARY_BYTES = 500_000_000
 _ACCOUNT = r"[a-z_][\w.-]*"
 _BINARY = re.compile(r"(/usr(/local)?/s?bin|/opt(/\w[\w.-]*)*)/etcd")
-_ORIGIN = r"""
+_ORIGIN = Script(
+    PROGRAM,
+    PACKAGE_OF,
+    r"""
 package=$(package_of "$1")
 case $package in
 apt-get*) dpkg-query -W -f 'apt-get install ${Package}=${Version}' "${package#* }";;
 dnf* | yum* | zypper*) echo "${package% *} install $(rpm -q "${package#* }")";;
 "") is_etcd "$1" && [ "$(readlink -f -- "$1")" = "$1" ] && echo plain;;
 esac
-"""
+""",
+)
 PACKAGE_HINT = "if the package has started an unused etcd, stop it and move member/ out of its data directory"
 
 
@@ -76,7 +81,7 @@ def missing_binaries(host: EtcdHost, siblings: Sequence[EtcdHost], program: str)
         return {}
     first, binaries = siblings[0], {}
     problem = f"{host.name}: there is no {sanitize(program)}: install it as on {first.name}"
-    origin = first.shell.run(["sh", "-c", PROGRAM + PACKAGE_OF + _ORIGIN, "sh", program]).text.strip()
+    origin = first.shell.run(script(_ORIGIN, program)).text.strip()
     if re.fullmatch(r"(apt-get|dnf|yum|zypper) install \w[\w.+:=~-]*", origin):
         raise NodeError(
             problem, f"run `{origin}` there" + (f"; {PACKAGE_HINT}" if "apt-get" in origin else "")

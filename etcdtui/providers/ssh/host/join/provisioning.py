@@ -19,6 +19,7 @@ from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import plural
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, shown
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
@@ -277,7 +278,7 @@ def _is_emptied(host: EtcdHost) -> bool:
 
 def _runs_pods(host: EtcdHost, manifest: str) -> bool:
     """Return whether a host has a directory for static pod manifests."""
-    return host.shell.run_privileged(["sh", "-c", '[ -d "$(dirname "$1")" ]', "sh", manifest]).code == 0
+    return host.shell.run_privileged(script(_HAS_PARENT, manifest)).code == 0
 
 
 _LISTENING = ("listen-peer-urls", "listen-client-urls", "listen-metrics-urls")
@@ -380,25 +381,32 @@ def program_of(source: Source) -> str:
 def require_files(host: EtcdHost, settings: Mapping[str, str]) -> None:
     """Raise NodeError if a file that the settings refer to does not exist."""
     files = [value for key, value in settings.items() if key.endswith("-file") and value.startswith("/")]
-    script = 'for f; do [ -e "$f" ] || echo "$f"; done'
-    lacking = host.files.run(["sh", "-c", script, "sh", *files]).text.splitlines()
+    lacking = host.files.run(script(_MISSING, *files)).text.splitlines()
     if lacking:
         raise NodeError(
             f"{host.name} lacks {shown(list(dict.fromkeys(lacking)))}", "put the files there first"
         )
 
 
-_REPLACEABLE = SAFELY + 'me=$(id -u -- "$2" 2>/dev/null) || me=0; ! command -v -- "$1" >&2 || trusted "$1"'
+_HAS_PARENT = Script('[ -d "$(dirname "$1")" ]', needs="dirname")
+_MISSING = Script('for f; do [ -e "$f" ] || echo "$f"; done')
+_REPLACEABLE = Script(
+    SAFELY, 'me=$(id -u -- "$2" 2>/dev/null) || me=0; ! command -v -- "$1" >&2 || trusted "$1"'
+)
 
 
 def _require_program(host: EtcdHost, program: str, account: str) -> None:
     """Raise NodeError if other accounts can replace the binary, whose path was copied from a sibling."""
-    if program and host.shell.run_privileged(["sh", "-c", _REPLACEABLE, "sh", program, account]).code:
+    if program and host.shell.run_privileged(script(_REPLACEABLE, program, account)).code:
         text = f"{host.name}: other accounts can replace {shown([program])}, which {account} would run"
         raise NodeError(text, "make root the owner of the file and its parent directories")
 
 
-_RESTORE_FILES_SCRIPT = 'for f; do [ -e "$f" ] || [ ! -e "$f.$0" ] || mv -nT -- "$f.$0" "$f" || exit 1; done'
+_RESTORE_FILES_SCRIPT = Script(
+    """end=$1; shift
+for f; do [ -e "$f" ] || [ ! -e "$f.$end" ] || mv -nT -- "$f.$end" "$f" || exit 1; done""",
+    needs="mv",
+)
 
 
 def plan_decommission(host: EtcdHost) -> Operation:
@@ -491,7 +499,7 @@ def recommission(host: EtcdHost) -> bool:
     except (ValueError, KeyError, TypeError):
         return False
     host.forget(detected)
-    host.files.run(["sh", "-c", _RESTORE_FILES_SCRIPT, ending, *files])
+    host.files.run(script(_RESTORE_FILES_SCRIPT, ending, *files))
     if manager is ServiceManager.SYSTEMD:
         host.files.run(["systemctl", "daemon-reload"])
         if memo["enabled"]:

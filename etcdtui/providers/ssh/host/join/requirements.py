@@ -9,21 +9,26 @@ from etcdtui.errors import NodeError
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 MIN_FREE_BYTES = 300_000_000
 """The disk space that a new member allocates immediately."""
-_VERSION = PROGRAM + 'if command -v -- "$1" >/dev/null; then version "$1"; else echo none; fi'
-_PLACE = r"""
-export LC_ALL=C
+_VERSION = Script(PROGRAM, 'if command -v -- "$1" >/dev/null; then version "$1"; else echo none; fi')
+_PLACE = Script(
+    r"""
 place=$1; shift
-while [ ! -d "$place" ]; do place=$(dirname "$place"); done
+while [ ! -d "$place" ]; do place=$(dirname "$place") || exit; done
 [ -w "$place" ] || echo "closed $place"
 df -Pk "$place" 2>/dev/null | awk 'NR == 2 { print "space " $4 }'
-"""
-_LISTENING = r"""cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" { print $2 }'"""
+""",
+    needs="awk df dirname",
+)
+_LISTENING = Script(
+    r"""cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk '$4 == "0A" { print $2 }'""", needs="awk cat"
+)
 
 
 def check_host(
@@ -57,11 +62,11 @@ def _program_faults(host: EtcdHost, sibling: EtcdHost, program: str) -> Iterable
 
 
 def _version(host: EtcdHost, program: str) -> str:
-    return host.shell.run(["sh", "-c", _VERSION, "sh", program]).text.strip()
+    return host.shell.run(script(_VERSION, program)).text.strip()
 
 
 def _data_dir_faults(host: EtcdHost, data_dir: str) -> Iterable[str]:
-    for line in host.files.run(["sh", "-c", _PLACE, "sh", data_dir]).text.splitlines():
+    for line in host.files.run(script(_PLACE, data_dir)).text.splitlines():
         word, _, rest = line.partition(" ")
         if word == "closed":
             yield f"{sanitize(rest)} cannot be written to"
@@ -71,7 +76,7 @@ def _data_dir_faults(host: EtcdHost, data_dir: str) -> Iterable[str]:
 
 def port_faults(host: EtcdHost, urls: Iterable[str]) -> Iterable[str]:
     """Yield an error for each URL whose port is already in use on its address."""
-    taken = [line.partition(":") for line in host.shell.run(["sh", "-c", _LISTENING]).text.split()]
+    taken = [line.partition(":") for line in host.shell.run(script(_LISTENING)).text.split()]
     for url in dict.fromkeys(urls):
         parts = urlsplit(url)
         if any(

@@ -10,7 +10,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
-from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, checked, script
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, checked
 from etcdtui.providers.ssh.host.detect.detection import running_process
 from etcdtui.providers.ssh.host.detect.unit import environment_files
 from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT
@@ -24,24 +25,34 @@ _RUNNING, _NO_STATUS = "running", "none"
 
 # The command has its own session, so it survives a lost connection and has no terminal to prompt on.
 # dd limits the log: /run is in memory, and a prompt may repeat forever at the end of its input.
-_START = r"""
+_START = Script(
+    r"""
 set -e
 mkdir -p -m 700 "$1"
 rm -f "$1/status" "$1/log"
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l PATH="$PATH:/usr/sbin:/sbin"
+# shellcheck disable=SC2046
 nohup $(command -v setsid) sh -c '{ sh -c "$2"; code=$?; sleep 1; echo $code > "$1/status"; } 2>&1 |
     dd bs=1 count=4000000 of="$1/log"' sh "$1" "$2" </dev/null >/dev/null 2>&1 &
 echo $! > "$1/pid"
-"""
-_STATUS = rf"""
+""",
+    needs="dd mkdir nohup rm sleep",
+    optional="setsid",
+)
+_STATUS = Script(
+    rf"""
 state={_NO_STATUS}
 ! grep -qsF -- "$1" "/proc/$(cat "$1/pid")/cmdline" || state={_RUNNING}
 [ ! -s "$1/status" ] || state=$(cat "$1/status")
 echo "$state"
 tail -c 2000 "$1/log" || :
-"""
+""",
+    needs="cat grep tail",
+)
 # Arguments: the binary, its version, then units. Prints the pid, version and unit of each user of the binary.
-_USERS = r"""
+_USERS = Script(
+    SAFELY,
+    r"""
 program=$1 real=$(readlink -f -- "$1") current=$2; shift 2
 for process in $(grep -lsxF -e etcd -e "${program##*/}" /proc/[0-9]*/comm); do
     process=${process%/comm} runs=$current
@@ -58,7 +69,10 @@ done
 for unit; do
     case $(systemctl show -p ExecStart -- "$unit") in *"$program "*) echo "0  $unit";; esac
 done
-"""
+""",
+    needs="grep tr",
+    optional="systemctl",
+)
 
 
 class HostInstallation:
@@ -74,7 +88,7 @@ class HostInstallation:
     def other_users(self) -> dict[str, str]:
         host, folder = self._host, self._releases.last_found()
         units = [unit for unit, is_enabled in host.probe(full=True).candidates.items() if is_enabled]
-        argv = script(SAFELY + _USERS, folder.program, folder.current, *units)
+        argv = script(_USERS, folder.program, folder.current, *units)
         output = checked(host.shell.run_privileged(argv, timeout=FIND_TIMEOUT), host.name).text
         users = [words for line in output.splitlines() if len(words := line.split(" ")) == 3]
         own = {host.etcd.unit, *(unit or pid for pid, _, unit in users if pid in map(str, self._members))}

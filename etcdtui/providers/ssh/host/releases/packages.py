@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import shlex
 
-PACKAGE_OF = r"""
+from etcdtui.providers.script import Script
+
+PACKAGE_OF = Script(
+    r"""
 package_of() {
     local path name
     path=$(readlink -f -- "${1%/*}/")/${1##*/}
@@ -24,7 +27,10 @@ package_of() {
         if name=$(pacman -Qqo "$path" 2>/dev/null); then echo "pacman $name"; return; fi
     done
 }
-"""
+""",
+    needs="basename dirname head readlink sed",
+    optional="apk dpkg-query pacman rpm",
+)
 """Defines ``package_of PATH``, which prints the install tool and the package, or nothing."""
 
 # dpkg asks about a changed /etc/default/etcd even with -y.

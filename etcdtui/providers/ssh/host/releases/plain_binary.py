@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.releases.packages import PACKAGE_OF
 
@@ -10,17 +11,16 @@ VERSIONS_DIR = ".etcd-versions"
 
 # Every file is copied before the first is renamed, so a full disk changes nothing. etcd is renamed last,
 # because its version shows whether an interrupted replacement must be repeated.
-REPLACE = (
-    PROGRAM
-    + PACKAGE_OF
-    + r"""
+REPLACE = Script(
+    PROGRAM,
+    PACKAGE_OF,
+    r"""
 set -e
-umask 022
-binary=$1 new=$2 old=$3 bin=${1%/*}
+binary=${1:?} new=${2:?} old=${3:?} bin=${1%/*}
 ours "$bin" && ours "$new" || { echo "other accounts than root can write to $bin" >&2; exit 1; }
-trap 'rm -rf "$bin"/.etcd*.etcdtui' EXIT
-rm -rf "$bin"/.etcd*.etcdtui
-place() { if [ "$1" = etcd ]; then echo "$binary"; else echo "$bin/$1"; fi; }
+trap 'rm -rf "${bin:?}"/.etcd*.etcdtui' EXIT
+rm -rf "${bin:?}"/.etcd*.etcdtui
+place() { if [ "$1" = etcd ]; then file=$binary; else file=$bin/$1; fi; }
 names=
 for name in etcdctl etcdutl; do
     # Wrapper scripts, symlinks and the files of a package stay as they are.
@@ -28,11 +28,13 @@ for name in etcdctl etcdutl; do
         [ -z "$(package_of "$bin/$name")" ] && names="$names $name"
 done
 names="$names etcd"
-if [ ! -f "$old/etcd" ] || [ "$(cksum < "$binary")" != "$(cksum < "$old/etcd")" ]; then
+current=$(sha256sum < "$binary")
+if [ ! -f "$old/etcd" ] || [ "$current" != "$(sha256sum < "$old/etcd")" ]; then
     part=$bin/.etcd-old.etcdtui
     mkdir "$part"
     for name in $names; do
-        if [ -e "$(place $name)" ]; then cp -p -- "$(place $name)" "$part/$name"
+        place "$name"
+        if [ -e "$file" ]; then cp -p -- "$file" "$part/$name"
         else : > "$part/no-$name"; fi
     done
     sync "$part"/*
@@ -41,18 +43,20 @@ if [ ! -f "$old/etcd" ] || [ "$(cksum < "$binary")" != "$(cksum < "$old/etcd")" 
 fi
 for name in $names; do
     [ -f "$new/$name" ] || continue
-    model=$(place $name)
-    [ -e "$model" ] || model=$binary
+    place "$name"
+    [ -e "$file" ] || file=$binary
     # The first copy carries over the owner, mode, ACL and SELinux label.
-    cp -a -- "$model" "$bin/.$name.etcdtui"
+    cp -a -- "$file" "$bin/.$name.etcdtui"
     cat -- "$new/$name" > "$bin/.$name.etcdtui"
     sync "$bin/.$name.etcdtui"
 done
 for name in $names; do
-    if [ -f "$new/$name" ]; then mv -f -- "$bin/.$name.etcdtui" "$(place $name)"
+    place "$name"
+    if [ -f "$new/$name" ]; then mv -f -- "$bin/.$name.etcdtui" "$file"
     elif [ -e "$new/no-$name" ] && [ -f "$old/$name" ]; then rm -f -- "$bin/$name"; fi
 done
 sync "$bin"
-"""
+""",
+    needs="cat cp mkdir mv rm sha256sum sync",
 )
 """Arguments: the binary, the directory of the new version, and the directory that keeps the current one."""

@@ -27,12 +27,14 @@ from etcdtui.providers.certs.client import client_context
 from etcdtui.providers.offline import v2store
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
-from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, checked, script
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, checked
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM, tool_arguments
 from etcdtui.providers.ssh.host.detect.unit import start_of
-from etcdtui.providers.ssh.host.files import Files, InstallRecord, sha256
+from etcdtui.providers.ssh.host.files import NOTE, Files, InstallRecord, sha256
+from etcdtui.providers.ssh.host.releases import unpacking
 from etcdtui.providers.ssh.host.releases.packages import PACKAGE_OF, example_command
 from etcdtui.providers.ssh.host.releases.plain_binary import REPLACE, VERSIONS_DIR
 
@@ -48,10 +50,10 @@ TARBALL_DIR = ".cache/etcdtui"
 
 # If /opt/etcd/etcd runs and /opt/etcd links to /opt/etcd-v3.5.1, the installed versions are /opt/*/etcd. The
 # binary itself may also be the link, for example /usr/local/bin/etcd to /opt/etcd-v3.5.1/etcd.
-_FIND = (
-    PROGRAM
-    + PACKAGE_OF
-    + r"""
+_FIND = Script(
+    PROGRAM,
+    PACKAGE_OF,
+    r"""
 program=$(command -v -- "$1") || { echo "there is no $1" >&2; exit 1; }
 is_etcd "$program" || { echo "$program is not etcd, and is not run to find out more" >&2; exit 1; }
 link=$(link_to "$program") ending=
@@ -79,79 +81,67 @@ for each in "$(dirname "$real")"/*/etcd; do
     echo "release $(version "$each") $folder$ending"
 done
 :
-"""
+""",
+    needs="sort",
 )
 
-_TRUSTED = r"""
+_CHECK_V2 = Script(
+    PROGRAM,
+    r"""
 if [ -x "$1" ] && ! trusted "$1"; then
     echo "other accounts than root can replace $1: chown -R root its folder"; exit 1
 fi
-"""
+""",
+    v2store.SCRIPT,
+)
 
 # The link is replaced atomically, so it is never missing.
-_SWITCH = (
-    PROGRAM
-    + r"""
+_SWITCH = Script(
+    PROGRAM,
+    r"""
 program=$2; [ ! -d "$program" ] || program=$program/etcd
 [ "$(link_to "$program")" = "$2" ] || { echo "$2 is not a link to a release of etcd alone" >&2; exit 1; }
 ln -sfn -- "$1" "$2.etcdtui" && mv -T -- "$2.etcdtui" "$2"
-"""
+""",
+    needs="ln mv",
 )
 
-_INSTALLED_VERSION_SCRIPT = (
-    SAFELY
-    + r"""
+_INSTALLED_VERSION_SCRIPT = Script(
+    NOTE,
+    SAFELY,
+    r"""
 [ -x "$1/etcd" ] && trusted "$1/etcd" && version "$1/etcd"
 echo "link $(readlink "$2" 2>/dev/null)"
-"""
+""",
 )
 
 # Unpacks under a temporary name and renames, so that a release is either complete or absent. The parent
 # directory must be trusted: a user who can write to it could redirect root's writes.
-_UNPACK = (
-    SAFELY
-    + r"""
-set -e
-tarball=$1 target=$2 wanted=$3
-no() { echo "$*" >&2; exit 1; }
-folders "$(dirname "$target")"
-[ "$me" != 0 ] || ours "$(dirname "$target")" || no "other accounts than root can write beside it"
-whole=$target.part.$$
-mkdir -p "$whole"
-trap 'rm -rf "$whole"' EXIT
-tar -xf "$tarball" -C "$whole" --no-same-owner || no "not a tarball, or incomplete"
-# A repacked tarball may have etcd in another directory, or at the top level.
-part=$(find "$whole" -type f -name etcd -exec dirname {} \;)
-[ -x "$part/etcd" ] || no "there is no etcd in it, or several"
-found=$(version "$part/etcd")
-[ -n "$found" ] || no "the etcd in it cannot be run on this machine ($(uname -m))"
-[ "$found" = "$wanted" ] || no "the etcd in it is $found, and the plan says $wanted"
-chmod 755 "$part"
-# Members on one machine share the release, so they install it one at a time if flock exists.
-exec 9<"$(dirname "$target")"
-flock -w 60 9 2>/dev/null || :
-if trusted "$target/etcd" && [ "$(version "$target/etcd")" = "$wanted" ]; then exit 0; fi
-if [ -e "$target" ]; then mv -T "$target" "$target.damaged.$(date +%s)"; fi
-mv -T "$part" "$target"
-"""
-)
 
-_LINK = r"""
+_LINK = Script(
+    NOTE,
+    r"""
 set -e
-target=$1 link=$2 was=$(readlink "$2" 2>/dev/null || echo -)
+target=${1:?} link=${2:?} was=$(readlink "$2" 2>/dev/null || echo -)
 # Members on one machine share the symlink. If it already points to the target, there is nothing to undo.
 if [ "$was" != "$target" ] && ! grep -qF -- "link $link " "$record" 2>/dev/null; then
     note link "$link" "$was"
 fi
 ln -sfn -- "$target" "$link.$$" && mv -T -- "$link.$$" "$link"
-"""
+""",
+    needs="ln mv readlink",
+)
 
-_FETCH = r"""
+_FETCH = Script(
+    r"""
 set -e
 if command -v curl >/dev/null; then curl -fsSL -o "$2.$$" "$1"
 else wget -q -O "$2.$$" "$1"; fi
 mv "$2.$$" "$2"
-"""
+""",
+    needs="mv",
+    optional="curl wget",
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -235,7 +225,7 @@ class Releases:
         host = self.host
         data, binary = host.etcd.data_dir, PurePosixPath(host.etcd.binary or "/usr/bin/etcd")
         wal = host.etcd.settings.get("wal-dir") or f"{data}/member/wal"
-        argv = script(PROGRAM + _TRUSTED + v2store.SCRIPT, str(binary.with_name("etcdutl")), data, wal)
+        argv = script(_CHECK_V2, str(binary.with_name("etcdutl")), data, wal)
         command = HostCommand(host.shell, argv, timeout=v2store.TIMEOUT)
 
         def check() -> str:
@@ -342,7 +332,7 @@ class Releases:
         changes = []
         if version not in versions:
             file = self._transfer(release, tarball)
-            record.script(_UNPACK, file, target, version, about=file, timeout=UNPACK_TIMEOUT)
+            record.script(unpacking.SCRIPT, file, target, version, about=file, timeout=UNPACK_TIMEOUT)
             if version not in installed()[:-1]:
                 raise NodeError(f"{name}: {target}/etcd is not etcd {version}")
             changes.append(f"unpacked etcd {version} into {target}")

@@ -15,6 +15,7 @@ from etcdtui.model.settings.environment import of_environment, parse_environment
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import sanitize
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_config import NodeConfig, flag_problems, missing_address, tls_paths
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect import detection as detect
@@ -26,11 +27,15 @@ from etcdtui.providers.ssh.host.detect.unit import environment_files, start_of, 
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, parse_pki
 from etcdtui.providers.ssh.host.settings.sources import closest_address
-from etcdtui.providers.ssh.host.tls.content import TLS_CONTENT, tls_file
+from etcdtui.providers.ssh.host.settings.sources import host_addresses as host_addresses
+from etcdtui.providers.ssh.host.tls.content import tls_file
 
 # Arguments: etcd's pid (may be empty), its working directory, then pairs of a kind and a value. The output
 # has a section for each pair, which starts with the line "@ STATUS". etcd's flags come on standard input.
-_INSPECT = r"""
+_INSPECT = Script(
+    SAFELY,
+    KUBEADM_FILES,
+    r"""
 pid=$1 cwd=$2; shift 2
 root=''; [ -z "$pid" ] || [ ! -d "/proc/$pid/root/." ] || root=/proc/$pid/root
 field() { awk -v name="$1:" -v at="$2" '$1 == name { print $at }' "/proc/$pid/status"; }
@@ -46,6 +51,7 @@ absent() { # distinguishes a missing file from one that this account may not see
     if [ -d "$at" ] && [ -x "$at" ]; then echo '@ missing'; else echo '@ hidden'; fi
 }
 shared() { # prints the mode and the path if accounts other than root, the owner and etcd can write to it
+    # shellcheck disable=SC2046
     set -- "$1" $(stat -c '%a %g %u' -- "$1")
     if [ $((0$2 & 2)) = 0 ]; then
         [ $((0$2 & 16)) != 0 ] && [ -n "$root" ] || return 0
@@ -87,7 +93,10 @@ while [ $# -gt 1 ]; do
     elif denied -r "$value"; then echo '@ denied'
     else tls_content "$kind" "$file"; fi
 done
-"""
+""",
+    needs="dirname",
+    optional="ip",
+)
 
 
 def read_config(host: Host) -> NodeConfig:
@@ -128,9 +137,7 @@ def read_config(host: Host) -> NodeConfig:
         return NodeConfig(settings)
     arguments = [str(process.pid) if process else "", cwd, *(word for item in items for word in item)]
     flags = "".join(f"{word}\n" for word in argv[1:]).encode()
-    result = host.shell.run_privileged(
-        ["sh", "-c", SAFELY + TLS_CONTENT + KUBEADM_FILES + _INSPECT, "sh", *arguments], stdin=flags
-    )
+    result = host.shell.run_privileged(script(_INSPECT, *arguments), stdin=flags)
     sections = [text.partition("\n") for text in f"\n{checked(result, host.name).text}".split("\n@ ")[1:]]
     if len(sections) != len(items):
         raise NodeError(f"{host.name}: unexpected output while reading etcd's files")
@@ -165,12 +172,6 @@ def _moved(host: Host, old: str) -> tuple[str, ...]:
     present = [address for address in host_addresses(host) if (":" in address) == (":" in old)]
     new = closest_address(old, present) or (present[0] if len(present) == 1 else "")
     return (old, new) if new else ()
-
-
-def host_addresses(host: Host) -> tuple[str, ...]:
-    """Return the host's IP addresses, without loopback and link-local ones."""
-    script = "PATH=$PATH:/sbin; ip -o addr show scope global | awk '{ print $4 }' | grep . || hostname -I"
-    return tuple(word.partition("/")[0] for word in host.shell.run(["sh", "-c", script]).text.split())
 
 
 def _process_and_directory(host: Host, probe: ProbeResult) -> tuple[Process | None, str]:

@@ -16,6 +16,7 @@ from etcdtui.model.settings.config_file import changed_file, dump, load
 from etcdtui.model.settings.environment import environment_lines, parse_environment_file, parse_variables
 from etcdtui.model.settings.setting import Changes, variable_of
 from etcdtui.model.state.advertised import parse_ip
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.manifest import etcd_container
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, stopped_manifest
@@ -23,6 +24,13 @@ from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.detect.unit import environment_files, start_of, unit_variables
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
+
+_HOSTNAME = Script("hostname 2>/dev/null || uname -n", needs="uname", optional="hostname")
+_ADDRESSES = Script(
+    "PATH=$PATH:/sbin; ip -o addr show scope global | awk '{ print $4 }' | grep . || hostname -I",
+    needs="awk grep",
+    optional="hostname ip",
+)
 
 ADVERTISED = "kubeadm.kubernetes.io/etcd.advertise-client-urls"
 """kubeadm reads the client URLs from this annotation, not from the command line."""
@@ -335,7 +343,7 @@ def matching_address(host: Host, sibling: Host, url: str) -> str:
     theirs, ours = hostname(sibling), hostname(host)
     if theirs and ours and url_host.partition(".")[0] == theirs.partition(".")[0].lower():
         return ours.partition(".")[0] + url_host[len(url_host.partition(".")[0]) :]
-    address = closest_address(url_host, host.shell.run(["hostname", "-I"]).text.split())
+    address = closest_address(url_host, host_addresses(host))
     if not address:
         raise NodeError(
             f"{host.name}: its peer address is unknown ({sibling.name} has {url})",
@@ -345,7 +353,12 @@ def matching_address(host: Host, sibling: Host, url: str) -> str:
 
 
 def hostname(host: Host) -> str:
-    return host.shell.run(["hostname"]).text.strip()
+    return host.shell.run(script(_HOSTNAME)).text.strip()
+
+
+def host_addresses(host: Host) -> tuple[str, ...]:
+    """Return the host's IP addresses, without loopback and link-local ones."""
+    return tuple(word.partition("/")[0] for word in host.shell.run(script(_ADDRESSES)).text.split())
 
 
 def closest_address(like: str, addresses: Sequence[str]) -> str:

@@ -7,31 +7,44 @@ from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.model.settings.setting import Changes
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.trial_start import SHELL, TIMEOUT, run_trial
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager, running_process
 from etcdtui.providers.ssh.host.detect.probe import Process
-from etcdtui.providers.ssh.host.detect.tools import PROGRAM
+from etcdtui.providers.ssh.host.detect.tools import PROGRAM_FROM_IMAGE
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.host.service.image import FROM_IMAGE, pod_image
+from etcdtui.providers.ssh.host.service.image import pod_image
 from etcdtui.providers.ssh.host.settings.node_config import read_launch
 
 # Root runs the trial as `nobody`, who has no access to the member's data and keys. That account gets the
 # binary as an open file, because it cannot reach into a container.
-_SCRIPT = f"""{PROGRAM}{FROM_IMAGE}
+_SCRIPT = Script(
+    PROGRAM_FROM_IMAGE,
+    f"""
 program=$1 why=''
 case $1 in /proc/*) [ -e "$1" ] || from_image "$3";; *) from_image "$3";; esac
 set -- "$program" "$2"
 is_etcd "$1" || {{ echo "${{why:-its etcd binary is not accessible}}"; exit; }}
 exec 9<"$1"
-cd -- "$2" 2>/dev/null
-[ "$me" != 0 ] || exec setpriv --reuid=65534 --regid=65534 --clear-groups --no-new-privs -- {SHELL}
+cd -- "$2" 2>/dev/null || :
+if [ "$me" = 0 ]; then
+    become 65534 65534 || exit
+    ! setpriv --no-new-privs true 2>/dev/null || as="$as setpriv --no-new-privs"
+    exec $as {SHELL}
+fi
 trusted "$1" && exec {SHELL}
 echo "other accounts can replace $1"
-"""
-_IS_OLDER = """
+""",
+    needs="env",
+    optional="setpriv",
+)
+_IS_OLDER = Script(
+    """
 started=$(($(awk '$1 == "btime" { print $2 }' /proc/stat) + $(cut -d ' ' -f 22 "/proc/$1/stat") / 100))
 [ "$(stat -L -c %Z -- "$2")" -lt $started ] && [ "$(stat -c %Z -- "$2")" -lt $started ]
-"""
+""",
+    needs="awk cut stat",
+)
 
 
 def try_settings(host: Host, changes: Changes) -> str:
@@ -47,9 +60,9 @@ def try_settings(host: Host, changes: Changes) -> str:
     if process and not binary.startswith("/"):
         binary = f"/proc/{process.pid}/exe"
 
-    def run(script: bytes) -> str:
-        argv = ["sh", "-c", _SCRIPT, "sh", binary, process.cwd if process else "/", pod_image(host)]
-        result = host.shell.run_privileged(argv, stdin=script, timeout=TIMEOUT)
+    def run(stdin: bytes) -> str:
+        argv = script(_SCRIPT, binary, process.cwd if process else "/", pod_image(host))
+        result = host.shell.run_privileged(argv, stdin=stdin, timeout=TIMEOUT)
         return result.text or result.err
 
     reason = run_trial("/proc/self/fd/9", launch, changes, run)
@@ -64,5 +77,5 @@ def _runs_with(host: Host, process: Process, launch: Launch) -> bool:
         return False
     if not launch.has_values(parse_variables(process.env) | parse_flags(process.argv)):
         return False
-    argv = ["sh", "-c", _IS_OLDER, "sh", str(process.pid), launch.config_path]
+    argv = script(_IS_OLDER, str(process.pid), launch.config_path)
     return not launch.config_path or host.shell.run_privileged(argv).code == 0

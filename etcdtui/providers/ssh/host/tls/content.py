@@ -5,9 +5,11 @@ from __future__ import annotations
 import base64
 
 from etcdtui.model.observed.facts import Defect
+from etcdtui.providers.script import Script
 from etcdtui.providers.settings.node_config import TlsFile
 
-TLS_CONTENT = r"""
+TLS_CONTENT = Script(
+    r"""
 certificates() { # a certificate file may contain the private key too
     head -c 1000000 -- "$1" | tr -d '@%' | awk '
         /-----BEGIN/ { on = /BEGIN CERTIFICATE-----/ && !/KEY-----/ }
@@ -20,9 +22,14 @@ tls_content() { # KIND FILE: prints "@ STATUS" and the content
     elif [ "$1" = crl ]; then echo '@ base64'; grep -q 'PRIVATE KEY' "$2" || base64 < "$2"
     elif ! command -v openssl >/dev/null; then echo '@ no-openssl'
     elif public=$(public_key "$2"); then printf '@ ok\n%s\n' "$public"
+    elif openssl pkey -noout -passin pass: -in "$2" 2>&1 </dev/null |
+        grep -qiE 'unsupported (private key )?algorithm|unknown group|for fips'; then echo '@ old-openssl'
     else echo '@ invalid'; fi
 }
-"""
+""",
+    needs="awk base64 grep head tr",
+    optional="openssl",
+)
 
 
 def tls_file(path: str, status: str, text: str, paths_are_known: bool) -> TlsFile:
@@ -36,6 +43,8 @@ def tls_file(path: str, status: str, text: str, paths_are_known: bool) -> TlsFil
         return TlsFile(error="is damaged, encrypted, or not a private key")
     if status == "no-openssl":
         return TlsFile(unchecked="openssl is not installed, so keys were not compared with certificates")
+    if status == "old-openssl":
+        return TlsFile(unchecked=f"the node's openssl does not support the type of {path}")
     if status == "missing":
         return TlsFile(unchecked="the TLS files are inside a container")
     return TlsFile(unchecked=f"{path} is not readable without sudo")

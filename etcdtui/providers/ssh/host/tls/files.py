@@ -13,7 +13,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
 from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.certs.parse import load
-from etcdtui.providers.ssh.connection.shell import checked, script
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect.supervision import KOPS_ROLL
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.new_host_files import kubespray_host
@@ -40,7 +41,9 @@ _KUBEADM_NAMES = {
     "/etc/kubernetes/pki/apiserver-etcd-client.crt": "apiserver-etcd-client",
 }
 # Arguments: files and directories. Prints "@ PATH" for each file, its certificates, "%" and its public key.
-_SURVEY = r"""
+_SURVEY = Script(
+    TLS_CONTENT,
+    r"""
 command -v kubeadm >/dev/null && echo kubeadm
 for given; do for file in "$given" "$given"/*; do
     case $file in *.before-* | *.undone-* | *[!\ -~]*) continue;; esac
@@ -51,7 +54,9 @@ for given; do for file in "$given" "$given"/*; do
     ! grep -q 'PRIVATE KEY' "$file" || public_key "$file"
 done; done
 exit 0
-"""
+""",
+    needs="wc",
+)
 
 
 def read_layout(host: EtcdHost, client: HostTls, neighbors: Iterable[Neighbor] = ()) -> TlsLayout:
@@ -94,7 +99,7 @@ def read_layout(host: EtcdHost, client: HostTls, neighbors: Iterable[Neighbor] =
 
 def survey(host: EtcdHost, places: Iterable[str]) -> tuple[str, dict[str, PublicFile]]:
     """Return the installed certificate tools, and the public content of these files and directories."""
-    argv = script(TLS_CONTENT + _SURVEY, *dict.fromkeys(places))
+    argv = script(_SURVEY, *dict.fromkeys(places))
     tools, *sections = checked(host.shell.run_privileged(argv, timeout=30.0), host.name).text.split("\n@ ")
     files = {}
     for section in sections:

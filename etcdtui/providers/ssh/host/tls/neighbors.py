@@ -9,11 +9,12 @@ from etcdtui.config.remote import SshHost
 from etcdtui.model.settings.effective import read_settings
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.providers.certs.neighbors import Neighbor
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.detection import running_process
 from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
-_RESOLVE = 'for path; do readlink -f -- "$path" || printf "%s\\n" "$path"; done'
+_RESOLVE = Script('for path; do readlink -f -- "$path" || printf "%s\\n" "$path"; done', needs="readlink")
 
 
 def neighbor_host(host: EtcdHost, unit: str) -> EtcdHost:
@@ -27,7 +28,7 @@ def find_neighbors(host: EtcdHost) -> Iterator[Neighbor]:
     own = _tls_paths(host.etcd.settings, host.etcd.cwd)
     for other in _other_members(host) if own else ():
         paths = [*own.values(), *other.paths.values()]
-        resolved = host.shell.run_privileged(["sh", "-c", _RESOLVE, "sh", *paths]).text.splitlines()
+        resolved = host.shell.run_privileged(script(_RESOLVE, *paths)).text.splitlines()
         real = dict(zip(paths, resolved, strict=False))
         ours = {real.get(path, path): path for path in own.values()}
         theirs = {name: ours.get(real.get(path, path), path) for name, path in other.paths.items()}

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import ProviderError
-from etcdtui.providers.ssh.host.files import NOTE
-from etcdtui.providers.ssh.host.releases.versions import _UNPACK, _check_tarball
+from etcdtui.providers.ssh.host.releases import unpacking
+from etcdtui.providers.ssh.host.releases.versions import _check_tarball
 
 
 def packed(folder: Path, ending: str, names: tuple[str, ...]) -> Path:
@@ -28,7 +28,7 @@ def packed(folder: Path, ending: str, names: tuple[str, ...]) -> Path:
 
 def unpack(tarball: Path, target: Path) -> str:
     """Run the unpack script and return its stderr, which is empty on success."""
-    argv = ["sh", "-c", NOTE + _UNPACK, "sh", "", str(tarball), str(target), "3.9.9"]
+    argv = ["sh", "-c", unpacking.SCRIPT, "sh", "", str(tarball), str(target), "3.9.9"]
     return subprocess.run(argv, capture_output=True, text=True, check=False).stderr
 
 

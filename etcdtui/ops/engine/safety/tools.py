@@ -1,0 +1,76 @@
+"""Refuses a plan that would fail halfway because a node lacks a tool."""
+
+from __future__ import annotations
+
+import contextlib
+from collections import defaultdict
+from functools import partial
+
+from etcdtui.errors import GuardRefused, ProviderError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.backups import SaveStoppedNode
+from etcdtui.ops.arguments.base import VERBS, Lock, StepArgs, Trait
+from etcdtui.ops.arguments.bootstrap import CheckForBootstrap, RunBootstrapStep, SetUpHost
+from etcdtui.ops.arguments.members import ArchiveOldData, DecommissionNode, PrepareNode, RequireData
+from etcdtui.ops.arguments.recovery import (
+    ArchiveData,
+    ConfirmSalvage,
+    CopyData,
+    RestoreNode,
+    StageRestore,
+    UnarchiveData,
+)
+from etcdtui.ops.arguments.rolling import InstallVersion, RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.settings import Reconfigure
+from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.providers.base import Provider
+from etcdtui.providers.tools import NeedsTools, Work
+from etcdtui.shared_threads import run_all
+
+TIMEOUT = 10.0
+_DATA = (Work.FILES, Work.DATA)
+_WORK: dict[type[StepArgs], tuple[Work, ...]] = {
+    **dict.fromkeys((Reconfigure, RequireData), (Work.FILES,)),
+    **dict.fromkeys((ArchiveData, UnarchiveData, ArchiveOldData, StageRestore, RestoreNode), _DATA),
+    **dict.fromkeys((DecommissionNode, SaveStoppedNode, RunBootstrapStep), _DATA),
+    **dict.fromkeys((CopyData, ConfirmSalvage), (*_DATA, Work.RECOVER)),
+    **dict.fromkeys((PrepareNode, SetUpHost, CheckForBootstrap), (*_DATA, Work.INSTALL)),
+    **dict.fromkeys((InstallVersion, SwitchVersion, RestartWithVersion), (Work.FILES, Work.UPGRADE)),
+}
+"""The work of verbs that do more than start and stop etcd."""
+
+
+def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
+    """Raise GuardRefused if a node lacks a tool for its steps. Nodes that do not answer are skipped.
+
+    No override passes this, because recoveries are always confirmed with one.
+    """
+    if not isinstance(provider, NeedsTools):
+        return
+    work, missing = defaultdict[str, set[Work]](set), dict[str, tuple[str, ...]]()
+    for step in plan.steps:
+        for name in _nodes(step, state):
+            if (node := state.node(name)) is None or not node.unreachable:
+                work[name].update(_work(step))
+
+    def check(name: str) -> None:
+        with contextlib.suppress(ProviderError):
+            missing[name] = provider.missing_tools(name, work[name])
+
+    run_all((partial(check, name) for name in work), "tools", state.scaled(TIMEOUT))
+    if lacks := [f"{sanitize(name)} lacks {', '.join(missing[name])}" for name in work if missing.get(name)]:
+        raise GuardRefused("; ".join(lacks), "install what is missing, and try again")
+
+
+def _nodes(step: Step, state: ClusterState) -> list[str]:
+    """Return the nodes on which a step runs scripts."""
+    verb = VERBS.get(step.verb, StepArgs)
+    if step.node:
+        return [step.node] if verb in _WORK or verb.lock is Lock.NODES else []
+    return [node.name for node in state.nodes] if verb in _WORK or step.has(Trait.ALL_NODES) else []
+
+
+def _work(step: Step) -> tuple[Work, ...]:
+    unpacks = (install := step.args_of(InstallVersion)) is not None and bool(install.source)
+    return (Work.CONTROL, *_WORK.get(VERBS.get(step.verb, StepArgs), ()), *[Work.UNPACK] * unpacks)

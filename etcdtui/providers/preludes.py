@@ -1,0 +1,45 @@
+"""Shell functions for what GNU's tools, BusyBox and SELinux do in different ways."""
+
+from __future__ import annotations
+
+from etcdtui.providers.script import Script
+
+BECOME = Script(
+    r"""
+become() {
+    for as in "setpriv --reuid=$1 --regid=$2 --clear-groups --" "nsenter -F -S $1 -G $2 --"; do
+        [ "$($as id -u 2>/dev/null)" != "${1:?}" ] || return 0
+    done
+    as=false
+    echo "neither setpriv nor nsenter can run a command as user $1" >&2
+    return 1
+}
+""",
+    needs="id",
+    optional="setpriv nsenter",
+)
+"""``become UID GID`` sets ``as`` to a command prefix that switches from root to that account.
+
+The setpriv of BusyBox cannot do that, but its nsenter can. Both keep the process ID.
+"""
+
+LIKE = Script(
+    r"""
+label_like() {
+    local label
+    label=$(stat -L -c %C -- "${1:?}" 2>/dev/null) || return 0
+    case $label in *:*:*) chcon -hR -- "$label" "${2:?}" 2>/dev/null || :;; esac
+}
+own_like() {
+    local account
+    account=$(stat -L -c %u:%g -- "${1:?}") && chown -hR -- "$account" "${2:?}"
+}
+""",
+    needs="chown stat",
+    optional="chcon",
+)
+"""``own_like MODEL PATH`` gives a tree the owner of another file, and ``label_like`` its SELinux label.
+
+``mv`` keeps a label, and restorecon does not know the label of a container's volume. chcon fails on file
+systems that have one label for all files.
+"""

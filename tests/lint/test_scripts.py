@@ -1,0 +1,60 @@
+"""The checks of shell scripts find the faults that they are for."""
+
+import shutil
+
+import pytest
+
+from etcdtui.providers.script import Script
+from tests.lint.scripts import shellcheck, unsafe_commands, wrong_tools
+from tests.lint.shell_words import programs
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ('a=$(stat "$(dirname "$1")") b=1 mv x y 2>/dev/null | tac # not a tool', "dirname mv stat tac"),
+        ("f() { cat; }\nfor word in one two; do f; done; for each do sync; done", "cat sync"),
+        ("case $1 in tar | zip) dd;; *) ! cmp a b;; esac; echo 'rm' \"sed\"", "cmp dd"),
+        ("trap 'rm -f \"$x\"' EXIT; trap exit INT; command -v curl || exec env -i A=1 wget", "env rm wget"),
+        ('$as timeout 5 flock 9; echo $((($1 + 2) * 3)) "${a:-$(id -u)}"', "flock id timeout"),
+        ("cat <<END\nnot a tool\nEND\nsleep 1", "cat sleep"),
+    ],
+)
+def test_programs_are_found(text, expected):
+    assert sorted(programs(text)) == expected.split()
+
+
+def test_tools_must_match_the_text():
+    prelude = Script("f() { cat; }\n", needs="cat")
+    assert not list(wrong_tools({"s": Script(prelude, "f | tac", optional="tac")}))
+    assert list(wrong_tools({"s": Script(prelude, "f | tac", needs="tar")})) == [
+        "s: runs tac, but does not declare it",
+        "s: declares tar, but does not run it",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("unsafe", "safe"),
+    [
+        ('rm -rf -- "$data/part"', 'rm -rf -- "${data:?}/part"'),
+        ("trap 'chown -R a \"$dir\"/x' EXIT", "trap 'chown -R a \"$dir\"' EXIT"),
+        ('mv a "$(dirname "$1")/b"', 'up=$(dirname "$1") && mv a "$up/b"'),
+        ('data=$(readlink -m "$1")', 'data=$(readlink -f "$1")'),
+    ],
+)
+def test_unsafe_commands_are_rejected(unsafe, safe):
+    found = unsafe_commands({"unsafe": Script(unsafe), "safe": Script(safe)})
+    assert [problem.partition(":")[0] for problem in found] == ["unsafe"]
+
+
+@pytest.mark.skipif(not shutil.which("shellcheck"), reason="shellcheck is not installed")
+def test_bash_syntax_is_rejected():
+    (problem,) = shellcheck({"good": Script('[ -e "$1" ]'), "bad": Script("[[ -e $1 ]]")})
+    assert problem.startswith("bad:1:")
+
+
+@pytest.mark.parametrize(("ci", "problems"), [("true", 1), ("", 0)])
+def test_only_ci_requires_shellcheck(monkeypatch, tmp_path, ci, problems):
+    monkeypatch.setenv("PATH", str(tmp_path))
+    monkeypatch.setenv("CI", ci)
+    assert len(list(shellcheck({}))) == problems
