@@ -81,12 +81,15 @@ def hash_data(
         partial: whether to skip voters that do not respond.
         without: the ID of a member to skip.
     """
-    for _ in range(_ROUNDS):
+    for attempt in range(_ROUNDS):
         readers = _readers(context.fresh(), context, partial=partial)
         readers = [(row, api) for row, api in readers if row.member_id != without] or readers
         revision = min(row.reading.status.revision for row, _ in readers if row.reading.status)
         timeout = HASH_TIMEOUT + time_for(largest_database(context.state()))
-        answers = {row.name: own for row, api in readers if (own := _hash(api, revision, timeout))}
+        # For the revision of a compaction, a member returns the hash that it computed while compacting,
+        # unless it has restarted or joined since. The latest revision is always hashed anew.
+        hash_of = _latest_hash if attempt == _ROUNDS - 1 else _hash
+        answers = {row.name: own for row, api in readers if (own := hash_of(api, revision, timeout))}
         if len(answers) == len(readers) and len({own.compact_revision for own in answers.values()}) == 1:
             return revision, {name: answer.hash for name, answer in answers.items()}
         # Hashes can only be compared once a compaction has reached all members.
@@ -102,6 +105,11 @@ def _hash(api: EtcdReader, revision: int, timeout: float) -> HashKv | None:
         if not is_compacted(error):
             raise
     # Older versions of etcd hash the revision of the last compaction only if it is requested as the latest.
+    return _latest_hash(api, revision, timeout)
+
+
+def _latest_hash(api: EtcdReader, revision: int, timeout: float) -> HashKv | None:
+    """Return a member's hash of all its data; None if its latest revision is another one."""
     latest = api.hash_kv(timeout)
     return latest if latest.revision == revision else None
 

@@ -27,7 +27,7 @@ class Member:
     def __init__(self, *hashes: tuple[int, int], keys: Mapping[int, int | EtcdError] | None = None) -> None:
         self.hashes, self.keys, self.asked = list(hashes), keys or {}, list[int]()
 
-    def hash_kv(self, _timeout: float, *, revision: int) -> HashKv:
+    def hash_kv(self, _timeout: float, *, revision: int = 10) -> HashKv:
         self.asked.append(revision)
         if not self.hashes:
             raise DENIED

@@ -345,6 +345,11 @@ def test_corrupt_alarm_is_disarmed_after_comparing_the_data(tmp_path: Path, vers
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
         shot = ready(session)
         etcdctl(provider, "put", "color", "blue")
+        # After its restart, n3 has forgotten the hash that the others keep from the compaction.
+        etcdctl(provider, "compaction", "--physical", str(max(s.revision for s in session.fresh(3).answers)))
+        provider.stop_node("n3", 30)
+        provider.start_node("n3")
+        ready(session)
         raise_alarm(provider.seeds()[0], shot.members[0].id, "CORRUPT")
         wait_until(lambda: bool(session.fresh(3).alarms), "the alarm")
         plan = prepare(session, "disarm-alarm")
