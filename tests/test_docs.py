@@ -166,7 +166,7 @@ def test_command_lines_run_on_a_local_cluster(
     api.close()
     ran, wrong, parser = 0, [], build_parser()
     for argv in dict.fromkeys(
-        tuple(argv) for _, argv in commands() if argv[-1] not in ("--help", "--version")
+        tuple(argv) for _, argv in commands() if argv[-1] not in ("--help", "--help-all", "--version")
     ):
         args = parser.parse_args(command_first(argv))
         if args.command in ELSEWHERE | PREPARED or getattr(args, "profile", "demo") not in ("demo", "prod"):
@@ -227,7 +227,7 @@ def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
 
     report = json.loads(run("health", "demo", "-o", "report"))
     assert "elections" in {finding["check"] for finding in report["findings"]}
-    assert re.search(r"maintenance:\n(  .*\n)*  +note ", run("--help"))
+    assert re.search(r"maintenance:\n(  .*\n)*  +note ", run("--help-all"))
     assert "etcdtui note " in run("note", "--help").partition("examples:")[2]
     assert "written at revision" in run("note", "Maintenance until 14:00", "demo", "--yes")
     urls = [row["endpoint"] for row in demo.rows()]

@@ -165,10 +165,10 @@ def command_first(argv: Sequence[str], environ: Mapping[str, str] = os.environ) 
     """
     at = command_at(argv)
     flags, words = argv[:at], list(argv[at:]) or ["launch"]
-    if {"-h", "--help", "--version"} & set(flags):
+    if {"-h", "--help", "--help-all", "--version"} & set(flags):
         return list(argv)
     if words[0] == "help":
-        return [*words[1:], "--help"]
+        return ["--help-all"] if words[1:] in (["all"], ["--all"]) else [*words[1:], "--help"]
     if words[0] == "ctl":
         return ["ctl", *flags, *words[1:]]
     end = words.index("--") if "--" in words else len(words)

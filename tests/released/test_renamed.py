@@ -34,7 +34,7 @@ def test_old_name_works_and_prints_the_new_name(
 
 def test_old_names_are_hidden(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit):
-        build_parser().parse_args(["--help"])
+        build_parser().parse_args(["--help-all"])
     assert "finish" not in capsys.readouterr().out
     with pytest.raises(SystemExit):
         build_parser("demo").parse_args(["demo", "--help"])

@@ -82,7 +82,8 @@ class Parser(argparse.ArgumentParser):
             from etcdtui.config.yaml_tree import did_you_mean
 
             near = did_you_mean(value, action.choices, lists_all=False)
-            raise UsageError(f"unknown command {value!r}{near}", f"{self.prog} --help")
+            flag = "--help-all" if self.prog == "etcdtui" else "--help"
+            raise UsageError(f"unknown command {value!r}{near}", f"{self.prog} {flag}")
         super()._check_value(action, value)
 
     def error(self, message: str) -> NoReturn:

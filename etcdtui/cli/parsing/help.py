@@ -1,4 +1,4 @@
-"""The `--help` text: the commands grouped by subject, and examples for each command."""
+"""The help texts: an overview of one screen, all commands by subject, and examples for each command."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ SUBJECTS: Mapping[str, str] = {
     "commands of etcdctl": "get put del txn watch compaction lease endpoint member alarm auth user role "
     "version ctl",
 }
-"""The sections of `etcdtui --help`, with the commands that are not actions."""
+"""The sections of `etcdtui --help-all`, with the commands that are not actions."""
 ACTION_SUBJECTS = {
     "node": "nodes",
     "rolling": "nodes",
@@ -27,6 +27,50 @@ ACTION_SUBJECTS = {
     "recovery": "backup and recovery",
     "bootstrap": "new clusters",
 }
+EXAMPLES = (
+    ("demo", "try it on a local cluster"),
+    ("launch prod", "open the console on a profile"),
+    ("launch --ssh etcd-a -J bastion", "or on hosts; --context for Kubernetes"),
+    ("diagnose prod", "find what is wrong, and how to fix it"),
+    ("snapshot save prod", "save a verified backup"),
+)
+COMMON: Mapping[str, str] = {
+    "look": "status members health diagnose",
+    "nodes": "start stop restart rolling-restart upgrade",
+    "members": "scale replace-member move-leader",
+    "data": "snapshot restore undelete free-space defrag",
+    "after a failure": "plans resume undo recover-quorum",
+    "set up": "adopt bootstrap doctor",
+}
+"""The commands that the overview names."""
+
+
+def overview() -> str:
+    """Return the text of `etcdtui --help`, which fits into 80 columns and 23 lines."""
+    lines = (
+        "usage: etcdtui COMMAND [PROFILE] [options]",
+        "",
+        "Operations console for etcd clusters on SSH hosts, on Kubernetes or local.",
+        "Changes to a cluster's nodes and members are checked and reviewed first.",
+        "",
+        "examples:",
+        *(f"  etcdtui {line:<32}{text}" for line, text in EXAMPLES),
+        "",
+        "common commands:",
+        *(f"  {subject:<17}{', '.join(names.split())}" for subject, names in COMMON.items()),
+        "",
+        "etcdtui --help-all       all commands, also those of etcdctl, and the exit codes",
+        "etcdtui COMMAND --help   the options and examples of a command",
+    )
+    return "\n".join(lines) + "\n"
+
+
+class AllCommands(argparse.Action):
+    """The flag `--help-all`."""
+
+    def __call__(self, parser: argparse.ArgumentParser, *_args: object, **_options: object) -> None:
+        print(all_commands(parser), end="")
+        parser.exit()
 
 
 def sections() -> dict[str, list[str]]:
@@ -63,6 +107,10 @@ def help_text(parser: argparse.ArgumentParser) -> str:
     if parser.prog != "etcdtui":
         text = argparse.ArgumentParser.format_help(parser)
         return "\n  ".join((f"{text}\nexamples:", *examples(parser))) + "\n"
+    return overview()
+
+
+def all_commands(parser: argparse.ArgumentParser) -> str:
     (commands,) = (action for action in parser._actions if isinstance(action, argparse._SubParsersAction))
     ungrouped = {action.dest: action for action in commands._choices_actions}
     formatter = parser._get_formatter()

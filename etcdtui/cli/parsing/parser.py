@@ -24,6 +24,7 @@ from etcdtui.cli.parsing.arguments import (
     number,
     span,
 )
+from etcdtui.cli.parsing.help import AllCommands
 from etcdtui.config import profiles
 from etcdtui.renamed import current_name_of
 
@@ -43,6 +44,7 @@ def build_parser(asked: str = "") -> Parser:
     """
     parser = Parser(prog="etcdtui", description="Operations console for etcd clusters.", epilog=EPILOG)
     parser.add_argument("--version", action="version", version=f"etcdtui {etcdtui.__version__}")
+    parser.add_argument("--help-all", action=AllCommands, nargs=0, help="list all commands")
     commands = parser.add_subparsers(dest="command", metavar="COMMAND", required=True)
     asked = current_name_of("command", asked)
     known = any(asked in names for names, _ in _COMMANDS)

@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.cli import main
 from etcdtui.cli.entrypoint import command_first
-from etcdtui.cli.parsing.help import examples, sections
+from etcdtui.cli.parsing.help import COMMON, EXAMPLES, examples, sections
 from etcdtui.cli.parsing.parser import build_parser
 
 
@@ -34,6 +34,23 @@ def test_every_command_has_examples_that_are_valid(commands: dict[str, argparse.
             assert parser.parse_args(command_first(words[1:])).command is not None, line
 
 
+def test_overview_fits_one_screen_and_leads_to_all_commands(commands, capsys):
+    def printed(*words):
+        with pytest.raises(SystemExit) as end:
+            main(words)
+        assert end.value.code == 0
+        return capsys.readouterr().out
+
+    lines = printed("--help").splitlines()
+    assert len(lines) < 24 and max(map(len, lines)) <= 80
+    assert set(" ".join(COMMON.values()).split()) <= set(commands)
+    for line, _ in EXAMPLES:
+        assert build_parser().parse_args(line.split()).command is not None
+    everything = printed("--help-all")
+    assert everything == printed("help", "all") and "Exit codes" in everything
+    assert all(f"\n  {name}" in everything for name in commands)
+
+
 def test_help_flag_and_help_command_print_the_same(capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit):
         main(["scale", "--help"])
@@ -48,8 +65,8 @@ def test_help_flag_and_help_command_print_the_same(capsys: pytest.CaptureFixture
 @pytest.mark.parametrize(
     ("line", "error"),
     [
-        ("stauts", "unknown command 'stauts'; did you mean status? (etcdtui --help)"),
-        ("frob", "unknown command 'frob' (etcdtui --help)"),
+        ("stauts", "unknown command 'stauts'; did you mean status? (etcdtui --help-all)"),
+        ("frob", "unknown command 'frob' (etcdtui --help-all)"),
         ("snapshot sav", "unknown command 'sav'; did you mean save? (etcdtui snapshot --help)"),
         ("snapshot save --frob", "unrecognized arguments: --frob (etcdtui snapshot save --help)"),
     ],
