@@ -398,7 +398,7 @@ class AppActions(Console):
         self.push_screen(LISTS[name](self.session))
 
     def action_undelete(self) -> None:
-        from etcdtui.ui.screens.undelete import UndeleteScreen
+        from etcdtui.ui.screens.lists.undelete import UndeleteScreen
 
         self.push_screen(UndeleteScreen(self.session, b""))
 
@@ -420,7 +420,7 @@ class AppActions(Console):
 
     def action_clusters(self, name: str = "") -> None:
         """Open the cluster list, and then the cluster `name` if given."""
-        from etcdtui.ui.screens.clusters import ClustersScreen
+        from etcdtui.ui.screens.lists.clusters import ClustersScreen
 
         if self.fleet is None:
             self.say("There are no other clusters: add profiles to the configuration", "warning")
@@ -436,14 +436,14 @@ class AppActions(Console):
             if self.screen is screen and screen.opening == session.profile:
                 self.open_cluster(session)
 
-        screen = ClustersScreen(fleet, self.session.profile, self.last_cluster, opened)
+        screen = ClustersScreen(fleet, self.session, self.last_cluster, opened)
         self.push_screen(screen)
         if name:
             screen.call_after_refresh(screen.open, name)
 
     def _notify_trouble(self, summary: Summary) -> None:
         """Notify the user of a problem in another cluster, unless the cluster list is open."""
-        from etcdtui.ui.screens.clusters import ClustersScreen
+        from etcdtui.ui.screens.lists.clusters import ClustersScreen
 
         if summary.name != self.session.profile and not isinstance(self.screen, ClustersScreen):
             problem = summary.finding or summary.condition.value

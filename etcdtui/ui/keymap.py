@@ -33,6 +33,7 @@ KEYS: tuple[Key, ...] = (
     Key("slower", "minus", "app.slower", "refresh slower", "Cluster"),
     Key("audit", "e", "app.list('audit')", "audit log", "Cluster"),
     Key("keys", "b", "app.keys", "browse, edit or delete keys", "Cluster", footer="keys"),
+    Key("snapshots", UNBOUND, "app.list('snapshots')", "snapshots", "Cluster"),
     Key("alarms", UNBOUND, "app.list('alarms')", "alarms", "Cluster"),
     Key("leases", UNBOUND, "app.list('leases')", "leases and locks", "Cluster"),
     Key("users", UNBOUND, "app.list('users')", "users", "Cluster"),

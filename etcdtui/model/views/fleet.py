@@ -156,11 +156,12 @@ def sheet(summaries: Iterable[Summary], numbers: dict[str, int]) -> Sheet:
     """
     return Sheet(
         tuple(column.key for column in COLUMNS),
-        tuple((s.name, _cells(s, numbers.get(s.name, 0))) for s in sorted(summaries, key=lambda s: s.rank)),
+        tuple((s.name, cells(s, numbers.get(s.name, 0))) for s in sorted(summaries, key=lambda s: s.rank)),
     )
 
 
-def _cells(summary: Summary, number: int) -> tuple[Cell, ...]:
+def cells(summary: Summary, number: int) -> tuple[Cell, ...]:
+    """Return the cells of a cluster's row, one for each of `COLUMNS`."""
     glyph, tone = GLYPHS[summary.condition]
     size, quota = summary.db_size, summary.db_size_quota
     short = summary.healthy_voters < summary.voters

@@ -26,8 +26,8 @@ from etcdtui.ui.rendering.columns import Slot
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.key_reports import SpaceScreen, WatchScreen, WritersScreen
 from etcdtui.ui.screens.key_value import HIDDEN, EditScreen, ValueScreen, decode_key
+from etcdtui.ui.screens.lists.undelete import UndeleteScreen
 from etcdtui.ui.screens.text import ListSheet, TextView
-from etcdtui.ui.screens.undelete import UndeleteScreen
 from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.feed import Feed
 from etcdtui.ui.widgets.tables import Grid

@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.fleet import Fleet
-from etcdtui.ui.screens.clusters import ClustersScreen
+from etcdtui.ui.screens.lists.clusters import ClustersScreen
 from tests.ui.pilot import console, shows, until
 from tests.ui.scripted import ScriptedSession, healthy
 

@@ -99,12 +99,14 @@ class ListScreen(ListSheet[R], Generic[T, R]):
         self.order = ""
         """The key of the column to sort by; empty for the order of `items`."""
         self.descending = False
-        self._problem = ""
-        self._places: dict[str, int] = {}
+        self.problem = ""
+        """Why the last read failed."""
+        self._indexes: dict[str, int] = {}
         """The index in `shown`, by item key."""
         self._latest = object()
         """A token for the latest arrangement. The results of earlier ones are dropped."""
         self._reading = object()
+        self._on_answer: Callable[[str], object] = lambda _text: None
         self._grid, self._details = Grid("list"), Lines("list-details")
 
     # -- what a list defines ---------------------------------------------------------------
@@ -137,6 +139,15 @@ class ListScreen(ListSheet[R], Generic[T, R]):
 
     def list_title(self) -> str:
         return self.TITLE_TEXT
+
+    def counts(self) -> Line:
+        """Return the figures that follow the title."""
+        count = f"{len(self.shown):,} of {len(self.items):,}" if self.words else f"{len(self.items):,}"
+        return (Span(count if self.items else "", "dim"),)
+
+    def last_keys(self) -> Sequence[tuple[str, str]]:
+        """Return the end of the key hints. The last one is always shown."""
+        return ("^r", "reload"), ("Esc", "close")
 
     # -- content ---------------------------------------------------------------------------
 
@@ -171,17 +182,17 @@ class ListScreen(ListSheet[R], Generic[T, R]):
 
     def show_error(self, error: EtcdtuiError) -> None:
         """Show why the items could not be read. Those of an earlier read stay."""
-        self.status, self._problem = "", str(error)
+        self.status, self.problem = "", str(error)
         self.redraw()
 
     def show_items(self, items: Sequence[T]) -> None:
         """Replace the items. The sequence must not change afterwards."""
-        self.items, self._problem = items, ""
+        self.items, self.problem = items, ""
         self._arrange()
 
     @property
     def selected(self) -> T | None:
-        place = self._places.get(self._grid.selected_key or "")
+        place = self._indexes.get(self._grid.selected_key or "")
         return None if place is None else self.shown[place]
 
     @property
@@ -209,8 +220,8 @@ class ListScreen(ListSheet[R], Generic[T, R]):
 
         def done(result: tuple[list[T], dict[str, int]]) -> None:
             if token is self._latest:
-                self.shown, self._places = result
-                self._grid.show_rows(tuple(self._places), self._cells, to_top=to_top)
+                self.shown, self._indexes = result
+                self._grid.show_rows(tuple(self._indexes), self._cells, to_top=to_top)
                 self.redraw()
 
         if len(items) <= MAX_ROWS_IN_UI_THREAD:
@@ -222,19 +233,15 @@ class ListScreen(ListSheet[R], Generic[T, R]):
 
     def redraw(self) -> None:
         """Draw everything again from the current items, without filtering or sorting them."""
-        count = f"{len(self.shown):,} of {len(self.items):,}" if self.words else f"{len(self.items):,}"
-        self.heading(
-            Span(f"{sanitize(self.list_title())}  ", "title"),
-            Span(count if self.items else "", "dim"),
-            Span(f"  {sanitize(self.status)}", "warn"),
-        )
-        if self._problem:
-            self.about([(Span(sanitize(self._problem), "bad"),), *self.notes])
+        title = Span(f"{sanitize(self.list_title())}  ", "title")
+        self.heading(title, *self.counts(), Span(f"  {sanitize(self.status)}", "warn"))
+        if self.problem:
+            self.about([(Span(sanitize(self.problem), "bad"),), *self.notes])
         elif self.shown or self.status:
             self.about(self.notes)
         else:
             empty = "Nothing matches the filter" if self.items else self.EMPTY_TEXT
-            self.about([*self.notes, (Span(empty, "dim"),)])
+            self.about([*self.notes, *([(Span(empty, "dim"),)] if empty else [])])
         self._grid.show_columns(self._slots() if self.shown else ())
         self._draw_selection()
 
@@ -246,7 +253,7 @@ class ListScreen(ListSheet[R], Generic[T, R]):
         return fit_all(columns, titles, texts, self.app.size.width - 3)
 
     def _cells(self, key: str) -> list[Cell]:
-        item, columns = self.shown[self._places[key]], {column.key: column for column in self.columns()}
+        item, columns = self.shown[self._indexes[key]], {column.key: column for column in self.columns()}
         shown = (columns[slot.key] for slot in self._grid.slots)
         return [Cell(sanitize(c.text(item), 400), c.tone(item) if c.tone else "") for c in shown]
 
@@ -266,7 +273,7 @@ class ListScreen(ListSheet[R], Generic[T, R]):
         self._details.show([rule((Span(more, "dim"),), width), *lines])
         own = [(_key_name(key), action.label) for key, action in self._offered().items()]
         shared = (("/", "filter"), ("o", "sort"), ("y", "copy"), ("O", "reverse"), ("i", "details"))
-        self.hint(*own, *shared, ("Y", "copy all rows"), ("^r", "reload"), ("Esc", "close"))
+        self.hint(*own, *shared, ("Y", "copy all rows"), *self.last_keys())
 
     def on_grid_highlighted(self, event: Grid.Highlighted) -> None:
         event.stop()
@@ -327,6 +334,22 @@ class ListScreen(ListSheet[R], Generic[T, R]):
     def on_grid_selected(self, event: Grid.Selected) -> None:
         event.stop()
         self._act("enter")
+
+    def ask_then(self, placeholder: str, answered: Callable[[str], object]) -> None:
+        """Open the input field, and pass its text to `answered`."""
+        self._on_answer = answered
+        self.ask(placeholder)
+
+    def answered(self, text: str) -> None:
+        if text.strip():
+            self._on_answer(text.strip())
+
+    def action_back(self) -> None:
+        """Close the input field, the filter or the screen, in that order."""
+        if self.asking:
+            self.close_field()
+        else:
+            super().action_back()
 
     def apply_filter(self, words: str) -> None:
         self.words = words.strip()

@@ -13,6 +13,7 @@ from etcdtui.ui.screens.lists.base import ListScreen
 from etcdtui.ui.screens.lists.certificates import CertificatesScreen
 from etcdtui.ui.screens.lists.leases import LeasesScreen
 from etcdtui.ui.screens.lists.settings import SettingsScreen
+from etcdtui.ui.screens.lists.snapshots import SnapshotsScreen
 
 LISTS: Mapping[str, Callable[[Session], ListScreen[Any, Any]]] = {
     "alarms": AlarmsScreen,
@@ -22,4 +23,5 @@ LISTS: Mapping[str, Callable[[Session], ListScreen[Any, Any]]] = {
     "roles": RolesScreen,
     "settings": SettingsScreen,
     "users": UsersScreen,
+    "snapshots": SnapshotsScreen,
 }

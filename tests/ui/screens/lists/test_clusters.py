@@ -58,7 +58,7 @@ async def test_unhealthy_clusters_are_listed_first_and_clusters_can_be_switched(
     try:
         async with app.run_test(size=(120, 36), notifications=True) as pilot:
             text = await shows(app, pilot, "2 healthy", "1 unreachable", "no password is set", "refused")
-            lines = [line for line in text.splitlines() if line[:1].isdigit()]
+            lines = [line for line in text.splitlines() if line[1:2].isdigit()]
             assert [line.split()[1] for line in lines] == ["gone", "locked", "billing", "shop"]
             # The numbers follow the order of the profiles, not the display order.
             await pilot.press("2")
@@ -71,7 +71,7 @@ async def test_unhealthy_clusters_are_listed_first_and_clusters_can_be_switched(
             assert "billing" not in screen_text(app)
 
             await pilot.press("escape", "slash", *"bill", "enter")
-            assert "gone" not in await shows(app, pilot, "1 with 'bill'")
+            assert "gone" not in await shows(app, pilot, "1 of 4")
             await pilot.press("enter")
             await until(pilot, lambda: app.session.profile == "billing")
             await pilot.press("colon", *"shop", "enter")
@@ -161,7 +161,7 @@ async def test_enter_opens_the_first_offer_wherever_it_is_sorted(monkeypatch: py
     monkeypatch.setattr(fleet, "summaries", lambda: offers)
     app = EtcdtuiApp(Session(NoCluster(), profile=""), fleet=lambda: fleet, from_list=True)
     async with app.run_test(size=(80, 24), notifications=True) as pilot:
-        await shows(app, pilot, "2 clusters")
+        await shows(app, pilot, "Clusters  2")
         await pilot.press("enter")
         await shows(app, pilot, "here: choose one")
 

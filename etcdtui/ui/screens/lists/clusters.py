@@ -1,0 +1,174 @@
+"""The cluster list screen. Clusters with problems are listed first."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, Any
+
+from textual.binding import Binding
+
+from etcdtui.model.text import sanitize
+from etcdtui.model.views.fleet import COLUMNS, GLYPHS, Condition, Summary, cells
+from etcdtui.model.views.tables import Cell, ColumnLayout
+from etcdtui.runtime.session import Session
+from etcdtui.ui.rendering.spans import Line, Span, cut, joined
+from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
+from etcdtui.ui.widgets.filter import FilterField
+
+if TYPE_CHECKING:
+    from etcdtui.runtime.fleet import Fleet
+
+CHANGE_POLL_INTERVAL = 0.25
+"""Interval in seconds for checking the clusters for changes."""
+FIRST_STEPS = (
+    ("⏎ on demo", "a demo cluster on this machine"),
+    ("sudo etcdtui launch --this-host", "on a host that runs etcd"),
+    ("etcdtui launch --endpoints URL", "a cluster by its client URL"),
+    ("etcdtui launch --ssh HOST", "via a host in /etc/hosts or ~/.ssh/config"),
+    ("etcdtui launch --context CTX", "in Kubernetes"),
+    ("etcdtui adopt NAME ...", "save one of these as a profile"),
+)
+"""Ways to open a cluster, each with a description. Shown if no cluster is configured."""
+
+
+_ORDERS: dict[str, Callable[[Summary], Any]] = {
+    "health": lambda summary: summary.rank,
+    "db_size": lambda summary: summary.db_size or 0,
+}
+
+
+class ClustersScreen(ListScreen[Summary, None]):
+    """The list of clusters. It fills the screen.
+
+    Args:
+        session: the cluster on the main screen; its profile is empty if there is none.
+        last: name of the previously shown cluster, or empty.
+        opened: called with the name of the cluster to open.
+    """
+
+    DEFAULT_CSS = "ClustersScreen #sheet { margin: 0; border-top: none; }"
+    BINDINGS = [  # noqa: RUF012
+        Binding("tab", "last", show=False),
+        *(Binding(str(number), f"number({number})", show=False) for number in range(1, 10)),
+    ]
+    TITLE_TEXT = "Clusters"
+
+    def __init__(self, fleet: Fleet, session: Session, last: str, opened: Callable[[str], None]) -> None:
+        super().__init__(session)
+        self._fleet = fleet
+        self._last = last
+        self._opened = opened
+        self.opening = ""
+        """Name of the cluster that is being opened, or empty."""
+        self._drawn: object = None
+        self._numbers: dict[str, int] = {}
+        """The number key of each cluster. It does not change with the order."""
+
+    def on_mount(self) -> None:
+        """Connect to all clusters and start redrawing the list when they change."""
+        self._fleet.start()
+        self.set_interval(CHANGE_POLL_INTERVAL, self._show_changes)
+
+    def action_reload(self) -> None:
+        """Show the clusters. From then on, reconnect to the disconnected ones now."""
+        if self._drawn is not None:
+            self._fleet.connect_now()
+        self._show_changes()
+
+    def _show_changes(self) -> None:
+        if self._fleet.changes == self._drawn:
+            return
+        self._drawn, is_first, everything = self._fleet.changes, not self.items, self._fleet.summaries()
+        self._numbers = {summary.name: place for place, summary in enumerate(everything, 1)}
+        self.notes = self._first_steps()
+        self.show_items(sorted(everything, key=lambda summary: summary.rank))
+        if is_first:
+            # Without profiles, Enter opens the first offer, wherever its condition has sorted it.
+            self.select(
+                self.session.profile or ("" if self._fleet.configured else next(iter(self._numbers), ""))
+            )
+
+    def columns(self) -> Sequence[ListColumn[Summary]]:
+        def column(at: int, layout: ColumnLayout) -> ListColumn[Summary]:
+            def cell(summary: Summary) -> Cell:
+                return cells(summary, self._numbers.get(summary.name, 0))[at]
+
+            return ListColumn(
+                layout.key, layout.title, layout.width, lambda s: cell(s).text, tone=lambda s: cell(s).tone,
+                order=_ORDERS.get(layout.key), rank=layout.rank, right=layout.right,
+            )  # fmt: skip
+
+        return [column(at, layout) for at, layout in enumerate(COLUMNS)]
+
+    def key_of(self, item: Summary) -> str:
+        return item.name
+
+    def details(self, item: Summary) -> Sequence[tuple[str, str]]:
+        # Without profiles, the tips need the room.
+        pairs = dict(super().details(item)) if self._fleet.configured else {}
+        return [("finding", pairs.pop("finding", "")), *pairs.items()]
+
+    def searched_text(self, item: Summary) -> str:
+        return " ".join((item.name, item.condition, item.leader, item.version, item.finding))
+
+    def _first_steps(self) -> list[Line]:
+        """If no cluster is configured, return the places that discovery searched and tips for opening one."""
+        if self._fleet.configured:
+            return []
+        width = self.app.size.width - 5
+        lines: list[Line] = [(Span("Searched", "title"),)]
+        lines += [(Span(f"  {cut(note, width)}", "dim"),) for note in self._fleet.notes[:6]]
+        lines += [(), (Span("First steps", "title"),)]
+        lines += [(Span(f"  {command:<33}", "key"), Span(text)) for command, text in FIRST_STEPS]
+        return [*lines, ()]
+
+    def counts(self) -> Line:
+        conditions = Counter(summary.condition for summary in self.items)
+        parts = [[Span(f"{conditions[c]} {c.value}", GLYPHS[c][1])] for c in Condition if conditions[c]]
+        return joined([super().counts(), *parts], Span(" · ", "dim"))
+
+    def last_keys(self) -> Sequence[tuple[str, str]]:
+        leave = ("q", "quit") if self.console.from_list else ("Esc", "back")
+        return ("1-9", "open by number"), ("Tab", "previous cluster"), ("^r", "connect again"), leave
+
+    def failed(self, text: str) -> None:
+        """Show the error that prevented opening a cluster."""
+        self._set_opening("")
+        self.notify(sanitize(text), severity="error", markup=False)
+
+    def _set_opening(self, name: str) -> None:
+        self.opening, self.status = name, f"opening {name}" if name else ""
+        self.redraw()
+
+    # -- keys ------------------------------------------------------------------------------
+
+    def actions(self) -> Sequence[ListAction[Summary]]:
+        return (ListAction("enter", "open", lambda summary: self.open(summary.name)),)
+
+    def open(self, name: str) -> None:
+        if name and not self.opening:
+            self._set_opening(name)
+            self._opened(name)
+
+    def action_number(self, number: int) -> None:
+        self.open(next((name for name, own in self._numbers.items() if own == number), ""))
+
+    def action_last(self) -> None:
+        self.open(self._last)
+
+    def action_close(self) -> None:
+        """Quit if the console was started on this list. Otherwise return to the current cluster."""
+        if self.console.from_list:
+            self.app.call_later(self.app.run_action, "quit")
+        else:
+            self.dismiss(None)
+
+    def action_back(self) -> None:
+        """Clear the filter, cancel opening a cluster, or go to the main screen, whichever applies first."""
+        if self.query(FilterField):
+            super().action_back()
+        elif self.opening:
+            self._set_opening("")
+        elif self.session.profile:
+            self.dismiss(None)
