@@ -99,7 +99,8 @@ async def test_remote_encrypted_foreign_and_damaged_snapshots_are_told_apart(tmp
         app.focused.value = str(identity)
         await pilot.press("enter")
         await shows(app, pilot, "/app/", "2 keys")
-        assert (copy := paths.cache_dir() / "snapshots" / name.removesuffix(".age")).exists()
+        copy = paths.cache_dir() / "snapshots" / name.removesuffix(".age")
+        assert copy.exists()
         await pilot.press("escape")
         # The decrypted copy is deleted with its screen.
         await until(pilot, lambda: not copy.exists())
