@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from enum import Flag, IntEnum, auto
 from typing import Any, ClassVar, Self
@@ -85,7 +86,8 @@ class Arguments(msgspec.Struct, frozen=True):
 
     def stored(self) -> dict[str, Any]:
         """Return the arguments as JSON values. A field that is `msgspec.UNSET` is omitted."""
-        stored: dict[str, Any] = msgspec.json.decode(msgspec.json.encode(self))
+        # msgspec's encoder rejects the surrogates of a key that is not UTF-8.
+        stored: dict[str, Any] = json.loads(json.dumps(msgspec.to_builtins(self)))
         return stored
 
     @classmethod

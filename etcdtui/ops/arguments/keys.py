@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from msgspec.structs import asdict
-
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
 
 
@@ -14,10 +12,6 @@ class ChangeKey(StepArgs, frozen=True):
     key: str
     mod_revision: int
     """The revision that the key must still have; 0 for a new key."""
-
-    def stored(self) -> dict[str, Any]:
-        """Return the arguments. msgspec's encoder rejects the surrogates of a key that is not UTF-8."""
-        return asdict(self)
 
 
 class PutKey(ChangeKey, frozen=True):
