@@ -16,6 +16,7 @@ MAX_FORMATTED_JSON_BYTES = 2 << 20
 """Larger JSON values are shown unformatted."""
 MAX_DIFF_LINES = 20_000
 """The limit applies to each side of a diff."""
+_ONE_LINE_LENGTH, _ONE_LINE_BYTES = 120, 16
 
 
 class StoredValue(NamedTuple):
@@ -45,6 +46,26 @@ def describe(value: bytes) -> StoredValue:
             formatted = json.dumps(read_json(text), indent=2, ensure_ascii=False)
             return StoredValue("JSON", formatted.split("\n"))
     return StoredValue("text", text.removesuffix("\n").split("\n"))
+
+
+def is_secret(key: bytes, value: bytes) -> bool:
+    """Return whether a value is hidden until the operator asks for it."""
+    decoded = decode(value) if b"Secret" in value else None
+    return b"/secrets/" in key or (decoded is not None and decoded.is_secret)
+
+
+def one_line(key: bytes, value: bytes) -> str:
+    """Return the start of a value as untrusted text. A Kubernetes object is named, with its last writer."""
+    if (decoded := decode(value)) is not None:
+        return decoded.kind + (f" by {decoded.writes[0].manager}" if decoded.writes else "")
+    if is_secret(key, value):
+        return "(hidden)"
+    # The cut can split a character, which has up to 4 bytes.
+    start = value[: 4 * _ONE_LINE_LENGTH + 4].decode(errors="surrogateescape")[:_ONE_LINE_LENGTH]
+    text = " ".join(start.split())
+    is_text = text.isprintable()
+    is_cut = len(value) > (len(start.encode()) if is_text else _ONE_LINE_BYTES)
+    return (text if is_text else value[:_ONE_LINE_BYTES].hex(" ")) + "…" * is_cut
 
 
 def _dump(data: bytes) -> list[str]:

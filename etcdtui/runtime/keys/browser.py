@@ -19,8 +19,8 @@ from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError, Refused, Unreachable
 from etcdtui.etcd.errors import is_compacted, is_future_revision, is_response_too_large
-from etcdtui.etcd.values import KeyEvents, KeyPage, KeyValue, Watch, prefix_end, prefix_range
-from etcdtui.model.cluster import EndpointRow, State
+from etcdtui.etcd.values import KeyEvents, KeyPage, KeyValue, Lease, Watch, prefix_end, prefix_range
+from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.kubernetes.objects import last_write
 from etcdtui.model.state.quorum import TRANSFER_LAG, raft_lag
 from etcdtui.model.text import sanitize
@@ -104,6 +104,7 @@ class KeyReader:
         """The endpoint that responded last."""
         self.revision = 0
         """The revision to read at. 0 until the first response."""
+        self.created_at = time.time()
         self._resume_at = 0.0
         """Earliest time for the next request."""
         self._latest = 0
@@ -115,6 +116,10 @@ class KeyReader:
         """For each prefix seen: its first key and its number of keys."""
         self._rest: dict[bytes, tuple[bytes, int]] = {}
         """For each prefix: the key at which its listing continues, and the number of keys remaining."""
+
+    @property
+    def session(self) -> OpenCluster:
+        return self._session
 
     def renew(self) -> KeyReader:
         """Return a new reader for the latest revision."""
@@ -138,7 +143,7 @@ class KeyReader:
             revision: read at this revision instead of the reader's revision.
         """
         time.sleep(max(0.0, self._resume_at - time.monotonic()))
-        reason: EtcdtuiError = Unreachable("no member answers", "wait until one does")
+        reason: EtcdtuiError = _no_member()
         at = revision or self.revision
         for url in self._endpoints():
             began = time.monotonic()
@@ -165,19 +170,16 @@ class KeyReader:
         """Return whether any member responds."""
         return bool(self._endpoints())
 
+    @property
+    def uses_best_member(self) -> bool:
+        """Return whether the next request would go to the member that served the last one."""
+        return self._endpoints()[:1] == [self._last]
+
     def stale_warning(self) -> str:
         """Return the reason that the last response may be stale; empty if it is current."""
         state = self._session.state()
         row = next((row for row in state.rows if self._last and row.endpoint == self._last), None)
-        if row is None or row.state is State.NOT_PERMITTED:
-            return ""
-        if not row.reading.answered:
-            reason = "no longer responds"
-        elif row.state is State.NO_LEADER:
-            reason = "has no leader"
-        elif (lag := raft_lag(row, state.leader_row)) > TRANSFER_LAG:
-            reason = f"is {lag:,} raft entries behind the leader"
-        else:
+        if row is None or not (reason := _stale_reason(row, state)):
             return ""
         return f"The data may be stale: it was read from {sanitize(row.name, 40)}, which {reason}"
 
@@ -208,11 +210,14 @@ class KeyReader:
         return max(_MIN_PAGE_KEYS, min(spared, _MAX_SCAN_BYTES * left // max(1, used)))
 
     def _endpoints(self) -> list[str]:
-        def rank(row: EndpointRow) -> tuple[bool, bool, float]:
-            return row.endpoint != self._last, row.state is State.LEADER, row.reading.rtt or 0.0
+        state = self._session.state()
+
+        def rank(row: EndpointRow) -> tuple[bool, bool, bool, float]:
+            is_stale = bool(_stale_reason(row, state))
+            return is_stale, row.endpoint != self._last, row.state is State.LEADER, row.reading.rtt or 0.0
 
         # A user who can read keys may lack permission for Status, so include those endpoints.
-        rows = [r for r in self._session.state().rows if r.reading.answered or r.state is State.NOT_PERMITTED]
+        rows = [row for row in state.rows if row.reading.answered or row.state is State.NOT_PERMITTED]
         return [row.endpoint for row in sorted(rows, key=rank)]
 
     # -- the tree --------------------------------------------------------------------------
@@ -276,7 +281,7 @@ class KeyReader:
             leaves, at, limit = [entry.key for entry in group], 0, _SAMPLE
             while at < len(leaves):
                 page = self._fitting(leaves[at], leaves[-1] + b"\0", limit)
-                yield from ((kv.key, Size(_size(kv))) for kv in page.keys)
+                yield from ((kv.key, Size(size_of(kv))) for kv in page.keys)
                 at, limit = at + max(1, len(page.keys)), _next_limit(page, limit)
 
     def _size_of(self, entry: Entry) -> Size:
@@ -285,7 +290,7 @@ class KeyReader:
         end, estimate = prefix_end(entry.key), 0
         if entry.keys > _FULL_SAMPLING_KEYS:
             pieces = self._cursor(entry.key).pieces()
-            estimate = sum(page.count * _size(page.keys[0]) for page in pieces if page.keys)
+            estimate = sum(page.count * size_of(page.keys[0]) for page in pieces if page.keys)
         elif some := self._some_sizes(first, end, entry.keys):
             if len(some) >= entry.keys:
                 return Size(sum(some))
@@ -299,9 +304,28 @@ class KeyReader:
         """Return the sizes of the first few keys in a range that has at most `most` keys."""
         cursor, sizes = self._cursor_at(start, end, most), list[int]()
         while len(sizes) < _SAMPLE and (page := cursor.next(_SAMPLE)):
-            sizes += map(_size, page.keys)
+            sizes += map(size_of, page.keys)
             cursor.pass_keys(page, len(page.keys))
         return sizes
+
+    def first_keys(
+        self, prefix: bytes, most: int, most_bytes: int, listing: KeyReader
+    ) -> tuple[list[KeyValue], bool]:
+        """Return the first keys of a prefix with their values, and whether the prefix has no others.
+
+        Args:
+            listing: the reader that has listed the prefix. Its count saves counting a large prefix again.
+        """
+        start, end = prefix_range(prefix)
+        first, count = listing._first.get(prefix, (start, 0))
+        is_large = count > SHORT_RANGE_KEYS
+        cursor = self._cursor_at(first, end, count) if is_large else self._cursor_at(start, end, UNKNOWN)
+        keys, size, limit = list[KeyValue](), 0, _SAMPLE
+        while len(keys) < most and size < most_bytes and (page := cursor.next(min(limit, most - len(keys)))):
+            keys += page.keys
+            size, limit = size + sum(map(size_of, page.keys)), _next_limit(page, limit)
+            cursor.pass_keys(page, len(page.keys))
+        return keys, not is_large and not cursor.left
 
     def pages(self, prefix: bytes) -> Iterator[KeyPage]:
         """Yield all keys and values of a prefix in small pages."""
@@ -309,11 +333,15 @@ class KeyReader:
 
     def scan(self, start: bytes, end: bytes) -> Iterator[KeyValue]:
         """Yield the keys of a range. If the revision is compacted meanwhile, continue at the latest one."""
+        return (kv for page, _ in self._scan_pages(start, end) for kv in page.keys)
+
+    def _scan_pages(self, start: bytes, end: bytes) -> Iterator[tuple[KeyPage, int]]:
+        """Yield each page of a scan, together with the number of keys after it."""
         while True:
             cursor, limit = self._cursor_at(start, end, UNKNOWN), _SAMPLE
             try:
                 while page := cursor.next(limit):
-                    yield from page.keys
+                    yield page, cursor.left - len(page.keys)
                     start, limit = page.keys[-1].key + b"\0", _next_limit(page, limit)
                     if self.others_write:
                         limit = min(limit, _BUSY_SCAN_KEYS)
@@ -356,12 +384,20 @@ class KeyReader:
                 searched += len(page.keys)
                 yield Found(tuple(map(_entry, page.containing(text))), searched, total)
 
+    def search_values(self, prefix: bytes, text: bytes) -> Iterator[Found]:
+        """Yield the keys under a prefix whose values contain `text`, ignoring the case of ASCII letters."""
+        searched, text = 0, text.lower()
+        for page, left in self._scan_pages(*prefix_range(prefix)):
+            searched += len(page.keys)
+            matches = tuple(_entry(kv) for kv in page.keys if text in kv.value.lower())
+            yield Found(matches, searched, searched + left)
+
     def space(self, prefix: bytes) -> Iterator[Space]:
         """Yield progressive results on the child prefixes that use the most space. Reads all values."""
         tree, reported = UsageTree(prefix), time.monotonic()
         for page, total in _prefetched(self._pages(prefix, keys_only=False)):
             for kv in page.keys:
-                tree.add(kv.key, _size(kv))
+                tree.add(kv.key, size_of(kv))
             if tree.total.keys >= total or time.monotonic() - reported > _PROGRESS_INTERVAL:
                 yield Space(
                     tree.total,
@@ -385,16 +421,37 @@ class KeyReader:
     def lease_ttl(self, lease: int) -> int:
         return self._session.reader(self._last).lease_ttl(lease, TIMEOUT)
 
+    def lease(self, lease: int, timeout: float) -> Lease | None:
+        return self._session.reader(self._last).lease(lease, timeout)
+
     def has_kubernetes(self) -> bool:
         return any(self.read(key, keys_only=True).keys for key in _NAMESPACES)
 
     # -- live writes -----------------------------------------------------------------------
 
-    def watch(self, prefix: bytes, *, key: bool = False, previous: bool = False) -> Watch:
-        """Watch a prefix or a single key, starting now. The caller must close the watch."""
+    def watch(self, prefix: bytes, *, key: bool = False, previous: bool = False, revision: int = 0) -> Watch:
+        """Watch a prefix or a single key, starting now or at a revision. The caller must close the watch."""
         start, end = (prefix, b"") if key else prefix_range(prefix)
-        url = self._last or next(iter(self._endpoints()), "")
-        return self._session.reader(url).watch(start, end, TIMEOUT, previous=previous)
+        if not (urls := self._endpoints()):
+            raise _no_member()
+        self._last = urls[0]
+        return self._session.reader(urls[0]).watch(start, end, TIMEOUT, revision=revision, previous=previous)
+
+
+def _no_member() -> Unreachable:
+    return Unreachable("no member answers", "wait until one does")
+
+
+def _stale_reason(row: EndpointRow, state: ClusterState) -> str:
+    """Return why a member's data may be stale, or an empty string."""
+    if row.state is State.NOT_PERMITTED:
+        return ""
+    if not row.reading.answered:
+        return "no longer responds"
+    if row.state is State.NO_LEADER:
+        return "has no leader"
+    lag = raft_lag(row, state.leader_row)
+    return f"is {lag:,} raft entries behind the leader" if lag > TRANSFER_LAG else ""
 
 
 def reports(watch: Watch, seconds: float) -> Generator[KeyEvents, None, None]:
@@ -418,7 +475,7 @@ def count_writes(watch: Watch, seconds: float) -> Iterator[tuple[int, list[Write
                 write = None
                 if not event.deleted and decoded < _MAX_DECODED:
                     write, decoded = last_write(event.key.value), decoded + 1
-                count.add(event.key.key, _size(event.key), event.deleted, write.manager if write else "")
+                count.add(event.key.key, size_of(event.key), event.deleted, write.manager if write else "")
             if time.monotonic() - reported > _PROGRESS_INTERVAL:
                 reported = time.monotonic()
                 yield count.total, count.most(MAX_REPORTED_PREFIXES)
@@ -429,7 +486,7 @@ def _entry(kv: KeyValue) -> Entry:
     return Entry(kv.key, 1, mod_revision=kv.mod_revision, lease=kv.lease)
 
 
-def _size(kv: KeyValue) -> int:
+def size_of(kv: KeyValue) -> int:
     return len(kv.key) + len(kv.value)
 
 
@@ -445,5 +502,5 @@ def _prefetched(pages: Iterator[T]) -> Iterator[T]:
 def _next_limit(page: KeyPage, limit: int) -> int:
     """Return the limit for the next request, chosen to keep the response small."""
     some = page.keys[:_SAMPLE]
-    mean = sum(map(_size, some)) // max(1, len(some)) + 1
+    mean = sum(map(size_of, some)) // max(1, len(some)) + 1
     return max(1, min(4 * limit, _MAX_RESPONSE_BYTES // mean, _MAX_PAGE_KEYS))

@@ -3,235 +3,354 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
-from typing import Any
+from collections.abc import Callable, Iterator, Sequence
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from textual.binding import Binding
+from textual.app import ComposeResult
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.etcd.values import KeyEvent, KeyEvents
-from etcdtui.model.kubernetes.objects import last_write
+from etcdtui.etcd.values import KeyEvent
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.key_names import key_name
 from etcdtui.model.text import plural, sanitize, si_bytes
-from etcdtui.model.views.key_tree import Writes
+from etcdtui.model.views.key_tree import Usage, Writes
+from etcdtui.model.views.stored_values import describe, is_secret
 from etcdtui.ops.keys.changes import to_text
 from etcdtui.ops.purge.actions import PURGE
 from etcdtui.runtime.keys.browser import KeyReader, Space, count_writes
-from etcdtui.ui.rendering.spans import Span
-from etcdtui.ui.screens.text import Sheet, TextView
+from etcdtui.runtime.keys.change_log import Change, ChangeLog
+from etcdtui.ui.rendering.key_preview import clock
+from etcdtui.ui.rendering.spans import Line, Span, fitted, rule
+from etcdtui.ui.rendering.value_diff import MAX_LINES, diff_lines
+from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
+from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.feed import Feed
+from etcdtui.ui.widgets.tables import Grid, Lines
 
+if TYPE_CHECKING:
+    from etcdtui.runtime.session import Session
+    from etcdtui.ui.console import Console
+
+T = TypeVar("T")
+U = TypeVar("U")
 WRITE_COUNT_WINDOW = 10.0
 """Length of the period in which writes are counted, in seconds."""
-MAX_CHANGES = 5000
-"""Maximum number of changes kept on the watch screen."""
+_REDRAW_INTERVAL = 0.5
 
 
-def _text(key: bytes) -> str:
-    return key.decode("utf-8", "backslashreplace") or "all keys"
+def purge_prefix(console: Console, session: Session, prefix: bytes) -> None:
+    """Open the form of `purge` for exactly this prefix, or its review if the form cannot hold the prefix."""
+    text = to_text(prefix)
+    if text != text.strip():
+        # Options are stripped, so the purge would select other keys.
+        console.say("A prefix that starts or ends with whitespace cannot be purged", "warning")
+    elif text == sanitize(text):
+        console.begin(PURGE, {"prefix": text})
+    else:
+        console.change(PURGE.title, lambda: session.prepare(PURGE.id, None, {"prefix": text}), lambda _: None)
 
 
-class ReportScreen(Sheet[None]):
-    """Base class for screens that show data streamed by a `Feed` for a key or prefix."""
+class ReportList(ListScreen[T, None]):
+    """A list about a key or prefix, whose items are streamed by a `Feed`."""
 
     def __init__(self, reader: KeyReader, key: bytes) -> None:
-        super().__init__()
+        super().__init__(cast("Session", reader.session))
         self._reader = reader
         self._key = key
         self._feed: Feed[Any] | None = None
-        self._error = ""
 
-    def on_mount(self) -> None:
-        """Focus the text. Textual calls this after the subclass's `on_mount`."""
-        self.query_one(TextView).focus()
-        self.about(())
+    def list_title(self) -> str:
+        return f"{self.TITLE_TEXT}  {sanitize(key_name(self._key), 80) or 'all keys'}"
+
+    def _stream(
+        self, status: str, read: Callable[[Feed[U]], Iterator[U]], show: Callable[[U], object]
+    ) -> None:
+        """Empty the list and start reading. `show` gets the latest result."""
+        self.on_unmount()
+        self._reader, self.status, self.notes = self._reader.renew(), status, ()
+        self._feed = Feed(self, read, lambda batch: show(batch[-1]), self._ended, interval=_REDRAW_INTERVAL)
+        self.show_items(())
+
+    def _ended(self, error: EtcdtuiError | None) -> None:
+        self.status = ""
+        if error is None:
+            self.redraw()
+        else:
+            self.show_error(error)
 
     def on_unmount(self) -> None:
         if self._feed is not None:
             self._feed.stop()
 
-    @property
-    def _reading(self) -> bool:
-        return self._feed is not None and self._feed.running
 
-    def _ended(self, error: EtcdtuiError | None) -> None:
-        self._error = "" if error is None else str(error)
-        self._draw()
-
-    def _draw(self) -> None:
-        raise NotImplementedError
-
-    def _title(self, title: str, *spans: Span) -> None:
-        """Draw the heading: title, key, extra spans, and the feed's error if it failed."""
-        key = Span(f"{sanitize(_text(self._key), 80)}  ", "strong")
-        error = Span(f"  {sanitize(self._error)}" if self._error else "", "bad")
-        self.heading(Span(f"{title}  ", "title"), key, *spans, error)
-
-
-class SpaceScreen(ReportScreen):
+class SpaceScreen(ReportList[tuple[bytes, Usage]]):
     """Shows which sub-prefixes of a prefix use the most space or contain the most keys."""
 
-    BINDINGS = [Binding("o", "order", show=False), Binding("D", "purge", show=False)]  # noqa: RUF012
-
-    def __init__(self, reader: KeyReader, prefix: bytes, *, can_purge: bool = False) -> None:
-        super().__init__(reader, prefix)
-        self._can_purge = can_purge
-        self._by_keys = self._is_stale = False
-        self._latest: Space | None = None
-
-    def on_mount(self) -> None:
-        self.hint(
-            ("o", "by keys or by bytes"),
-            *[("D", "purge")] * self._can_purge,
-            ("/", "filter"),
-            ("Esc", "stop and close"),
-        )
-        self._read()
-
-    def _read(self) -> None:
-        self._feed = Feed(self, lambda _: self._reader.space(self._key), self._arrived, self._ended)
-        self._draw()
-
-    def on_screen_resume(self) -> None:
-        """Read again after a purge. The flow learns later than this screen that its panel has closed."""
-        self.call_after_refresh(self._read_after_purge)
-
-    def _read_after_purge(self) -> None:
-        if self._is_stale and self._feed is not None and not self.console.busy:
-            self._feed.stop()
-            self._reader, self._latest, self._is_stale = self._reader.renew(), None, False
-            self.query_one(TextView).show([], top=True)
-            self._read()
-
-    def _arrived(self, results: list[Space]) -> None:
-        self._latest = results[-1]
-        self._draw()
-
-    def action_purge(self) -> None:
-        """Open the form of `purge` with the first prefix of the list."""
-        if not self._can_purge or (space := self._latest) is None:
-            return
-        rows = space.by_keys if self._by_keys else space.by_bytes
-        prefix = rows[0][0] if rows else self._key
-        self._is_stale = True
-        self.console.begin(PURGE, {"prefix": sanitize(to_text(prefix))})
-
-    def action_order(self) -> None:
-        """Toggle between sorting by size and by key count."""
-        self._by_keys = not self._by_keys
-        self._draw()
-
-    def _draw(self) -> None:
-        space = self._latest
-        spans = []
-        if space is not None:
-            of = f" of {space.total:,}" if space.read.keys < space.total else ""
-            spans.append(Span(f"{si_bytes(space.read.bytes)} in {space.read.keys:,}{of} keys", "dim"))
-        self._title("Space used", *spans, Span("  reading" if self._reading else "", "leader"))
-        if space is None:
-            return
-        lines = [f"{'bytes':>8} {'share':>6} {'keys':>11}  prefix"]
-        for prefix, usage in space.by_keys if self._by_keys else space.by_bytes:
-            whole, part = (space.read.keys, usage.keys) if self._by_keys else (space.read.bytes, usage.bytes)
-            share = f"{100 * part / max(1, whole):.1f}%"
-            lines.append(f"{si_bytes(usage.bytes):>8} {share:>6} {usage.keys:>11,}  {_text(prefix)}")
-        self.query_one(TextView).show(lines, top=False)
-
-
-class WritersScreen(ReportScreen):
-    """Counts the writes to each prefix during a short period."""
-
-    BINDINGS = [Binding("r", "again", show=False)]  # noqa: RUF012
+    TITLE_TEXT = "Space used"
+    EMPTY_TEXT = "There are no prefixes below this one"
 
     def __init__(self, reader: KeyReader, prefix: bytes) -> None:
         super().__init__(reader, prefix)
-        self._began = 0.0
-        self._total = 0
+        self.order, self.descending = "bytes", True
+        self._total = Usage(0, 0)
+
+    def columns(self) -> Sequence[ListColumn[tuple[bytes, Usage]]]:
+        def share(row: tuple[bytes, Usage]) -> float:
+            part, whole = row[1], self._total
+            return part.keys / whole.keys if self.order == "keys" else part.bytes / whole.bytes
+
+        return (
+            ListColumn("bytes", "bytes", 7, lambda r: si_bytes(r[1].bytes), order=share, right=True),
+            ListColumn("share", "share", 6, lambda r: f"{share(r):.1%}", order=share, right=True),
+            ListColumn("keys", "keys", 9, lambda r: f"{r[1].keys:,}", order=share, right=True),
+            ListColumn("prefix", "prefix", 20, lambda r: key_name(r[0])),
+        )
+
+    def key_of(self, item: tuple[bytes, Usage]) -> str:
+        return to_text(item[0])
+
+    def actions(self) -> Sequence[ListAction[tuple[bytes, Usage]]]:
+        return (ListAction("D", "purge", on_list=self._purge, changes=True),)
+
+    def _purge(self) -> None:
+        """Purge the selected prefix, or the report's own if it has none below it."""
+        if (row := self.selected) is not None:
+            purge_prefix(self.console, self.session, row[0])
+        elif self._total.keys and not (self.items or self.status):
+            purge_prefix(self.console, self.session, self._key)
+
+    def action_reload(self) -> None:
+        self._stream("reading", lambda _: self._reader.space(self._key), self._show)
+
+    def _show(self, space: Space) -> None:
+        self._total = read = space.read
+        of = f" of {space.total:,}" if read.keys < space.total else ""
+        self.notes = [(Span(f"{si_bytes(read.bytes)} in {read.keys:,}{of} keys", "dim"),)]
+        self.show_items(list(dict([*space.by_bytes, *space.by_keys]).items()))
+
+    def action_next_order(self) -> None:
+        """Toggle between sorting by size and by key count."""
+        self.sort_by("keys" if self.order == "bytes" else "bytes", descending=True)
+
+
+class WritersScreen(ReportList[Writes]):
+    """Counts the writes to each prefix during a short period."""
+
+    TITLE_TEXT = "Who writes"
+    EMPTY_TEXT = f"No writes in {WRITE_COUNT_WINDOW:g} seconds"
+    _began = 0.0
+    _seconds = 1.0
+
+    def columns(self) -> Sequence[ListColumn[Writes]]:
+        def rate(writes: Writes) -> float:
+            return (writes.puts + writes.deletes) / self._seconds
+
+        def size(writes: Writes) -> int:
+            return int(writes.bytes / self._seconds)
+
+        return (
+            ListColumn("writes", "writes/s", 9, lambda w: f"{rate(w):.1f}", order=rate, right=True),
+            ListColumn("deletes", "deletes", 8, lambda w: str(w.deletes), right=True),
+            ListColumn("bytes", "bytes/s", 8, lambda w: si_bytes(size(w)), order=size, right=True),
+            ListColumn("prefix", "prefix", 20, lambda w: key_name(w.prefix) or "(keys without a slash)"),
+            ListColumn("by", "by", 10, lambda w: ", ".join(w.managers)),
+        )
+
+    def key_of(self, item: Writes) -> str:
+        return to_text(item.prefix)
+
+    def actions(self) -> Sequence[ListAction[Writes]]:
+        return (ListAction("r", "again", on_list=self.action_reload),)
 
     def on_mount(self) -> None:
-        self.hint(("r", "again"), ("/", "filter"), ("Esc", "stop and close"))
-        self.set_interval(0.5, self._draw)
-        self.action_again()
+        self.set_interval(0.5, self._count_down)
 
-    def action_again(self) -> None:
-        """Restart the count."""
-        if not self._reading:
-            self._began, self._total, self._error = time.monotonic(), 0, ""
-            self.query_one(TextView).show(())
-            self._feed = Feed(self, self._count, self._arrived, self._ended)
-            self._draw()
+    def action_reload(self) -> None:
+        self._began = time.monotonic()
+        self._stream(self._time_left(), self._count, self._show)
+
+    def _time_left(self) -> str:
+        return f"watching, {max(1, round(self._began + WRITE_COUNT_WINDOW - time.monotonic()))}s left"
+
+    def _count_down(self) -> None:
+        if self.status not in ("", left := self._time_left()):
+            self.status = left
+            self.redraw()
 
     def _count(self, feed: Feed[tuple[int, list[Writes]]]) -> Iterator[tuple[int, list[Writes]]]:
         watch = self._reader.watch(self._key)
         feed.on_stop(watch.close)
         return count_writes(watch, WRITE_COUNT_WINDOW)
 
-    def _arrived(self, results: list[tuple[int, list[Writes]]]) -> None:
-        self._total, busiest = results[-1]
-        seconds = max(1.0, min(WRITE_COUNT_WINDOW, time.monotonic() - self._began))
-        lines = [f"{'writes/s':>9} {'deletes':>8} {'bytes/s':>8}  prefix"]
-        for writes in busiest:
-            rate = (writes.puts + writes.deletes) / seconds
-            who = f"  by {', '.join(writes.managers)}" if writes.managers else ""
-            size = si_bytes(int(writes.bytes / seconds))
-            lines.append(f"{rate:>9.1f} {writes.deletes:>8,} {size:>8}  {_text(writes.prefix)}{who}")
-        self.query_one(TextView).show(lines, top=False)
-
-    def _draw(self) -> None:
-        left = int(self._began + WRITE_COUNT_WINDOW - time.monotonic()) + 1
-        state = Span(f"in {WRITE_COUNT_WINDOW:g} seconds", "dim")
-        if self._reading:
-            state = Span(f"watching, {max(1, left)}s left", "leader")
-        self._title("Who writes", Span(f"{plural(self._total, 'write')}  ", "dim"), state)
+    def _show(self, result: tuple[int, list[Writes]]) -> None:
+        self._seconds = max(1.0, min(WRITE_COUNT_WINDOW, time.monotonic() - self._began))
+        self.notes = [(Span(f"{plural(result[0], 'write')} in {self._seconds:.0f}s", "dim"),)]
+        self.show_items(result[1])
 
 
-class WatchScreen(ReportScreen):
-    """Lists the changes to a key or prefix as they happen.
+def change_lines(event: KeyEvent) -> list[Line]:
+    """Return a change as a diff against the previous value, or else the new or deleted value."""
+    new, old = event.key, event.previous
+    if is_secret(new.key, new.value) or (old and is_secret(old.key, old.value)):
+        return [(Span("The value of a Secret is hidden", "dim"),)]
+    if old is not None and not event.deleted:
+        return diff_lines(old.value, new.value) or [(Span("The same value was written again", "dim"),)]
+    sign, tone = ("-", "bad") if event.deleted else ("+", "ok")
+    values = describe((old or new).value).lines[:MAX_LINES]
+    lines: list[Line] = [(Span(f"{sign} {sanitize(line, 2000)}", tone),) for line in values]
+    if old is None and new.version != 1:
+        lines.insert(0, (Span("The previous value has been compacted", "warn"),))
+    return lines or [(Span("The value is empty", "dim"),)]
+
+
+_CHANGE_COLUMNS: tuple[ListColumn[Change], ...] = (
+    ListColumn("time", "time", 8, lambda change: clock(change.at)),
+    ListColumn(
+        "type",
+        "type",
+        6,
+        lambda change: "DELETE" if change.event.deleted else "PUT",
+        tone=lambda change: "bad" if change.event.deleted else "",
+    ),
+    ListColumn("revision", "revision", 8, lambda change: str(change.event.key.mod_revision), right=True),
+    ListColumn(
+        "size",
+        "size",
+        6,
+        lambda change: "" if change.event.deleted else si_bytes(len(change.event.key.value)),
+        order=lambda change: len(change.event.key.value),
+        right=True,
+        rank=1,
+    ),
+    ListColumn("key", "key", 24, lambda change: key_name(change.event.key.key)),
+    ListColumn("value", "value", 16, lambda change: change.summary),
+)
+
+
+class WatchScreen(ReportList[Change]):
+    """Lists the changes to a key or prefix as they happen, with the diff of the selected one.
+
+    The list stands still while the cursor is not on its last row.
 
     Args:
         one: True if `key` is a single key, False if it is a prefix.
     """
 
+    DEFAULT_CSS = """
+    WatchScreen #list-details { display: none; }
+    WatchScreen #change { height: 40%; padding: 0 1; }
+    """
+    TITLE_TEXT = "Changes"
+    EMPTY_TEXT = "No changes"
+
     def __init__(self, reader: KeyReader, key: bytes, *, one: bool) -> None:
         super().__init__(reader, key)
         self._one = one
-        self._changes: list[str] = []
-        self._state = Span("connecting", "dim")
+        self._log = ChangeLog()
+        self._pane = Lines("change")
+        self._compared: tuple[Change | None, list[Line]] = (None, [])
+        """The change whose diff is displayed, and that diff."""
+        self._is_comparing = False
+        self._is_behind = False
+        """Whether changes have arrived while the list stood still."""
 
-    def on_mount(self) -> None:
-        self.hint(("/", "filter"), ("Esc", "stop and close"))
-        self._draw()
-        self._feed = Feed(self, self._watch, self._arrived, self._ended)
+    def content(self) -> ComposeResult:
+        yield from super().content()
+        yield self._pane
 
-    def _watch(self, feed: Feed[KeyEvents]) -> Iterator[KeyEvents]:
-        watch = self._reader.watch(self._key, key=self._one)
-        feed.on_stop(watch.close)
-        return iter(watch)
+    def columns(self) -> Sequence[ListColumn[Change]]:
+        return _CHANGE_COLUMNS
 
-    def _arrived(self, reports: list[KeyEvents]) -> None:
-        view = self.query_one(TextView)
-        at_end = view.scroll_offset.y >= view.max_scroll_y
-        clock = time.strftime("%H:%M:%S")
-        self._changes += [change_line(clock, event) for report in reports for event in report.events]
-        del self._changes[:-MAX_CHANGES]
-        view.show(self._changes, top=False)
-        if at_end:
-            view.action_go(MAX_CHANGES)
-        self._state = Span("watching", "leader")
-        self._draw()
+    def key_of(self, item: Change) -> str:
+        return str(item.number)
+
+    def actions(self) -> Sequence[ListAction[Change]]:
+        return (ListAction("enter", "whole diff", self._open_diff),)
+
+    def update_state(self, _: ClusterState) -> None:
+        """Warn if the member has failed, because its watch just stays silent."""
+        warning = self._reader.stale_warning()
+        notes = [(Span(f"{warning}. ^r: watch again", "warn"),)] if warning else []
+        if self.status and notes != list(self.notes) and self.query("#sheet-hint"):
+            self.notes = notes
+            self.redraw()
+
+    def plan_ended(self) -> None:
+        """Keep the recorded changes."""
+
+    def action_reload(self) -> None:
+        log = self._log = ChangeLog()
+
+        def record(feed: Feed[None]) -> Iterator[None]:
+            watch = self._reader.watch(self._key, key=self._one, previous=True)
+            feed.on_stop(watch.close)
+            return log.record(watch)
+
+        self._stream("connecting", record, lambda _: self._show())
 
     def _ended(self, error: EtcdtuiError | None) -> None:
-        self._state = Span("ended" if error is None else sanitize(str(error)), "bad")
-        self._draw()
+        self._is_behind = False
+        self.show_items(self._log.latest())
+        self.notes = [(Span("The watch has ended. ^r: start a new one", "warn"),)]
+        super()._ended(error)
 
-    def _draw(self) -> None:
-        self._title("Changes", Span(f"{len(self._changes):,}  ", "dim"), self._state)
+    @property
+    def _is_following(self) -> bool:
+        return not self.shown or self.selected is self.shown[-1]
+
+    def _show(self) -> None:
+        self._is_behind = not self._is_following
+        if self._is_behind:
+            self.status = f"{self._log.total - self.items[-1].number:,} newer, G: follow"
+            self.redraw()
+            return
+        changes = self._log.latest()
+        dropped = changes[0].number - 1 if changes else 0
+        self.status = "watching" + (f", {dropped:,} older ones dropped" if dropped else "")
+        self.show_items(changes)
+        if self.shown:
+            self.select(self.key_of(self.shown[-1]))
+
+    def on_grid_highlighted(self, _: Grid.Highlighted) -> None:
+        if self._is_behind and self._is_following:
+            self._show()
+        self._compare()
+
+    def redraw(self) -> None:
+        super().redraw()
+        self._compare()
+
+    def _compare(self) -> None:
+        """Show the diff of the selected change. Only one diff is computed at a time."""
+        change = self.selected
+
+        def done(lines: list[Line]) -> None:
+            self._compared, self._is_comparing = (change, lines), False
+            self._compare()
+
+        if change is not None and change is not self._compared[0] and not self._is_comparing:
+            self._is_comparing, show = True, self.while_open(done)
+            run(self.app, lambda: change_lines(change.event), show, lambda e: show([(Span(str(e), "bad"),)]))
+        compared, lines = self._compared
+        if change is None or compared is None:
+            self._pane.show(())
+            return
+        width = self.app.size.width - 2
+        title = rule((Span(f" {_title_of(compared)} ", "dim"),), width)
+        self._pane.show([fitted(line, width) for line in (title, *lines[: self.app.size.height])])
+
+    def _open_diff(self, change: Change) -> None:
+        def show(lines: list[Line]) -> None:
+            self.app.push_screen(Panel[None](_title_of(change), "/: filter · Esc: close", lines))
+
+        run(
+            self.app,
+            lambda: change_lines(change.event),
+            self.while_open(show),
+            self.while_open(self.show_error),
+        )
 
 
-def change_line(clock: str, event: KeyEvent) -> str:
-    """Return a change as a line: time, type, revision, size, key, writer."""
-    if event.deleted:
-        return f"{clock}  DELETE  {event.key.mod_revision:>10}  {'':>8}  {_text(event.key.key)}"
-    write = last_write(event.key.value)
-    who = f"  by {write.manager}" if write is not None else ""
-    size = si_bytes(len(event.key.value))
-    return f"{clock}  PUT     {event.key.mod_revision:>10}  {size:>8}  {_text(event.key.key)}{who}"
+def _title_of(change: Change) -> str:
+    return f"revision {change.event.key.mod_revision}: {sanitize(key_name(change.event.key.key), 200)}"

@@ -8,26 +8,30 @@ from itertools import islice
 
 from textual.app import ComposeResult
 from textual.binding import Binding
-from textual.containers import Horizontal
-from textual.timer import Timer
+from textual.containers import Container
 
 from etcdtui.errors import EtcdtuiError, NotPermitted, Unreachable
 from etcdtui.etcd.values import prefix_end, prefix_range
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.key_names import key_name
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
-from etcdtui.model.views.key_tree import Entry, Size, ordered, parent_of
+from etcdtui.model.views.key_tree import Entry, Size, child_of, ordered, parent_of
 from etcdtui.model.views.tables import Cell
 from etcdtui.model.views.tables import Sheet as Table
-from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys.changes import kubernetes_warning, plan_delete, to_bytes, to_text
-from etcdtui.runtime.keys.browser import ROWS, Found, KeyReader, was_compacted
+from etcdtui.runtime.keys.browser import ROWS, Found, KeyReader, size_of, was_compacted
+from etcdtui.runtime.keys.preview import KeyPreview, Preview
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.columns import Slot
+from etcdtui.ui.rendering.key_preview import clock
 from etcdtui.ui.rendering.spans import Span
-from etcdtui.ui.screens.key_reports import SpaceScreen, WatchScreen, WritersScreen
-from etcdtui.ui.screens.key_value import HIDDEN, EditScreen, ValueScreen, decode_key
+from etcdtui.ui.screens.key_preview import PreviewPane
+from etcdtui.ui.screens.key_reports import SpaceScreen, WatchScreen, WritersScreen, purge_prefix
+from etcdtui.ui.screens.key_value import ValueScreen, edit_key, new_key
+from etcdtui.ui.screens.lists.access import KeyAccessScreen
+from etcdtui.ui.screens.lists.leases import LeaseKeysScreen
 from etcdtui.ui.screens.lists.undelete import UndeleteScreen
-from etcdtui.ui.screens.text import ListSheet, TextView
+from etcdtui.ui.screens.text import ListSheet
 from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.feed import Feed
 from etcdtui.ui.widgets.tables import Grid
@@ -40,16 +44,11 @@ MAX_FOUND = 1000
 MAX_LEASES = 200
 """Maximum number of leases whose TTL is queried for one list. Each takes a request."""
 PREVIEW_WIDTH = 120
-"""Minimum screen width for showing the selected value next to the list."""
-PREVIEW_DELAY = 0.15
-"""Delay in seconds between selecting a key and reading its value for the preview."""
+"""Minimum screen width for showing the preview next to the list, instead of below it."""
+LARGE_PREFIX_KEYS = 10_000
+"""A larger prefix keeps its revision until the operator reloads, because counting its keys delays writes."""
 _IS_PREFIX = Found((), 0, -1)
 """Sentinel search result: the search text is itself a prefix of existing keys."""
-
-
-def name_of(key: bytes, prefix: bytes) -> str:
-    """Return a key without its prefix as sanitized text."""
-    return sanitize(key[len(prefix) :].decode("utf-8", "backslashreplace"))
 
 
 class KeysScreen(ListSheet[None]):
@@ -59,15 +58,25 @@ class KeysScreen(ListSheet[None]):
         is_file: True when browsing a snapshot file, which is never written to.
     """
 
+    DEFAULT_CSS = """
+    KeysScreen #panes { height: 1fr; }
+    KeysScreen #preview { width: 1fr; height: 45%; padding: 0 1; }
+    KeysScreen #panes.-wide { layout: horizontal; }
+    KeysScreen #panes.-wide #preview { height: 1fr; border-left: solid $tone-dim; }
+    """
     BINDINGS = [  # noqa: RUF012
         Binding("enter,l,right", "open", show=False),
         Binding("backspace,h,left", "up", show=False),
-        Binding("slash", "ask('search')", show=False),
+        Binding("slash", "search(False)", show=False),
+        Binding("f", "search(True)", show=False),
         Binding("o", "order", show=False),
         Binding("s", "space", show=False),
         Binding("W", "writers", show=False),
         Binding("w", "watch", show=False),
-        Binding("n", "ask('new')", show=False),
+        Binding("n", "new", show=False),
+        Binding("e", "edit", show=False),
+        Binding("L", "lease", show=False),
+        Binding("a", "access", show=False),
         Binding("D", "delete", show=False),
         Binding("u", "undelete", show=False),
         Binding("ctrl+r,r", "renew", show=False),
@@ -78,6 +87,8 @@ class KeysScreen(ListSheet[None]):
         self._is_file = is_file
         self._session = session
         self._reader = KeyReader(session)
+        self._large: dict[bytes, KeyReader] = {}
+        """The reader that has counted each large prefix."""
         self._prefix = b""
         self._entries: dict[bytes, Entry] = {}
         self._sizes: dict[bytes, Size] = {}
@@ -88,36 +99,33 @@ class KeysScreen(ListSheet[None]):
         """Progress of the search."""
         self._search = ""
         """The search text, or empty while the tree is shown."""
+        self._in_values = self._asks_for_values = False
+        """Whether the search, and the one that is being typed, look in values instead of names."""
         self._feed: Feed[Entry] | Feed[Found] | None = None
         self._size_feed: Feed[tuple[bytes, Size]] | None = None
         self._ttls: dict[int, int] = {}
         """Remaining seconds by lease ID, at the time when the list was read."""
         self._ttl_feed: Feed[tuple[int, int]] | None = None
-        self._freshness = ("", False)
-        """The displayed warning about stale data, and whether the cluster has a newer revision."""
+        self._stale_warning = ""
         self._came_from = b""
         """The entry to select once it has been loaded."""
-        self._asking = ""
-        """Purpose of the input field: ``search`` or ``new``."""
         self._note = ""
         self._kubernetes = False
         """Whether Kubernetes keeps its objects in this cluster."""
         self._unread = ""
         """The connection error that has prevented reading any keys so far, or empty."""
         self._stale = False
-        """Whether a key was deleted since the entries were read."""
-        self._previewed = b""
-        self._preview_timer: Timer | None = None
+        """Whether a plan has run since the entries were read."""
+        self._preview = PreviewPane(self, self._update_entry, is_live=not is_file)
 
     def content(self) -> ComposeResult:
-        with Horizontal():
+        with Container(id="panes"):
             yield Grid("keys")
-            yield TextView("preview")
+            yield self._preview
         yield self.field()
 
     def on_mount(self) -> None:
         self.query_one(Grid).focus()
-        self.query_one(TextView).can_focus = False
         self.about(())
         self._show_keys()
         self._open(b"")
@@ -149,6 +157,7 @@ class KeysScreen(ListSheet[None]):
     def _open(self, prefix: bytes, came_from: bytes = b"") -> None:
         """Show the entries below a prefix and select the entry `came_from`."""
         self._stop()
+        self._reader = self._large.get(prefix) or self._reader.renew()
         self._prefix, self._came_from, self._search, self._searched = prefix, came_from, "", None
         self._entries, self._sizes, self._ttls = {}, {}, {}
         self._read()
@@ -167,14 +176,26 @@ class KeysScreen(ListSheet[None]):
 
     def _add(self, entries: list[Entry]) -> None:
         self._entries.update((entry.key, entry) for entry in entries)
+        counts = {key: entry.keys for key, entry in self._entries.items() if entry.is_prefix}
+        counts[self._prefix] = sum(entry.keys for entry in self._entries.values())
+        self._large.update((key, self._reader) for key, count in counts.items() if count > LARGE_PREFIX_KEYS)
+        self._draw()
+
+    def _update_entry(self, preview: Preview) -> None:
+        """Give the row of the previewed key the same revision as its preview."""
+        if isinstance(preview, KeyPreview) and (entry := self._entries.get(preview.key)):
+            kv = preview.kv
+            revision, lease = (kv.mod_revision, kv.lease) if kv else (0, 0)
+            self._entries[entry.key] = entry._replace(keys=int(bool(kv)), mod_revision=revision, lease=lease)
+            self._sizes[entry.key] = Size(size_of(kv) if kv else 0)
+            self._ttls.update((read.id, read.ttl) for read in preview.ttls.leases.values() if read)
         self._draw()
 
     def _ended(self, error: EtcdtuiError | None) -> None:
         if error is not None and was_compacted(error) and self._reader.revision:
-            self._note = f"revision {self._reader.revision} has been compacted: showing the latest"
-            self._reader = self._reader.renew()
-            self._open(self._prefix, self._selected)
+            self._reload(f"revision {self._reader.revision} has been compacted: showing the latest")
             return
+        self._came_from = self._came_from if error else b""
         self._unread = str(error) if isinstance(error, Unreachable) and not self._entries else ""
         if error is not None and not self._unread:
             hint = "; press / to open a prefix that you may read" if isinstance(error, NotPermitted) else ""
@@ -183,7 +204,7 @@ class KeysScreen(ListSheet[None]):
         unknown = [entry for key, entry in self._entries.items() if key not in self._sizes]
 
         def arrived(sizes: list[tuple[bytes, Size]]) -> None:
-            self._sizes.update(sizes)
+            self._sizes = {**dict(sizes), **self._sizes}
             self._draw()
 
         if error is None and not self._search:
@@ -207,14 +228,12 @@ class KeysScreen(ListSheet[None]):
         ttl = self._ttls.get(entry.lease)
         return "" if not entry.lease else "leased" if ttl is None else "expired" if ttl < 0 else duration(ttl)
 
-    def _current_freshness(self) -> tuple[str, bool]:
-        latest = max((status.revision for status in self._session.state().answers), default=0)
-        return self._reader.stale_warning(), 0 < self._reader.revision < latest
-
     def update_state(self, _: ClusterState) -> None:
-        """Show when the list has become outdated."""
-        if self._current_freshness() != self._freshness and self.query("#sheet-hint"):
-            self._draw_title()
+        """Warn if the member that served the data has failed."""
+        if self.query("#sheet-hint"):
+            self._preview.check_member()
+            if self._reader.stale_warning() != self._stale_warning:
+                self._draw_title()
 
     # -- drawing ---------------------------------------------------------------------------
 
@@ -237,22 +256,45 @@ class KeysScreen(ListSheet[None]):
         self._draw()
 
     def _show_keys(self) -> None:
-        changes = () if self._session.read_only else (("n", "new"), ("D", "delete"))
-        live = (
-            ()
-            if self._is_file
-            else (("u", "deleted keys"), ("W", "who writes"), ("w", "watch"), *changes, ("r", "latest"))
-        )
+        live = () if self._is_file else (("r", "latest"), ("W", "who writes"), ("u", "deleted keys"))
+        changes = (("e", "edit"), ("D", "delete a key, or purge a prefix"))
+        others = (("w", "watch"), ("L", "lease and its keys"), ("a", "who may access"))
         self.hint(
-            ("Enter", "open"), ("/", "search"), ("o", "order"), ("s", "space used"), *live, ("Esc", "up")
+            ("Enter", "open"),
+            ("/", "find key"),
+            ("f", "find value"),
+            *(() if self._session.read_only else (("n", "new"),)),
+            *live,
+            ("o", "order"),
+            ("s", "space used"),
+            *(() if self._session.read_only else changes),
+            *(() if self._is_file else others),
+            ("Esc", "up"),
         )
+
+    def _entry_keys(self, entry: Entry) -> Iterator[tuple[str, str]]:
+        """Yield the keys that act on an entry."""
+        if self._preview.lease:
+            yield "L", "holder's lease" if entry.is_prefix else "lease"
+        if not self._session.read_only:
+            yield from (("D", "purge"),) if entry.is_prefix else (("e", "edit"), ("D", "delete"))
+        if not self._is_file:
+            yield from (("w", "watch"), ("u", "deleted keys") if entry.is_prefix else ("a", "access"))
+        if entry.is_prefix:
+            yield "s", "space used"
+
+    def _draw_preview(self) -> None:
+        pane, entry = self._preview, self._entry
+        pane.follow(self._reader, entry if self.app.screen is self else None)
+        pane.keys = tuple(self._entry_keys(entry)) if entry else ()
+        pane.listed_size = self._sizes.get(self._selected)
+        pane.searched = self._search if self._in_values else ""
+        pane.draw()
 
     def _draw(self) -> None:
         grid, wide = self.query_one(Grid), self.size.width >= PREVIEW_WIDTH
-        # Prefixes have no value, so show the preview only if the list contains keys.
-        preview = wide and any(not entry.is_prefix for entry in self._entries.values())
-        self.query_one(TextView).display = preview
-        width = (self.size.width // 2 if preview else self.size.width) - 3
+        self.query_one("#panes").set_class(wide, "-wide")
+        width = (self.size.width // 2 if wide else self.size.width) - 3
         leased = any(entry.lease for entry in self._entries.values())
         slots = (
             Slot("name", "name", max(10, width - 33 - 8 * leased)),
@@ -265,12 +307,14 @@ class KeysScreen(ListSheet[None]):
         rows = []
         for entry in ordered(self._entries.values(), self._order, self._sizes):
             size = self._sizes.get(entry.key)
-            text = "" if size is None else f"{'' if size.exact else '~'}{si_bytes(size.bytes)}"
+            text = (
+                "" if size is None or not entry.keys else f"{'' if size.exact else '~'}{si_bytes(size.bytes)}"
+            )
             cells = (
-                Cell(name_of(entry.key, prefix), "key" if entry.is_prefix else ""),
+                Cell(key_name(entry.key[len(prefix) :]), "key" if entry.is_prefix else ""),
                 Cell(f"{entry.keys:,}" if entry.is_prefix else ""),
                 Cell(text, "" if size is None or size.exact else "dim"),
-                Cell(str(entry.mod_revision) if entry.mod_revision else "", "dim"),
+                Cell(str(entry.mod_revision or "") if entry.keys else "deleted", "dim"),
                 *([Cell(self._ttl_text(entry))] if leased else []),
             )
             rows.append((to_text(entry.key), cells))
@@ -279,29 +323,33 @@ class KeysScreen(ListSheet[None]):
             grid.move_to(to_text(self._came_from))
             self._came_from = b""
         self._draw_title()
-        if preview and self._selected != self._previewed:
-            self._preview_soon()
+        self._draw_preview()
 
     def _draw_title(self) -> None:
         reading = self._feed is not None and self._feed.running
         if self._search:
-            match_count = plural(len(self._entries), "key")
-            search = self._searched
-            progress = f"{search.searched:,} of {search.total:,} searched" if search is not None else ""
-            parts = [f"{match_count} with {sanitize(self._search, 30)!r}", progress]
+            matches = plural(len(self._entries), "value" if self._in_values else "key")
+            first = "first " if len(self._entries) >= MAX_FOUND else ""
+            parts = [f"{first}{matches} with {sanitize(self._search, 30)!r}"]
+            if (search := self._searched) is not None:
+                stopped = "" if reading or search.searched == search.total else ", stopped"
+                parts.append(f"{search.searched:,} of {search.total:,} searched{stopped}")
         else:
             keys = sum(entry.keys for entry in self._entries.values())
             parts = [f"{keys:,}{'+' if self._more or reading else ''} {'key' if keys == 1 else 'keys'}"]
             if not keys and (reading or self._unread):
                 parts = ["not read yet"]
-        warning, outdated = self._freshness = self._current_freshness()
+        warning = self._stale_warning = self._reader.stale_warning()
         self.about([(Span(warning, "warn"),)] if warning else [])
-        if revision := self._reader.revision:
-            parts.append(f"revision {revision}" + (" (outdated, r: reload)" if outdated else ""))
+        if (revision := self._reader.revision) and not self._search:
+            at = "" if self._is_file else f" at {clock(self._reader.created_at)}"
+            parts.append(f"revision {revision}{at}")
         parts += [f"by {self._order}"] if self._order != ORDERS[0] else []
-        where = name_of(self._prefix, b"") or "all"
+        where = key_name(self._prefix) or "all"
         spans = [Span("Keys  ", "title"), Span(f"{where}  ", "strong")]
-        spans += [Span("reading, Esc: stop  ", "leader")] if reading else []
+        spans += (
+            [Span("Esc: stop  " if self._search else "reading, Esc: stop  ", "leader")] if reading else []
+        )
         spans.append(Span(" · ".join(filter(None, parts)), "dim"))
         if note := self._note or self._unread:
             spans.append(Span(f"  {sanitize(note)}", "warn"))
@@ -310,42 +358,13 @@ class KeysScreen(ListSheet[None]):
     # -- moving ----------------------------------------------------------------------------
 
     def on_grid_highlighted(self) -> None:
-        """Show the value of the selected key; read more entries when the last one is selected."""
-        self._preview_soon()
+        """Preview the selected entry; read more entries when the last one is selected."""
+        self._draw_preview()
         grid = self.query_one(Grid)
         at_end = bool(grid.keys) and grid.selected_key == grid.keys[-1]
         if self._more and at_end and not (self._feed and self._feed.running):
             last = next(reversed(self._entries))
             self._read(prefix_end(last) if self._entries[last].is_prefix else last + b"\0")
-
-    def _preview_soon(self) -> None:
-        """Schedule the preview after a short delay, so that scrolling does not read every value."""
-        if self._preview_timer is not None:
-            self._preview_timer.stop()
-        self._preview_timer = self.set_timer(PREVIEW_DELAY, self._preview)
-
-    def _preview(self) -> None:
-        entry, view, reader = self._entry, self.query_one(TextView), self._reader
-        if not view.display or entry is None or entry.key == self._previewed:
-            return
-        self._previewed = entry.key
-        view.show(())
-        if entry.is_prefix:
-            return
-
-        def read() -> tuple[list[str], bool]:
-            kv = reader.get(entry.key)
-            decoded = decode_key(reader, kv) if kv is not None else None
-            if decoded is None:
-                return [], False
-            return ([HIDDEN], True) if decoded.is_secret else (decoded.value.lines, not decoded.value.is_dump)
-
-        def show(preview: tuple[list[str], bool]) -> None:
-            if self._previewed == entry.key and self.is_attached:
-                lines, view.wrap = preview
-                view.show(lines)
-
-        run(self.app, read, self.while_open(show), lambda _: None)
 
     def on_grid_selected(self) -> None:
         self.action_open()
@@ -358,13 +377,7 @@ class KeysScreen(ListSheet[None]):
         if entry.is_prefix:
             self._open(entry.key)
             return
-        screen = ValueScreen(self._session, self._reader, entry.key, self._kubernetes)
-        self.app.push_screen(screen, self._changed)
-
-    def _changed(self, changed: bool | None) -> None:
-        """Reload the list if a key was changed."""
-        if changed:
-            self.action_renew()
+        self.app.push_screen(ValueScreen(self._session, self._reader, entry.key, self._kubernetes))
 
     def action_up(self) -> None:
         """Leave the search results, or go to the parent prefix."""
@@ -387,12 +400,16 @@ class KeysScreen(ListSheet[None]):
             self.dismiss(None)
 
     def action_renew(self) -> None:
+        self._reload()
+
+    def _reload(self, note: str = "") -> None:
         """Read the latest revision."""
-        self._reader, self._note = self._reader.renew(), ""
+        self._large, self._note, self._stale = {}, note, False
         if self._search:
+            self._came_from = self._selected
             self._find(self._search)
         else:
-            self._open(self._prefix, self._selected)
+            self._open(self._prefix, self._came_from or self._selected)
 
     def action_order(self) -> None:
         """Cycle the sort order: name, key count, size."""
@@ -401,35 +418,25 @@ class KeysScreen(ListSheet[None]):
 
     # -- searching -------------------------------------------------------------------------
 
-    def action_ask(self, what: str) -> None:
-        """Open the input field for a search or the name of a new key."""
-        if what == "new" and self._session.read_only:
-            self.notify("Read-only mode", severity="warning")
-            return
-        self._asking = what
-        if what == "search":
-            self.ask("a prefix, or a part of a key")
-        else:
-            # Prefill the new key with the current prefix.
-            here = to_text(self._prefix)
-            self.ask("name of the new key", here if here.isprintable() else "")
+    def action_search(self, in_values: bool) -> None:
+        self._asks_for_values = in_values
+        where = key_name(self._prefix) or "all keys"
+        self.ask(f"text to find in the values of {where}" if in_values else "a prefix, or a part of a key")
 
     def answered(self, text: str) -> None:
-        """Run the search, or open the editor for the new key."""
-        if self._asking == "search":
-            self._find(text)
-            return
-        screen = EditScreen(self._session, to_bytes(text), None, self._kubernetes)
-        self.app.push_screen(screen, self._changed)
+        self._in_values, self._came_from = self._asks_for_values, b""
+        self._find(text)
 
     def _find(self, text: str) -> None:
-        """Open `text` if it is an existing prefix.
-
-        Otherwise search the current prefix for keys containing it.
-        """
-        wanted, reader, prefix = to_bytes(text), self._reader, self._prefix
+        """Search the names or the values below the current prefix. A name that is a prefix is opened."""
+        wanted, prefix, in_values = to_bytes(text), self._prefix, self._in_values
+        # Unlike the tree, a search must find keys that were created since the list was read.
+        reader = self._reader = self._reader.renew()
 
         def read(_feed: Feed[Found]) -> Iterator[Found]:
+            if in_values:
+                yield from reader.search_values(prefix, wanted)
+                return
             # If the user may not read that prefix, searching below the current prefix can still work.
             with suppress(NotPermitted):
                 if reader.read(*prefix_range(wanted), keys_only=True).keys:
@@ -457,12 +464,11 @@ class KeysScreen(ListSheet[None]):
 
     def action_space(self) -> None:
         """Show the space used below the selected prefix, or below the current prefix."""
-        can_purge = not self._session.read_only
-        self.app.push_screen(SpaceScreen(self._reader.renew(), self._selected_prefix, can_purge=can_purge))
+        self.app.push_screen(SpaceScreen(self._reader, self._selected_prefix))
 
     def action_undelete(self) -> None:
         """Open the undelete screen for the selected prefix, or for the current prefix."""
-        self.app.push_screen(UndeleteScreen(self._session, self._selected_prefix), self._changed)
+        self.app.push_screen(UndeleteScreen(self._session, self._selected_prefix))
 
     def action_writers(self) -> None:
         self.app.push_screen(WritersScreen(self._reader, self._prefix))
@@ -472,31 +478,67 @@ class KeysScreen(ListSheet[None]):
         one = entry is not None and not entry.is_prefix
         self.app.push_screen(WatchScreen(self._reader, entry.key if entry else self._prefix, one=one))
 
+    def action_lease(self) -> None:
+        if lease := self._preview.lease:
+            self.app.push_screen(LeaseKeysScreen(self._session, lease))
+        else:
+            self.console.say("Select a key with a lease, or the prefix of one lock", "warning")
+
+    def action_access(self) -> None:
+        if (entry := self._entry) is None or entry.is_prefix or self._is_file:
+            self.console.say("Select a key of a running cluster", "warning")
+        else:
+            self.app.push_screen(KeyAccessScreen(self._session, entry.key))
+
+    def _may_change(self) -> bool:
+        """Return whether changes are enabled, and notify the operator if not."""
+        if self._session.read_only:
+            self.console.say("Read-only mode", "warning")
+        return not self._session.read_only
+
+    def action_new(self) -> None:
+        if self._may_change():
+            new_key(self.console, self._session, self._prefix, self._written)
+
+    def action_edit(self) -> None:
+        if (entry := self._entry) is not None and not entry.is_prefix and self._may_change():
+            edit_key(self.console, self._session, entry.key, self._written)
+
+    def _written(self, key: bytes) -> None:
+        """Select a key that the operator has written, or the prefix that contains it."""
+        if key.startswith(self._prefix) and not self._search:
+            self._came_from = child_of(key, self._prefix) or key
+            self._draw()
+
     def action_delete(self) -> None:
-        """Delete the selected key after a review."""
-        entry = self._entry
-        if self._session.read_only or entry is None:
+        """Delete the selected key, or purge the selected prefix, after a review."""
+        entry, session = self._entry, self._session
+        if entry is None or not self._may_change():
             return
         if entry.is_prefix:
-            self.notify(
-                "Select a key. To delete a prefix, use `etcdtui del --prefix`",
-                severity="warning",
-                markup=False,
+            purge_prefix(self.console, session, entry.key)
+        elif not entry.keys:
+            self.console.say("This key has already been deleted", "warning")
+        else:
+            warning = kubernetes_warning(entry.key) if self._kubernetes else ""
+            self.console.change(
+                f"Delete {key_name(entry.key)}",
+                lambda: plan_delete(session.changes.request(), entry.key, entry.mod_revision, warning),
+                lambda _: None,
             )
-            return
-        warning = kubernetes_warning(entry.key) if self._kubernetes else ""
-        session = self._session
-        self.console.change(
-            f"Delete {name_of(entry.key, b'')}",
-            lambda: plan_delete(session.changes.request(), entry.key, entry.mod_revision, warning),
-            self._deleted,
-        )
 
-    def _deleted(self, result: Result) -> None:
-        self._stale = result.outcome is Outcome.DONE
+    def plan_ended(self) -> None:
+        """Reload the tree. A search is too expensive to repeat, and its preview is live."""
+        self._large, self._stale = {}, not self._search
+        if self._stale and self.app.screen is self:
+            self._reload()
+
+    def on_screen_suspend(self) -> None:
+        """Stop the preview while another screen covers it."""
+        self._preview.follow(self._reader, None)
 
     def on_screen_resume(self) -> None:
-        """Reload the list if a key was deleted."""
         if self._stale:
-            self._stale = False
-            self.action_renew()
+            self._reload()
+        else:
+            self._draw_preview()

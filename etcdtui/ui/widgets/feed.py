@@ -1,4 +1,4 @@
-"""Passes items from a reader thread to the console, at most ten times per second."""
+"""Passes items from a reader thread to the console in batches, at a limited rate."""
 
 from __future__ import annotations
 
@@ -14,7 +14,6 @@ if TYPE_CHECKING:
     from etcdtui.ui.screens.text import Sheet
 
 T = TypeVar("T")
-_DELIVERY_INTERVAL = 0.1
 
 
 class Feed(Generic[T]):
@@ -24,6 +23,8 @@ class Feed(Generic[T]):
         read: returns the iterator. It is called in the thread and receives this feed, to use `on_stop`.
         arrived: called in the UI thread with the items received since the last call.
         ended: called in the UI thread with the error that stopped the iterator, or None.
+        interval: the minimum number of seconds between two calls of `arrived`.
+        name: the name of the thread.
     """
 
     def __init__(
@@ -32,8 +33,12 @@ class Feed(Generic[T]):
         read: Callable[[Feed[T]], Iterator[T]],
         arrived: Callable[[list[T]], object],
         ended: Callable[[EtcdtuiError | None], object],
+        *,
+        interval: float = 0.1,
+        name: str = "etcdtui-feed",
     ) -> None:
         self._app = screen.app
+        self._interval = interval
         self._read = read
         self._arrived = screen.while_open(arrived)
         self._ended = screen.while_open(ended)
@@ -43,7 +48,7 @@ class Feed(Generic[T]):
         self._items: list[T] = []
         self._delivered = 0.0
         self.running = True
-        run(self._app, self._work, lambda _: self._end(None), self._end, "etcdtui-feed")
+        run(self._app, self._work, lambda _: self._end(None), self._end, name)
 
     def stop(self) -> None:
         """Stop reading. `arrived` and `ended` are no longer called."""
@@ -73,7 +78,7 @@ class Feed(Generic[T]):
 
     def _schedule(self) -> None:
         """Deliver now, or once the minimum interval since the last delivery has passed."""
-        left = self._delivered + _DELIVERY_INTERVAL - time.monotonic()
+        left = self._delivered + self._interval - time.monotonic()
         if left > 0:
             self._app.set_timer(left, self._deliver)
         else:

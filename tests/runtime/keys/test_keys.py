@@ -17,8 +17,9 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import KeyPage
 from etcdtui.model.views.key_tree import Entry
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime.keys import browser
+from etcdtui.runtime.keys import browser, preview
 from etcdtui.runtime.keys.browser import KeyReader, count_writes, was_compacted
+from etcdtui.runtime.keys.preview import Previewer
 from etcdtui.runtime.session import Session
 from tests.model.views.test_stored_values import POD
 from tests.providers.local.support import wait_until
@@ -167,3 +168,43 @@ def test_writes_are_counted_by_prefix_and_manager(session: Session, api: EtcdWri
     writer.join()
     assert total == most[0].puts
     assert (most[0].prefix, most[0].managers) == (b"busy/", ("kubelet",))
+
+
+def test_value_search_reads_small_pages_and_survives_a_compaction(session: Session, api: EtcdWriter) -> None:
+    api.put(b"/registry/zz", b"\xff a NEEDLE", 20)
+    try:
+        search = KeyReader(session).search_values(b"/registry/", b"needle")
+        first = next(search)
+        api.compact(api.put(b"/elsewhere", b"needle", 20), 20)
+        progress = [first, *search]
+    finally:
+        api.delete(b"/registry/zz", 20)
+        api.delete(b"/elsewhere", 20)
+    assert [entry.key for found in progress for entry in found.entries] == [b"/registry/zz"]
+    assert first.total == progress[-1].total == progress[-1].searched > KEYS
+    assert max(b.searched - a.searched for a, b in itertools.pairwise(progress)) <= 4000
+
+
+def test_preview_of_a_large_prefix_is_partial_and_finds_a_busy_key_beyond_it(
+    session: Session, api: EtcdWriter, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    listing = KeyReader(session)
+    entry = next(entry for entry in listing.entries(b"") if entry.key == b"/registry/")
+    counted, read, watch = list[int](), KeyReader.read, KeyReader.watch
+
+    def counting(*args: Any, **options: Any) -> KeyPage:
+        counted.append((page := read(*args, **options)).count)
+        return page
+
+    def writing(*args: Any, **options: Any) -> Any:
+        options["revision"] = api.put(b"/registry/zz", b"x" * (1 << 20), 20)
+        return watch(*args, **options)
+
+    monkeypatch.setattr(KeyReader, "read", counting)
+    monkeypatch.setattr(KeyReader, "watch", writing)
+    monkeypatch.setattr(preview, "WRITE_WINDOW", scaled_timeout(20))
+    first, last = Previewer(listing).prefix(entry)
+    api.delete(b"/registry/zz", 20)
+    assert (first.keys, first.is_complete) == (preview.MAX_KEYS, False)
+    assert max(counted) < KEYS / 2
+    assert last.busiest[0].key == b"/registry/zz" and last.busiest[0].rate > 0

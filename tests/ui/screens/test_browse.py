@@ -47,7 +47,7 @@ async def test_file_is_browsed_without_etcd(tmp_path: Path, name: str) -> None:
         assert "healthy" not in shown
         assert "delete" not in shown
         await pilot.press("enter")
-        await shows(app, pilot, "00", "17", "49 keys")
+        await shows(app, pilot, "00", "10", "49 keys", "value 0")
         assert "08" not in screen_text(app)
         await pilot.press("slash", "0", "7", "enter")
         await shows(app, pilot, "49 of 49 searched")

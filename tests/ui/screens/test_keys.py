@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import re
+import threading
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 from textual.pilot import Pilot
+from textual.widgets import Input
 
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
@@ -15,10 +19,17 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import prefix_range
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.ops.keys.changes import to_text
 from etcdtui.paths import state_dir
 from etcdtui.providers.endpoints import EndpointsProvider
+from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
+from etcdtui.ui.screens.key_value import ValueScreen
+from etcdtui.ui.screens.keys import KeysScreen
+from etcdtui.ui.screens.lists.access import KeyAccessScreen
+from etcdtui.ui.screens.lists.leases import LeaseKeysScreen
+from etcdtui.ui.widgets.tables import Grid
 from tests.etcd.test_newer_fields import text
 from tests.model.views.test_stored_values import POD, metadata, stored
 from tests.support.etcd import EtcdCluster, running
@@ -89,12 +100,10 @@ async def test_navigate_prefixes_and_search_keys(
     async with browser(cluster, tmp_path) as (app, pilot):
         await pilot.press("enter")
         shown = await shows(app, pilot, "config", "sub/", "3 keys")
-        assert "hostile�[2J" in shown
+        assert r"hostile\x1b[2J" in shown
         await pilot.press("n")
-        await type_text(pilot, "new")
-        await pilot.press("enter")
-        await shows(app, pilot, "/app/new", "Ctrl+S")
-        await pilot.press("escape")
+        await shows(app, pilot, "New key")
+        await escape_until(pilot, lambda: isinstance(app.screen, KeysScreen))
         await shows(app, pilot, "config", "3 keys")
         await pilot.press("G", "enter")
         await shows(app, pilot, "/app/sub/", "1 key")
@@ -127,7 +136,10 @@ async def test_secret_value_is_hidden_until_revealed(
 ) -> None:
     async with browser(cluster, tmp_path, read_only=True) as (app, pilot):
         await find(app, pilot, "token")
-        await shows(app, pilot, "secrets/default/token")
+        assert "D: delete" not in await shows(app, pilot, "secrets/default/token", "a: access")
+        await pilot.press("e", "D", "n")
+        await shows(app, pilot, "Read-only mode")
+        assert isinstance(app.screen, KeysScreen) and not app.busy
         await pilot.press("enter")
         assert "password" not in await shows(app, pilot, "Secret default/token", "hidden")
         await pilot.press("e", "D")
@@ -220,9 +232,10 @@ async def test_closing_screens_before_their_data_arrives_does_not_crash(
         assert api.read_range(*prefix_range(b""), 5, count_only=True).count == 6
 
 
-async def test_browser_reloads_at_latest_revision_after_compaction(
-    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+async def test_large_prefix_keeps_its_revision_until_it_is_compacted(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr("etcdtui.ui.screens.keys.LARGE_PREFIX_KEYS", 2)
     async with browser(cluster, tmp_path) as (app, pilot):
         api.put(b"/app/new", b"1", 20)
         api.compact(api.put(b"/app/newer", b"1", 20), 5)
@@ -300,7 +313,13 @@ async def test_space_usage_writer_and_watch_screens_show_data(
 ) -> None:
     async with browser(cluster, tmp_path) as (app, pilot):
         await pilot.press("s")
-        await shows(app, pilot, "Space used", "/app/")
+        await shows(app, pilot, "Space used", "/app/", "bytes▼")
+        await pilot.press("o", "slash", *"sub", "enter", "D")
+        await shows(app, pilot, "Enter: review")
+        assert app.screen.query(Input).first().value == "/app/sub/"
+        await pilot.press("escape")
+        await shows(app, pilot, "keys▼")
+        await pilot.press("escape")
         await pilot.press("escape")
         await pilot.press("W")
         await shows(app, pilot, "Who writes", "s left")
@@ -312,7 +331,7 @@ async def test_space_usage_writer_and_watch_screens_show_data(
         await until(pilot, lambda: app.screen is app.main)
 
 
-async def test_ttl_outdated_list_wrapped_value_and_exact_copy(
+async def test_ttl_wrapped_value_and_exact_copy(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
     value = '{"b":1.10,   "a":"' + "é" * 150 + 'END"}\n'
@@ -320,9 +339,7 @@ async def test_ttl_outdated_list_wrapped_value_and_exact_copy(
     api.put(b"/app/binary", b"\xff\x00", 20)
     async with browser(cluster, tmp_path, size=(80, 24), keys=8) as (app, pilot):
         await pilot.press("enter")
-        assert "outdated" not in await shows(app, pilot, "TTL", "1h5")
-        api.put(b"/other", b"", 20)
-        await shows(app, pilot, "outdated, r: reload")
+        await shows(app, pilot, "TTL", "1h5")
         await pilot.press("enter")
         assert (await shows(app, pilot, "END")).count("é") == 150
         await pilot.press("y")
@@ -339,3 +356,115 @@ async def test_ttl_outdated_list_wrapped_value_and_exact_copy(
             await shows(app, pilot, "The data may be stale")
         finally:
             cluster.procs[0].thaw()
+
+
+async def test_preview_and_row_follow_the_selected_key(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path, size=(80, 24)) as (app, pilot):
+        api.put(b"/app/later", b"", 20)
+        await pilot.press("enter")
+        await shows(app, pilot, "later", "port: 80", "f: find value", "e: edit", "a: access")
+        revision = api.put(b"/app/config", b"port: 81\n", 20)
+        shown = await shows(app, pilot, "port: 81")
+        assert f"changed at revision {revision} " in shown and "outdated" not in shown
+        assert re.search(rf"config .* {revision}\n", shown)
+        await pilot.press("r")
+        assert "port: 80" not in await shows(app, pilot, f"revision {revision} at", "port: 8")
+        api.delete(b"/app/config", 20)
+        assert "port" not in await shows(app, pilot, "has been deleted", "3 keys")
+        api.put(b"/app/config", b"back", 20, lease=(lease := api.lease_grant(7200, 20)))
+        await shows(app, pilot, "back", "version 1", f"lease {lease:x} · TTL", "L: lease")
+        await pilot.press("a")
+        await until(pilot, lambda: isinstance(app.screen, KeyAccessScreen))
+        api.put(b"/app/config", b"while covered", 20)
+        await pilot.press("escape")
+        await shows(app, pilot, "while covered")
+        await escape_until(pilot, lambda: app.screen is app.main)
+        await until(pilot, lambda: all(thread.name != "etcdtui-preview" for thread in threading.enumerate()))
+
+
+async def test_prefix_of_a_lock_names_the_holder_and_follows_a_handover(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    # The holder is the older key, although it sorts last.
+    waiter, holder = sorted((api.lease_grant(600, 20) for _ in range(2)), key=lambda lease: f"{lease:x}")
+    api.put(b"/a-lock/%x" % holder, b"worker-7", 20, lease=holder)
+    api.put(b"/a-lock/%x" % waiter, b"worker-9", 20, lease=waiter)
+    async with browser(cluster, tmp_path, size=(80, 24), keys=8) as (app, pilot):
+        await shows(app, pilot, f"holder   lease {holder:x} · TTL", "worker-7", f"waiter 1 lease {waiter:x}")
+        api.lease_revoke(holder, 20)
+        assert "worker-7" not in await shows(app, pilot, f"holder   lease {waiter:x}", "0 waiters")
+        await pilot.press("L")
+        await until(pilot, lambda: isinstance(app.screen, LeaseKeysScreen))
+        await shows(app, pilot, f"/a-lock/{waiter:x}")
+
+
+async def test_rows_that_the_cursor_only_passes_are_not_read(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("etcdtui.ui.screens.key_preview.PREFIX_DELAY", 3600)
+    monkeypatch.setattr("etcdtui.runtime.keys.preview.WRITE_WINDOW", 0.1)
+    api.put(b"/registry/namespaces/default", b"again", 20)
+    with patch.object(KeyReader, "first_keys", autospec=True, side_effect=KeyReader.first_keys) as read:
+        async with browser(cluster, tmp_path) as (app, pilot):
+            await pilot.press("j", "k")
+            monkeypatch.setattr("etcdtui.ui.screens.key_preview.PREFIX_DELAY", 0.01)
+            await pilot.press("j")
+            await shows(app, pilot, "3 keys · ", "busiest keys", " 2  namespaces/default")
+    assert [call.args[1] for call in read.call_args_list] == [b"/registry/"]
+
+
+async def test_search_in_values_opens_the_key(cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path) -> None:
+    async with browser(cluster, tmp_path, size=(80, 24)) as (app, pilot):
+        api.put(b"/app/sub/long", b"filler\n" * 50 + b"x" * 5000 + b" owner=Alice", 20)
+        await pilot.press("f", *"alice", "enter")
+        await shows(app, pilot, "1 value with 'alice'", "7 of 7 searched", "/app/sub/long", "owner=Alice")
+        await pilot.press("enter")
+        await until(pilot, lambda: isinstance(app.screen, ValueScreen))
+        await pilot.press("escape", "f", *"hunter", "enter")
+        assert "aHVudGVy" not in await shows(app, pilot, "secrets/default/token", "Secret is hidden")
+
+
+async def test_watch_shows_diffs_and_stands_still_off_the_last_row(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path) as (app, pilot):
+        await pilot.press("w")
+        await shows(app, pilot, "watching")
+        api.put(b"/app/config", b"port: 81\n", 20)
+        await shows(app, pilot, "- port: 80", "+ port: 81")
+        api.put(b"/app/secrets/a", b"hunter2", 20)
+        assert "hunter2" not in await shows(app, pilot, "Secret is hidden")
+        api.put(b"/app/binary", b"\xff\x1b[2J", 20)
+        await shows(app, pilot, "+ 00000000  ff 1b 5b")
+        await pilot.press("g")
+        api.delete(b"/app/sub/a", 20)
+        assert "DELETE" not in await shows(app, pilot, "1 newer", "+ port: 81")
+        await pilot.press("G")
+        await shows(app, pilot, "DELETE", '-   "a": 1')
+        await pilot.press("enter")
+        await shows(app, pilot, "/: filter · Esc: close", '-   "a": 1')
+
+
+@pytest.mark.parametrize("prefix", [b"/a/", b"/a\xff/", pytest.param(b"/a\n/", marks=pytest.mark.long)])
+async def test_purge_of_a_prefix_deletes_exactly_its_keys(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path, prefix: bytes
+) -> None:
+    similar = {b"/a/x", b"/a /x", "/a\ufffd/x".encode(), b"/a\\xff/x", b"/ab"} - {prefix + b"x"}
+    for key in (prefix + b"x", b" /a/x", *similar):
+        api.put(key, b"1", 20)
+    async with browser(cluster, tmp_path, keys=8 + len(similar)) as (app, pilot):
+        await pilot.press("D")
+        await shows(app, pilot, "whitespace cannot be purged")
+        app.screen.query_one(Grid).move_to(to_text(prefix))
+        await pilot.press("D")
+        if prefix == b"/a/":
+            await shows(app, pilot, "Enter: review")
+            await pilot.press("enter")
+        await shows(app, pilot, "purge 1 key", "Run (y)")
+        await pilot.press("y")
+        await until(pilot, lambda: not app.busy)
+        assert api.get(prefix + b"x", 20) is None
+        await escape_until(pilot, lambda: isinstance(app.screen, KeysScreen))
+        await shows(app, pilot, f"all  {7 + len(similar)} keys")
