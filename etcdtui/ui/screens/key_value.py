@@ -21,8 +21,7 @@ from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span
-from etcdtui.ui.screens.key_editor import EditScreen as EditScreen
-from etcdtui.ui.screens.key_editor import NewKeyForm
+from etcdtui.ui.screens.key_editor import EditScreen, NewKeyForm
 from etcdtui.ui.screens.key_reports import WatchScreen
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.threads import run
