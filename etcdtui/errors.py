@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from etcdtui import exit_codes
 from etcdtui.suggestions import Command
@@ -21,6 +21,8 @@ class EtcdtuiError(Exception):
 
     exit_code = exit_codes.FAILED
     final = False
+    steps: Sequence[str] = ()
+    """The lines of a manual procedure, which are shown below the error. They are safe to print."""
 
     def __init__(
         self, message: str, hint: str = "", *, command: Command | None = None, final: bool = False
@@ -193,9 +195,16 @@ class ManagedElsewhere(GuardRefused):
         is_distribution: whether the tool also manages the membership, so that etcd's own procedures fail.
     """
 
-    def __init__(self, message: str, hint: str, procedures: Mapping[str, str], is_distribution: bool) -> None:
+    def __init__(
+        self,
+        message: str,
+        hint: str,
+        procedures: Mapping[str, str],
+        is_distribution: bool,
+        steps: Sequence[str] = (),
+    ) -> None:
         super().__init__(message, hint)
-        self.procedures, self.is_distribution = procedures, is_distribution
+        self.procedures, self.is_distribution, self.steps = procedures, is_distribution, steps
 
 
 class PlanStale(EtcdtuiError):

@@ -11,6 +11,7 @@ import re
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from importlib import import_module
+from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
@@ -109,7 +110,7 @@ def _run_and_report(argv: Sequence[str] | None) -> int:
         code = _run(args)
         sys.stdout.flush()
     except EtcdtuiError as error:
-        return _report_exit(args, error.exit_code, str(error))
+        return _report_exit(args, error.exit_code, str(error), error.steps)
     except command_signals.Stopped as stopped:
         return _report_exit(args, exit_codes.after_signal(stopped.number), str(stopped))
     except KeyboardInterrupt:
@@ -127,7 +128,7 @@ def _run_and_report(argv: Sequence[str] | None) -> int:
     return code
 
 
-def _report_exit(args: Sequence[str], code: int, text: str) -> int:
+def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str] = ()) -> int:
     """Report the reason for an early exit as text or JSON, and return the exit code."""
     if Output.as_etcdctl:
         with contextlib.suppress(OSError, ValueError):
@@ -135,7 +136,10 @@ def _report_exit(args: Sequence[str], code: int, text: str) -> int:
         return code
     with contextlib.suppress(OSError):
         if wants_json(args) and not Output.printed:
-            print_outcome(OUTCOMES.get(code, "failed"), text)
+            procedure: dict[str, Any] = {"procedure": list(steps)} if steps else {}
+            print_outcome(OUTCOMES.get(code, "failed"), text, **procedure)
+        elif steps:
+            print(*steps, sep="\n", flush=True)
         elif code == 0:
             print(f"unchanged: {sanitize(text)}")
     if code:

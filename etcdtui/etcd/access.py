@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import tempfile
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import IO, TYPE_CHECKING, Any
 
@@ -92,3 +93,8 @@ class Target:
     """None for plain text."""
     login: Login | None = None
     """The etcd user; None without authentication."""
+    find_metrics: Callable[[], Target | None] | None = field(default=None, compare=False, repr=False)
+    """Returns the listener with the metrics if this one serves only gRPC. That may turn out later."""
+
+    def for_metrics(self) -> Target:
+        return (self.find_metrics and self.find_metrics()) or self

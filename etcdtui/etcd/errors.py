@@ -24,6 +24,7 @@ from etcdtui.errors import (
     Unreachable,
 )
 from etcdtui.etcd.access import Target
+from etcdtui.model.monitoring.log_line import read_logrus
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 
@@ -491,12 +492,13 @@ _SCRIPT_REMOVED = "Error: etcdserver: member not found"
 # etcd 3.4's own format: ``2024-01-01 00:00:00.000000 C | etcdmain: listen tcp ...``.
 _CAPNSLOG = re.compile(r"^\d{4}-\d\d-\d\d [\d:.]+ ([A-Z]) \| (.*)$")
 _GO = re.compile(
-    r"^(panic: .*|fatal error: .*|flag provided but not defined: .*|invalid (boolean )?value .*)$"
+    r"^(panic: .*|fatal error: .*|flag provided but not defined: .*|invalid (boolean )?value .*"
+    r"|[EF]\d{4} .*leaderelection lost.*)$"
 )
 
 
-# Under systemd, etcd 3.4 logs to the journal without a prefix.
-_RUN_START = re.compile(r'"msg":"Running: "|(?:^|etcdmain: )etcd Version: ')
+# Under systemd, etcd 3.4 logs to the journal without a prefix. The etcd inside k3s does not log its start.
+_RUN_START = re.compile(r'"msg":"Running: "|(?:^|etcdmain: )etcd Version: |msg="Starting k3s v')
 EXIT_LOG_LINES = 1000
 """The number of log lines to search for an exit reason. A panic is followed by long stack traces."""
 
@@ -540,4 +542,6 @@ def _rank(line: str) -> tuple[int, str]:
         if match.group(2).startswith(_REMOVED):
             return _SERVER_RANK, match.group(2)
         return {"C": _FATAL_RANK, "E": 3}.get(match.group(1), 1), match.group(2)
+    if own := read_logrus(line):
+        return (_GO_RANK, own.message) if own.level in _FATAL_LEVELS else (0, "")
     return (_GO_RANK, line) if _GO.match(line) or line == _SCRIPT_REMOVED else (0, "")

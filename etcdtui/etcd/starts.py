@@ -10,7 +10,7 @@ from datetime import datetime
 from etcdtui.model.observed.evidence import Start
 from etcdtui.model.untrusted import read_json
 
-_BEGIN = r'"msg":"Running: "|etcd Version: '
+_BEGIN = r'"msg":"Running: "|etcd Version: |msg="Starting k3s v'
 READY = "ready to serve client requests"
 _MEMBER = r"(re)?starting (local )?member"
 _LABELS_OF_3_4 = {

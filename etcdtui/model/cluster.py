@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 import etcdtui
+from etcdtui.model.distributions import Server
 from etcdtui.model.text import sanitize
 
 if TYPE_CHECKING:
@@ -309,6 +310,10 @@ class Node:
     """The host's address in the member list, if the host was discovered from that list."""
     other_names: tuple[str, ...] = ()
     """The host's addresses and member name, unless they also stand for another host of the profile."""
+    server: Server | None = None
+    """The server of k3s, RKE2 or k0s that runs the node's etcd."""
+    has_outlived_server: bool = False
+    """Whether etcd's pod is running although RKE2's service is stopped."""
 
     @property
     def host(self) -> str:
@@ -604,6 +609,11 @@ class ClusterState:
 
     def row_of_member(self, member_id: int) -> EndpointRow | None:
         return next((row for row in self.rows if row.member_id == member_id), None)
+
+    @property
+    def server(self) -> Server | None:
+        """The first server of k3s, RKE2 or k0s among the nodes."""
+        return next((node.server for node in self.nodes if node.server is not None), None)
 
     def row_of_node(self, name: str) -> EndpointRow | None:
         return next((row for row in self.rows if row.node is not None and row.node.is_named(name)), None)

@@ -112,7 +112,10 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
     behind = save_snapshot.revisions_behind(state, row, saved.status.revision)
     deleted = save_snapshot.apply_retention(api, saved, args.keep or settings.keep, args.days)
     text = f"{saved.sentence()}, {save_snapshot.describe_lag(behind)}"
-    return _Saved(state, saved.origin.version, text, deleted, saved.to_json(behind))
+    figures = saved.to_json(behind)
+    if needs := save_snapshot.restore_needs(api, state):
+        text, figures["restore_needs"] = f"{text}; {needs}", needs
+    return _Saved(state, saved.origin.version, text, deleted, figures)
 
 
 def _reply(args: argparse.Namespace, config: Config, session: Session) -> Reply:

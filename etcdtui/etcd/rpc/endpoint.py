@@ -209,14 +209,17 @@ class Endpoint:
         """Read /metrics, which needs no etcd user. Not thread-safe."""
         from http.client import HTTPException
 
-        from etcdtui.etcd.rpc.metrics import MetricsConnection
+        from etcdtui.etcd.rpc.metrics import MetricsConnection, describe_error
 
-        self._metrics = self._metrics or MetricsConnection(self.target)
+        target = self.target.for_metrics()
+        if self._metrics is None or self._metrics.target != target:
+            if self._metrics is not None:
+                self._metrics.close()
+            self._metrics = MetricsConnection(target)
         try:
             return self._metrics.read(timeout)
         except (OSError, HTTPException, ValueError) as error:
-            reason = sanitize(getattr(error, "strerror", None) or str(error), 160) or type(error).__name__
-            raise Refused(f"{self.target.url} returned no metrics: {reason}") from None
+            raise Refused(f"{target.url} returned no metrics: {describe_error(error)}") from None
 
     def v2_keys(self, timeout: float) -> tuple[str, ...]:
         return tuple(sorted(self.v2_values("/", timeout)))

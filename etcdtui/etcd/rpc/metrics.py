@@ -13,7 +13,7 @@ import socket
 import time
 import zlib
 from http import HTTPStatus
-from http.client import HTTPConnection, HTTPException
+from http.client import BadStatusLine, HTTPConnection, HTTPException, RemoteDisconnected, UnknownProtocol
 from typing import Any, cast
 
 from etcdtui.errors import NotPermitted, Refused
@@ -30,13 +30,20 @@ _SAMPLE = re.compile(
 _MAX_RESPONSE_BYTES = 4 << 20
 
 
+def describe_error(error: Exception) -> str:
+    """Describe a failed HTTP request without the bytes that a port with another protocol has sent."""
+    if isinstance(error, BadStatusLine | UnknownProtocol) and not isinstance(error, RemoteDisconnected):
+        return "the port does not speak HTTP/1; with --listen-client-http-urls, it serves only gRPC"
+    return sanitize(getattr(error, "strerror", None) or str(error), 160) or type(error).__name__
+
+
 def status_without_leader(target: Target, timeout: float) -> EndpointStatus | None:
     """Return the status of a member that has no leader. The cluster ID and the raft term are 0.
 
     Return None if the member has a leader or its metrics cannot be read in time.
     """
     try:
-        with contextlib.closing(MetricsConnection(target)) as connection:
+        with contextlib.closing(MetricsConnection(target.for_metrics())) as connection:
             matches = _SAMPLE.findall(connection.read(timeout).metrics)
         samples = {name: (label, value) for name, label, value in matches}
 
@@ -71,7 +78,7 @@ class MetricsConnection:
     """A keep-alive HTTP connection to the /metrics of an endpoint, or to another path. Not thread-safe."""
 
     def __init__(self, target: Target, path: str = "/metrics") -> None:
-        self._target, self._path = target, path
+        self.target, self._path = target, path
         self.status = 0
         """The HTTP status of the last response."""
         self._http = HTTPConnection("etcd")
@@ -99,7 +106,7 @@ class MetricsConnection:
     def _read(self, timeout: float, deadline: float) -> MetricsResponse:
         try:
             if self._http.sock is None:
-                self._http.sock = _DeadlineSocket(connect(self._target, timeout, "http/1.1", verify=True))
+                self._http.sock = _DeadlineSocket(connect(self.target, timeout, "http/1.1", verify=True))
                 self._opened = time.monotonic()
             cast(_DeadlineSocket, self._http.sock).deadline = deadline
             self._http.request("GET", self._path, headers={"Accept-Encoding": "gzip"})
@@ -129,9 +136,15 @@ def request(target: Target, path: str, body: bytes | None, timeout: float) -> tu
             connection.deadline = time.monotonic() + timeout
             http.request("GET" if body is None else "POST", path, body)
             response = http.getresponse()
-            return response.status, response.read(400).decode(errors="replace").strip()
+            text = response.read(400).decode(errors="replace").strip()
+            return response.status, text if _is_text(text) else "(binary data)"
         except (OSError, HTTPException, ValueError) as error:
-            raise Refused(f"{target.url}: no HTTP response: {error}") from None
+            raise Refused(f"{target.url}: no HTTP response: {describe_error(error)}") from None
+
+
+def _is_text(text: str) -> bool:
+    """The last character may have been cut in half."""
+    return "\ufffd" not in sanitize(text[:-1])
 
 
 def read_v2_values(target: Target, directory: str, timeout: float) -> dict[str, str]:
@@ -149,7 +162,7 @@ def read_v2_values(target: Target, directory: str, timeout: float) -> dict[str, 
                 return {}
             # With the status OK, the list was too long.
             kind = NotPermitted if connection.status in (HTTPStatus.OK, HTTPStatus.UNAUTHORIZED) else Refused
-            raise kind(f"{target.url} did not list its v2 keys: {sanitize(str(error), 160)}") from None
+            raise kind(f"{target.url} did not list its v2 keys: {describe_error(error)}") from None
     return values
 
 

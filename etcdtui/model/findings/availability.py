@@ -234,7 +234,12 @@ def learners(state: ClusterState) -> Iterator[Finding]:
     for row, member in waiting:
         text = f"{names([row])} is a learner that was not promoted"
         report = partial(warning, Code.LEARNER_NOT_PROMOTED, row=row)
-        if row.reading.route is Route.HIDDEN:
+        if (server := state.server) is not None and server.distribution.is_rancher:
+            own = (
+                f"{server.distribution} promotes it when it is in sync, or removes it after 5 stalled minutes"
+            )
+            yield report(text, manual=f"wait: {own}")
+        elif row.reading.route is Route.HIDDEN:
             yield report(text, manual=f"etcdctl member promote {member.hex_id}")
         elif not row.reading.answered:
             yield report(f"{text}: it does not respond", follows="members")

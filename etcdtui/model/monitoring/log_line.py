@@ -10,7 +10,10 @@ from etcdtui.model.untrusted import read_json
 
 # The capnslog format of etcd 3.4: ``2024-01-01 00:00:00.000000 C | etcdmain: listen tcp ...``.
 _CAPNSLOG = re.compile(r"^(\d{4}-\d\d-\d\d [\d:.]+) ([A-Z]) \| (.*)$")
-_STAMP = re.compile(r"(?:\"ts\":\"|^)(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)")
+# The logrus format of k3s, RKE2 and k0s: ``time="2024-01-01T00:00:00Z" level=info msg="text" key=value``.
+_LOGRUS = re.compile(r'time="([^"]*)" level=(\w+) msg=(?:"([^"\\]*(?:\\.[^"\\]*)*)"|(\S*))(.*)')
+_GO_ESCAPE = re.compile(r"\\(?:x([0-9a-f]{2})|u([0-9a-f]{4})|(.))")
+_STAMP = re.compile(r"(?:\"ts\":\"|^(?:time=\")?)(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)")
 _CAPNS = {"C": "fatal", "E": "error", "W": "warn", "N": "info", "I": "info", "D": "debug", "T": "debug"}
 
 
@@ -19,6 +22,25 @@ class LogLine(NamedTuple):
     level: str
     """``debug``, ``info``, ``warn``, ``error``, ``fatal``, ``panic``; empty when not known."""
     text: str
+
+
+class LogrusLine(NamedTuple):
+    time: str
+    level: str
+    message: str
+    fields: str
+
+
+def read_logrus(raw: str) -> LogrusLine | None:
+    """Parse a line that k3s, RKE2 or k0s has logged itself."""
+    if (match := _LOGRUS.match(raw)) is None:
+        return None
+
+    def character(escape: re.Match[str]) -> str:
+        code = escape[1] or escape[2]
+        return chr(int(code, 16)) if code else {"t": "\t", "n": " ", "r": ""}.get(escape[3], escape[3])
+
+    return LogrusLine(match[1], match[2], _GO_ESCAPE.sub(character, match[3] or match[4] or ""), match[5])
 
 
 def read_line(raw: str) -> LogLine:
@@ -38,6 +60,8 @@ def read_line(raw: str) -> LogLine:
             return LogLine(_clock(str(entry.get("ts", ""))), str(entry.get("level", "")), text)
     if match := _CAPNSLOG.match(raw):
         return LogLine(_clock(match[1]), _CAPNS.get(match[2], ""), match[3])
+    if own := read_logrus(raw):
+        return LogLine(_clock(own.time), own.level.replace("warning", "warn"), own.message + own.fields)
     return LogLine("", "", raw)
 
 

@@ -110,6 +110,11 @@ class DataIsNewer(DataProblem, frozen=True, kw_only=True):
     """The index at which the node was last seen."""
 
 
+class NoCorruptAlarm(CheckArgs, frozen=True):
+    check = "no-corrupt-alarm"
+    distribution: str
+
+
 class HasDiskSpace(CheckArgs, frozen=True):
     check = "room-for-restore"
     reason: str

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.notes import Note, warning
+from etcdtui.model.notes import Note, task, warning
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.backups import SaveSnapshot, SaveToStore
 from etcdtui.ops.backups import executors, save_snapshot  # noqa: F401  # registers the executors
@@ -37,7 +37,9 @@ def plan_save(request: Request) -> Plan:
     call = f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {target}"
     step = Step.of(args, f"save a snapshot of {sanitize(row.name)}", call)
     v2_warning = save_snapshot.v2_warning(request.reader(row.endpoint), row) if request.reader else ""
+    needs = save_snapshot.restore_needs(request.reader(row.endpoint), state) if request.reader else ""
     notes: tuple[Note | str, ...] = (
+        *([task(needs)] if needs else []),
         *([warning(v2_warning)] if v2_warning else []),
         f"reads about {si_bytes(status_of(row).db_size)} from {sanitize(row.name)}, "
         f"{describe_lag(revisions_behind(state, row))}; nothing in the cluster changes",

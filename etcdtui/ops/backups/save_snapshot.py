@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import secrets
 import time
 from collections.abc import Callable
@@ -14,6 +15,7 @@ from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, State
+from etcdtui.model.distributions import BOOTSTRAP_PREFIX
 from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_status
 from etcdtui.model.state.space import time_for
@@ -158,6 +160,29 @@ def v2_warning(api: EtcdReader, row: EndpointRow) -> str:
     except EtcdtuiError:
         return ""
     return f"a snapshot leaves out the {describe_v2_keys(keys)}" if keys else ""
+
+
+def restore_needs(api: EtcdReader, state: ClusterState) -> str:
+    """Return what a restore of k3s, RKE2 or k0s needs besides the snapshot, or an empty string."""
+    server, name, token = state.server, "k3s or RKE2", "server/token in its data directory"
+    if server is not None and not server.distribution.is_rancher:
+        backup = server.command("backup", "--save-path=DIRECTORY")
+        return sanitize(f"k0s restores only its own archive, which has the certificates too: run `{backup}`")
+    if server is not None:
+        name, token = server.distribution, sanitize(server.token_file)
+    elif not _has_bootstrap_key(api):
+        return ""
+    return f"a restore of {name} also needs the server token of this time: back up {token}"
+
+
+def _has_bootstrap_key(api: EtcdReader) -> bool:
+    """Recognize k3s and RKE2 without access to their hosts. The key ends with a hash of the token."""
+    with contextlib.suppress(EtcdtuiError):
+        page = api.read_range(
+            *prefix_range(BOOTSTRAP_PREFIX), _V2_TIMEOUT, limit=1, serializable=True, keys_only=True
+        )
+        return any(re.fullmatch(BOOTSTRAP_PREFIX + b"[0-9a-f]{12}", kv.key) for kv in page.keys)
+    return False
 
 
 def _count_keys(api: EtcdReader, revision: int | None) -> int | None:

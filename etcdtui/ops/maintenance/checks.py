@@ -69,7 +69,8 @@ def _defrag_target(args: CanDefragment, state: ClusterState) -> Answer:
         return Answer(
             True, f"{name} is the leader: leadership is transferred to {sanitize(target.name)} first"
         )
-    return Answer(True, f"{name} is not the leader: the others keep serving")
+    others = "the other members keep the quorum" if state.server else "the others keep serving"
+    return Answer(True, f"{name} is not the leader: {others}")
 
 
 def about(space: Space) -> str:

@@ -136,7 +136,8 @@ def defrag_consequences(
         for row in rows
     )
     consequences: list[Note | str] = [
-        "a member does not respond while it is defragmented; the others keep serving",
+        "a member does not respond while it is defragmented"
+        + ("" if state.server else "; the others keep serving"),
         f"space to reclaim: {estimates}",
     ]
     leader = next((row for row in rows if row.member_id == state.leader_id), None)

@@ -43,7 +43,11 @@ def plan_start_all(request: Request) -> Plan:
     # The nodes of removed members stay stopped.
     removed = {r.node.name for r in state.rows if r.node and not r.member} if state.members_known else ()
     wanted = [node for node in state.nodes if node.name not in removed]
-    down = [n for n in wanted if not n.run_state.has_process or awaits_kubelet(request.provider, n)]
+    down = [
+        n
+        for n in wanted
+        if not n.run_state.has_process or n.has_outlived_server or awaits_kubelet(request.provider, n)
+    ]
     if not down:
         raise AlreadyDone(f"{sanitize(state.name)}: all nodes are already running")
     if traits(request.provider).starts_in_order:

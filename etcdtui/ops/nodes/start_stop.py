@@ -116,7 +116,7 @@ def start_step(
     """
     healthy = MemberHealthy(node.name, member_of(row))
     running = NodeRunState(node.name, member_of(row), states=(RunState.RUNNING,))
-    timeout = RENEW_TIMEOUT if traits(provider).restarts_nodes else START_TIMEOUT
+    timeout = RENEW_TIMEOUT if traits(provider).restarts_nodes or node.server else START_TIMEOUT
     call = startable(provider).plan_start(node.name)
     start = bare_start(node.name, call, healthy if wait else running, timeout)
     return replace(start, guards=checks(NodeStopped(node.name))) if guard else start
@@ -272,7 +272,7 @@ def start_sentence(state: ClusterState, starting: list[Node]) -> str:
 
 def plan_start_node(request: Request) -> Plan:
     row, node = target(request, "start")
-    is_waiting = awaits_kubelet(request.provider, node)
+    is_waiting = awaits_kubelet(request.provider, node) or node.has_outlived_server
     if node.run_state.has_process and not is_waiting:
         raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
     if traits(request.provider).restarts_nodes and node.run_state is RunState.FAILED:
@@ -310,11 +310,12 @@ START_NODE = Action(
 def plan_stop_node(request: Request) -> Plan:
     """Plan to stop a node, unless that would break the quorum."""
     row, node = target(request, "stop")
-    if node.run_state.has_ended:
+    if node.run_state.has_ended and not node.is_restarting:
         raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
     pods.require_stoppable(request.provider, node.name)
     guards = checks(
-        NodeRunning(node.name),
+        # In a restart loop, the state changes between the review and the step.
+        *([] if node.is_restarting else [NodeRunning(node.name)]),
         loss([(row, node)], "stopping"),
         *kept_data(request.provider, row, node, REPLACE),
     )
@@ -451,7 +452,9 @@ def plan_stop_all(request: Request) -> Plan:
     state = request.state
     if not state.nodes:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
-    pairs = [(state.row_of_node(n.name), n) for n in state.nodes if not n.run_state.has_ended]
+    pairs = [
+        (state.row_of_node(n.name), n) for n in state.nodes if not n.run_state.has_ended or n.is_restarting
+    ]
     if not pairs:
         raise AlreadyDone(f"{sanitize(state.name)}: no node runs")
     pairs.sort(key=_stop_order)

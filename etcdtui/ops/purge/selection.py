@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from etcdtui.errors import NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import KeyValue, prefix_range
+from etcdtui.model.distributions import BOOTSTRAP_PREFIX
 from etcdtui.model.kubernetes.keys import CLAIMS, DEFINITIONS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import Metadata, encryption, is_binary_object, read_metadata
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Scan
@@ -24,6 +25,7 @@ from etcdtui.ops.undelete.objects import describe, kind_of
 PROTECTED = (NAMESPACES, "minions", VOLUMES, CLAIMS, DEFINITIONS, SERVICES, "ranges", "volumeattachments")
 """Resources for which Kubernetes must clean up after a deletion, or whose deletion spreads."""
 RISKS = {
+    "bootstrap": "keys in which k3s and RKE2 keep their CAs and encryption keys; servers may not start",
     "protected": "objects that must be deleted through the API server",
     "finalizers": "objects with finalizers, which would not run",
     "dependents": "other objects owned by these; Kubernetes may delete them too, and they are not saved",
@@ -144,6 +146,8 @@ class Selection:
     def _count(self, kv: KeyValue, parts: KubernetesKey | None, metadata: Metadata | None) -> None:
         self.total.add(kv, parts)
         self.leased += bool(kv.lease)
+        if kv.key.startswith(BOOTSTRAP_PREFIX):
+            self._add_risk("bootstrap", kv, parts)
         if parts is None:
             group = to_text(kv.key[: kv.key.find(b"/", len(self._prefix)) + 1] or self._prefix)
         else:

@@ -26,6 +26,7 @@ from etcdtui.ops.arguments.recovery import REVISION_BUMP, ClearAlarms, CopyData,
 from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import forget_steps, local_file
+from etcdtui.ops.distributions import procedures
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.safety.data_checks import quorum_to_elect, unmounted
@@ -90,9 +91,31 @@ def require_all_managed(request: Request) -> None:
         )
 
 
+def _leave_to_distribution(request: Request, snapshot: str = "") -> None:
+    """Raise ManagedElsewhere on k3s, RKE2 and k0s, with their procedure for a restore or else a recovery."""
+    state, backup = request.state, None
+    # A diagnosis has no reader, and shows only the one-line hint of the host's refusal.
+    if (server := state.server) is None or request.reader is None:
+        return
+    pairs = tuple(pair for pair in recovery_steps.pairs_of(request) if pair[1].server is not None)
+    if not pairs:
+        raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
+    if snapshot:
+        is_here = is_address(snapshot) or Path(snapshot).expanduser().is_file()
+        if is_here and snapshot.endswith(".db") and not is_address(snapshot):
+            snapshots.snapshot_status(Path(snapshot).expanduser())
+        backup, survivor = procedures.Backup(snapshot, not is_here), pairs[0][1]
+    else:
+        held = recovery_steps.held_data(request.provider, pairs)
+        wanted = request.options.get("node") or _keeper(state, held) or _best(pairs, held) or ""
+        survivor = find_survivor(pairs, held, wanted)[1]
+    raise procedures.refusal(state, server, survivor, backup)
+
+
 def plan_restore(request: Request) -> Plan:
     """Plan to replace the cluster with a new one restored from a snapshot. Reads the whole file."""
     given = request.options.get("snapshot") or newest(request)
+    _leave_to_distribution(request, str(given or "SNAPSHOT"))
     if not given:
         raise UsageError("snapshot required", "specify the snapshot file")
     pairs = recovery_steps.pairs_of(request)
@@ -302,6 +325,7 @@ class Recovery:
 
 def plan_recover_quorum(request: Request) -> Plan:
     """Plan a new cluster from a surviving node: either that node alone, or its data on all nodes."""
+    _leave_to_distribution(request)
     provider, state, pairs = request.provider, request.state, recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
     wanted = request.options.get("node") or _keeper(state, held) or _best(pairs, held) or ""

@@ -8,6 +8,7 @@ import threading
 import time
 from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import Any, Protocol
 from urllib.parse import urlsplit
@@ -164,6 +165,7 @@ class TunneledEndpoint:
         """The host that the open connection goes through."""
         self._inner: EtcdWriter | None = None
         self._tunnel: Tunnel | None = None
+        self._metrics_tunnel: Tunnel | None = None
         self._callbacks: list[Callable[[], None]] = []
         self._closed = False
         self._refusal: tuple[str, int | None, float] | None = None
@@ -309,10 +311,37 @@ class TunneledEndpoint:
         if self._key_pair and endpoint.tls:
             tls = replace(endpoint.tls, cert=self._key_pair[0], key=self._key_pair[1])
             endpoint = replace(endpoint, tls=tls, login=None)
+        endpoint = replace(endpoint, find_metrics=partial(self._metrics_target, host, endpoint))
         if host.connection.is_local:
             return dial(replace(endpoint, url=url)), None
         tunnel = Tunnel(self._provider.socket_path(), self._connect)
         return dial(replace(endpoint, url=url, address=address_of(tunnel.path))), tunnel
+
+    def _metrics_target(self, host: EtcdHost, client: Target) -> Target | None:
+        """Return the listener with the metrics, if the client port has none."""
+        if not (url := host.metrics_url(self.target.url)):
+            return None
+        # etcd presents its client certificate there, which may be valid only for the advertised name.
+        name = urlsplit(client.url).hostname or ""
+        tls = client.tls and replace(client.tls, server_name=client.tls.server_name or name)
+        direct = target(url, tls)
+        if host.connection.is_local:
+            return direct
+        path = self._provider.socket_path()
+        with self._lock:
+            if self._metrics_tunnel is None and not self._closed:
+                self._metrics_tunnel = Tunnel(path, self._connect_metrics)
+            tunnel = self._metrics_tunnel
+        return replace(direct, address=address_of(tunnel.path)) if tunnel else None
+
+    def _connect_metrics(self) -> Any:
+        host = self._host
+        parts = urlsplit(url := host.metrics_url(self.target.url))
+        try:
+            timeout = TUNNEL_TIMEOUT * host.connection.time_factor
+            return host.connection.channel(parts.hostname or "", parts.port or 0, timeout)
+        except (ChannelException, ValueError):
+            raise Unreachable(f"{host.name} cannot connect to {sanitize(url)}") from None
 
     def _client_tls(self, host: EtcdHost, url: str) -> ClientTls | None:
         if url.startswith("http:"):
@@ -326,9 +355,9 @@ class TunneledEndpoint:
     def _reconnect(self) -> None:
         """Close the connection. The next request opens a new one, unless this endpoint is closed."""
         with self._lock:
-            inner, tunnel = self._inner, self._tunnel
-            self._inner = self._tunnel = None
-        if tunnel is not None:
+            inner, tunnels = self._inner, (self._tunnel, self._metrics_tunnel)
+            self._inner = self._tunnel = self._metrics_tunnel = None
+        for tunnel in filter(None, tunnels):
             tunnel.close()
         if inner is not None:
             inner.close()
@@ -406,9 +435,11 @@ def etcdctl_endpoint(
         return EtcdctlResult(done.code, "", done.err)
 
     def published(timeout: float) -> str:
+        own = next((ours for ours, served in host.own_urls().items() if served == url), "")
+        listener = host.metrics_url(own) or url
         checked = ["--insecure"] if flags else []
         secured = [word for flag, path in tls for word in (f"--{flag}", path)]
-        argv = script(_METRICS, f"{timeout:g}", *checked, *secured, f"{url}/metrics")
+        argv = script(_METRICS, f"{timeout:g}", *checked, *secured, f"{listener}/metrics")
         done = command(argv, timeout=timeout + 1)
         if done.code:
             raise Refused(f"{host.name}: curl returned no metrics: {sanitize(done.err, 160)}")

@@ -175,7 +175,8 @@ class Backups:
             cluster=self._session.profile, recipient=self._settings.recipient,
         )  # fmt: skip
         self._error, self._saved_at = "", time.monotonic()
-        self._report(Severity.OK, f"snapshot saved: {saved.sentence()}")
+        needs = save_snapshot.restore_needs(self._session.reader(row.endpoint), state)
+        self._report(Severity.OK, "; ".join(filter(None, (f"snapshot saved: {saved.sentence()}", needs))))
         if warning := save_snapshot.v2_warning(self._session.reader(row.endpoint), row):
             self._report(Severity.WARNING, warning)
         try:

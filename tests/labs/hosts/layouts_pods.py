@@ -1,4 +1,4 @@
-"""Imitations of RKE2's and OpenShift's static pods under a real kubelet, without their API servers."""
+"""An imitation of OpenShift's static pod under a real kubelet. It proves nothing about its operator."""
 
 from __future__ import annotations
 
@@ -9,9 +9,6 @@ from tests.labs.hosts import kubelet
 from tests.labs.hosts.layouts import Layout
 from tests.labs.kube.images import name
 from tests.support.tools import release
-
-_PLAIN, _WITH_SHELL = name(release(), shell=False), name(release())
-
 
 _BUSYBOX = "localhost/busybox:latest"
 _NEIGHBOR = f"""\
@@ -37,66 +34,19 @@ def _static_pod(
     config_file: str,
     data: str,
     image: str,
-    ours: str = _PLAIN,
-    flag: str = "",
-    files: Mapping[str, str] | None = None,
     refused: Mapping[str, str],
 ) -> Layout:
     folder = manifest.rpartition("/")[0]
-    names = {image: ours, _BUSYBOX: _BUSYBOX}
+    names = {image: name(release()), _BUSYBOX: _BUSYBOX}
     neighbor = {f"{folder}/kube-apiserver.yaml": _NEIGHBOR}
     return Layout(
         name=called, shown=f"static pod {manifest}", data=data, refused=refused,
-        prepare=partial(kubelet.put, config_file=config_file, folder=folder, names=names, flag=flag),
-        files={manifest: text.replace("IMAGE", image), **neighbor, **(files or {})},
+        prepare=partial(kubelet.put, config_file=config_file, folder=folder, names=names),
+        files={manifest: text.replace("IMAGE", image), **neighbor},
         start=kubelet.START,
-        end=f"{kubelet.END} rm -rf {folder} /var/lib/rancher {config_file}",
+        end=f"{kubelet.END} rm -rf {folder} {config_file}",
     )  # fmt: skip
 
-
-_RKE2 = "/var/lib/rancher/rke2"
-_SERVER = f"{_RKE2}/server/db/etcd"
-RKE2 = _static_pod(
-    called="rke2",
-    manifest=f"{_RKE2}/agent/pod-manifests/etcd.yaml",
-    config_file=f"{_RKE2}/agent/etc/kubelet.conf",
-    flag="--pod-manifest-path",
-    data=_SERVER,
-    image="docker.io/rancher/hardened-etcd:v3.6.7-k3s1-build20260126",
-    refused=dict.fromkeys(["upgrade", "replace", "remove"], "RKE2"),
-    files={f"{_SERVER}/config": "SETTINGS\n"},
-    text=f"""\
-apiVersion: v1
-kind: Pod
-metadata:
-  labels:
-    component: etcd
-    tier: control-plane
-  name: etcd
-  namespace: kube-system
-spec:
-  containers:
-  - args:
-    - --config-file={_SERVER}/config
-    command:
-    - etcd
-    image: index.IMAGE
-    imagePullPolicy: IfNotPresent
-    name: etcd
-    volumeMounts:
-    - mountPath: {_SERVER}
-      name: dir0
-  hostNetwork: true
-  priorityClassName: system-cluster-critical
-  volumes:
-  - hostPath:
-      path: {_SERVER}
-      type: DirectoryOrCreate
-    name: dir0
-status: {{}}
-""",
-)
-"""The manifest as written by the RKE2 server. The configuration file is inside the data directory."""
 
 OPENSHIFT = _static_pod(
     called="openshift",
@@ -104,7 +54,6 @@ OPENSHIFT = _static_pod(
     config_file="/etc/kubernetes/kubelet.conf",
     data="/var/lib/etcd",
     image="quay.io/openshift-release-dev/ocp-v4.0-art-dev:etcd",
-    ours=_WITH_SHELL,
     refused=dict.fromkeys(["upgrade", "replace", "remove"], "OpenShift"),
     text="""\
 apiVersion: v1

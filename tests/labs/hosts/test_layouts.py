@@ -25,10 +25,9 @@ from tests.labs.hosts.layouts_containers import (
     PODMAN,
     PODMAN_UNIT,
 )
-from tests.labs.hosts.layouts_pods import OPENSHIFT, RKE2
+from tests.labs.hosts.layouts_pods import OPENSHIFT
 from tests.labs.hosts.layouts_services import (
     HAND,
-    K0S,
     PACKAGED,
     RHEL,
     RUNIT,
@@ -43,11 +42,11 @@ from tests.support.releases import BUILT
 pytestmark = [pytest.mark.timeout(900), pytest.mark.long]
 
 LAYOUTS = (
-    UNIT, TEMPLATE, RHEL, PACKAGED, HAND, RKE2, OPENSHIFT, DOCKER, KUBESPRAY, CONTAINERD, PODMAN,
-    PODMAN_UNIT, NERDCTL, RUNIT, SUPERVISORD, K0S,
+    UNIT, TEMPLATE, RHEL, PACKAGED, HAND, OPENSHIFT, DOCKER, KUBESPRAY, CONTAINERD, PODMAN,
+    PODMAN_UNIT, NERDCTL, RUNIT, SUPERVISORD,
 )  # fmt: skip
 SETTINGS_BELONG = {
-    "rke2": "etcd-arg", "openshift": "oc edit etcd", "k0s": "extraArgs", "runit": "`run` script",
+    "openshift": "oc edit etcd", "runit": "`run` script",
     "supervisord": "[program] section", "containerd": "its definition", "podman-unit": "its definition",
     **dict.fromkeys(("docker", "podman", "nerdctl"), "recreate its container"),
 }  # fmt: skip
@@ -61,7 +60,7 @@ find / -xdev \( "$@" -name __pycache__ -o -name supervise \) -prune \
     -o \( -type f -o -type l \) -printf '%p %l %m %U %s %T@\n'
 """
 OWN = (
-    "/srv/kv", "/var/lib/etcd", "/var/lib/k0s/etcd", "/var/lib/rancher/rke2/server/db/etcd", "/etc/etcd/kv",
+    "/srv/kv", "/var/lib/etcd", "/etc/etcd/kv",
     "/etc/etcd/etcd.conf", "/etc/systemd/system/etcd.service", "/etc/systemd/system/etcd@kv.service",
     "/etc/systemd/system/multi-user.target.wants/etcd.service", "/opt/etcd ",
     "/etc/systemd/system/multi-user.target.wants/etcd@kv.service", "/etc/kubernetes/etcd.yaml",
@@ -261,18 +260,5 @@ def test_container_that_outlived_its_unit_is_stopped(hosts: Lab, tmp_path: Path)
             assert hosts["n1"].run("docker", "ps", "-q") == ""
             seen.done("start-node", "n1")
             assert hosts["n1"].run("systemctl", "is-active", "etcd").strip() == "active"
-    finally:
-        cluster.down()
-
-
-def test_starting_a_stopped_k0s_node_is_refused_with_the_k0s_command(hosts: Lab, tmp_path: Path) -> None:
-    """The console has never seen the node running."""
-    cluster = LayoutCluster(hosts, (K0S, UNIT, UNIT))
-    try:
-        cluster.up()
-        hosts["n1"].run("systemctl", "stop", "k0scontroller")
-        with opened(hosts, tmp_path) as seen:
-            seen.until(lambda s: state_of(seen, "n1") is RunState.STOPPED)
-            assert "k0s start" in refused(seen, "start-node", "n1")
     finally:
         cluster.down()

@@ -14,13 +14,14 @@ from etcdtui.config.remote import HostTls
 from etcdtui.errors import NodeError, NotYet, OutcomeUnknown, ProviderError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import Node, RunState
+from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager, ServiceSettings
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
-from etcdtui.providers.ssh.host.detect.status import describe, mismatches
+from etcdtui.providers.ssh.host.detect.status import describe, is_service_down, mismatches
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.log import Log
@@ -87,6 +88,10 @@ class EtcdHost(Host):
 
         return Releases(self.files)
 
+    def _is_available(self, probe: ProbeResult) -> bool:
+        """A distribution's server that has lost its data is not free for a plain etcd."""
+        return self.etcd.server is None and super()._is_available(probe)
+
     # -- reachability --------------------------------------------------------------------------------
 
     def unprobed(self) -> ProviderError | None:
@@ -145,6 +150,16 @@ class EtcdHost(Host):
         """Translate a URL that etcdtui uses back to the URL that works on the host itself."""
         return self.own_urls().get(url, url)
 
+    def metrics_url(self, url: str) -> str:
+        """Return the URL on the host that has the metrics of an endpoint whose port serves only gRPC."""
+        settings = self.etcd.settings
+        if url not in self.own_urls() or not (http_urls := settings.get("listen-client-http-urls")):
+            return ""
+        for listener in split_urls(f"{settings.get('listen-metrics-urls', '')},{http_urls}"):
+            if listener.startswith("http"):
+                return listener.replace("//0.0.0.0:", "//127.0.0.1:").replace("//[::]:", "//[::1]:")
+        return ""
+
     # -- TLS files -----------------------------------------------------------------------------------
 
     def client_tls(self, files: HostTls | None) -> ClientTls | None:
@@ -197,7 +212,9 @@ class EtcdHost(Host):
         self.silence = self.trouble if state is RunState.RUNNING else ""
         if state is RunState.FAILED and (why := self._why_failed(probe)):
             detail = f"{detail}: {why}"
-        return self._node(state, detail, pid)
+        is_pod = self.etcd.manager is ServiceManager.STATIC_POD
+        has_outlived = is_pod and pid is not None and is_service_down(probe)
+        return replace(self._node(state, detail, pid), has_outlived_server=has_outlived)
 
     def _why_failed(self, probe: ProbeResult) -> str:
         """Return the failure reason from the log. The log is read only once per failure."""
@@ -217,4 +234,5 @@ class EtcdHost(Host):
             is_restarting=state is RunState.FAILED and self.unit_property("SubState") == "auto-restart",
             run=str(pid or "") if detected.manager is ServiceManager.STATIC_POD else "",
             memory_limit=int(limit) if (limit := self.unit_property("MemoryMax")).isdecimal() else None,
+            server=detected.server,
         )  # fmt: skip

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from etcdtui.config.remote import SshHost, SshProfile
+from etcdtui.model.distributions import Distribution, Server
 from etcdtui.model.settings.arguments import parse_flags, without_force_new
 from etcdtui.model.settings.effective import ReadFile, read_settings, split_urls
 from etcdtui.providers.ssh.host.detect.manifest import (
@@ -15,6 +16,7 @@ from etcdtui.providers.ssh.host.detect.manifest import (
     client_urls,
     command_in,
     find_manifest,
+    has_annotation,
     mounts_in,
     pod_in,
     read_candidate,
@@ -23,6 +25,12 @@ from etcdtui.providers.ssh.host.detect.manifest import (
 )
 from etcdtui.providers.ssh.host.detect.pod_name import PodName
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process, StoppedContainer, host_path
+from etcdtui.providers.ssh.host.detect.servers import (
+    RKE2_ANNOTATION,
+    etcd_settings,
+    find_server,
+    server_of_etcd,
+)
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
 from etcdtui.providers.ssh.host.detect.supervision import (
     Action,
@@ -30,6 +38,7 @@ from etcdtui.providers.ssh.host.detect.supervision import (
     others_in,
     supervisor_of,
     supervisor_of_manifest,
+    supervisor_of_server,
     supervisor_of_tool,
     supervisor_of_unit,
 )
@@ -101,6 +110,8 @@ class DetectedService:
     mounts: Mapping[str, str] = field(default_factory=dict)
     """The host directory of each mount point of a static pod. A manual restore often changes only this."""
     pod: PodName = field(default_factory=PodName)
+    server: Server | None = None
+    """The server of k3s, RKE2 or k0s that runs etcd. Its service starts and stops etcd."""
 
     def refusal(self, action: Action) -> tuple[str, str]:
         """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
@@ -163,7 +174,8 @@ def exclude_unrelated_processes(
     """
     accounts = {0, login, probe.owner} - {-1}
     units = {known.unit, *probe.candidates}
-    members = [p for p in probe.processes if runs_member(p.argv) and (p.comm == "etcd" or p.unit in units)]
+    members = [p for p in probe.processes if runs_member(p.argv) and p.comm == "etcd"]
+    members += _embedding(probe, known.server)
     ours = [
         p for p in members
         if p.in_pod or p.pid == probe.pidfile or {p.unit, p.runner} & units - {""}
@@ -187,6 +199,13 @@ def exclude_unrelated_processes(
     return probe
 
 
+def _embedding(probe: ProbeResult, server: Server | None) -> list[Process]:
+    """Return the process of a k3s server, which has etcd inside."""
+    if server is None or server.distribution is not Distribution.K3S:
+        return []
+    return [process for process in probe.embedded if server.unit in ("", process.unit)]
+
+
 def detect(
     probe: ProbeResult, configured: ServiceSettings, known: DetectedService, read: ReadFile
 ) -> DetectedService:
@@ -195,6 +214,89 @@ def detect(
     Args:
         known: the previous detection result.
     """
+    read = _once(probe, read)
+    server, has_files = find_server(probe, read)
+    if server is None and known.server is not None and known.server.service in probe.services:
+        server = known.server
+    if server is not None and _is_chosen(server, configured, known, probe, has_files):
+        probe.processes += [own for own in _embedding(probe, server) if own not in probe.processes]
+        return _served(server, configured, known, probe, read)
+    detected = _detect(probe, configured, known, read)
+    if detected.manifest and has_annotation(read_pod(detected.manifest, read), RKE2_ANNOTATION):
+        distribution = Distribution.RKE2
+    elif detected.supervisor is not None and detected.supervisor.above == Distribution.K0S.program:
+        distribution = Distribution.K0S
+    else:
+        return detected
+    return _with_server(detected, server_of_etcd(distribution, detected.data_dir, server))
+
+
+def _once(probe: ProbeResult, read: ReadFile) -> ReadFile:
+    """Read each file once for a probe, because each read is a round trip."""
+    return lambda path: probe.texts[path] if path in probe.texts else probe.texts.setdefault(path, read(path))
+
+
+def _is_chosen(
+    server: Server, configured: ServiceSettings, known: DetectedService, probe: ProbeResult, has_files: bool
+) -> bool:
+    """Return whether the server runs the member. Its host may also have an etcd of another cluster."""
+    if is_configured(configured):
+        is_named = configured.unit and server.service in (configured.unit, _unit(configured.unit).unit)
+        return bool(is_named) or configured.manifest == server.manifest
+    if known.manager is not ServiceManager.UNKNOWN:
+        return known.server is not None
+    if has_files and (_embedding(probe, server) or _own_process(probe, server)):
+        return True
+    has_other = probe.processes or probe.manifest in ("present", "aside") or any(probe.candidates.values())
+    return not has_other and (has_files or not probe.candidates)
+
+
+def _own_process(probe: ProbeResult, server: Server) -> Process | None:
+    """Return the server's etcd, whose data directory may differ from a configuration that was edited."""
+
+    def is_own(process: Process) -> bool:
+        if server.distribution is Distribution.RKE2:
+            config = parse_flags(process.argv).get("config-file", "")
+            return process.in_pod and config.endswith(f"{server.distribution.etcd_subdirectory}/config")
+        if server.distribution is Distribution.K3S:
+            return process in probe.embedded
+        return process.data_dir == server.etcd_dir or (bool(server.unit) and process.unit == server.unit)
+
+    return next(filter(is_own, probe.processes), None)
+
+
+def _served(
+    server: Server, configured: ServiceSettings, known: DetectedService, probe: ProbeResult, read: ReadFile
+) -> DetectedService:
+    """Return the service of a distribution's server."""
+    process, name = _own_process(probe, server), server.distribution
+    if process is not None and name is not Distribution.K3S:
+        settings = read_settings(process.argv, process.env, read)
+        server = server_of_etcd(name, settings.get("data-dir", ""), server)
+    else:
+        # k0s passes its settings only as flags, so those of its last run are the most complete.
+        earlier = known.settings if known.data_dir == server.etcd_dir else {}
+        settings = {**earlier, **etcd_settings(server, probe.host, read)}
+    if name is Distribution.RKE2:
+        detected = _static(configured, process, known, probe, read, server.manifest)
+        probe.unit = probe.unit or probe.services.get(server.unit, {})
+    else:
+        manager = ServiceManager.SUPERVISED if server.service else ServiceManager.PROCESS
+        detected = DetectedService(
+            manager=ServiceManager.SYSTEMD if server.unit else manager,
+            argv=process.argv if process else (), binary=process.exe if process else known.binary,
+            uid=process.uid if process else known.uid, log_file=configured.log_file or server.log_file,
+        )  # fmt: skip
+    return _with_server(replace(detected, settings=settings), server)
+
+
+def _with_server(detected: DetectedService, server: Server) -> DetectedService:
+    return replace(detected, server=server, unit=server.unit, supervisor=supervisor_of_server(server))
+
+
+def _detect(
+    probe: ProbeResult, configured: ServiceSettings, known: DetectedService, read: ReadFile
+) -> DetectedService:
     process = member_process(probe, configured, known, read)
     elsewhere = configured.unit or configured.pid_file
     if configured.manifest or (not elsewhere and _is_pod(probe, process, read)):
@@ -311,7 +413,7 @@ def _unit(name: str) -> DetectedService:
 
 def is_etcd_unit(probe: ProbeResult, detected: DetectedService, configured: ServiceSettings) -> bool:
     """Return whether the unit is an etcd service rather than the login session or job that started etcd."""
-    if configured.unit or detected.unit in probe.candidates:
+    if configured.unit or detected.server or detected.unit in probe.candidates:
         return True
     pid = probe.unit.get("MainPID", "0")
     return any(pid in (str(p.pid), str(p.ppid)) for p in probe.processes if p.unit == detected.unit) or any(
@@ -328,6 +430,10 @@ def as_process(
 
 def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> DetectedService:
     """Return the service with the settings of its systemd unit, based on a full probe of the unit."""
+    if detected.server is not None:
+        server = find_server(probe, read := _once(probe, read))[0]
+        server = server if server is not None and server.unit == detected.unit else detected.server
+        return _served(server, SshHost(), detected, probe, read)
     process, row = unit_process(probe), supervisor_of_unit(detected.unit)
     start = start_of(probe.unit, read)
     argv, env, cwd = start.argv, dict(start.env), ""
@@ -338,16 +444,12 @@ def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> 
         cwd = working_directory(probe.unit)
     # If the unit starts something other than etcd, its flags are not etcd settings.
     settings = read_settings(argv, env, read, cwd) if process or is_server(start.program) else {}
-    if row is not None and row.config:
-        settings = read_settings(("etcd", f"--config-file={row.config}"), {}, read)
     contained = start.contained or (process or detected).contained
     if process is not None:
         settings = process.on_host(settings)
     elif contained:
         # The paths in the command line are inside the container and are not valid on the host.
         settings = {**settings, "data-dir": "", "wal-dir": "", **detected.settings}
-    if row is not None:
-        settings.setdefault("data-dir", row.data)
     # A configuration file need not be read again: `settings` already has its current content.
     next_settings = read_settings(start.argv, start.env, lambda _: "") if is_server(start.program) else {}
     return DetectedService(
@@ -373,6 +475,8 @@ def member_process(
     Args:
         known: the previous detection result.
     """
+    if known is not None and known.server is not None:
+        return _own_process(probe, known.server)
     if configured.unit:
         return unit_process(probe) or next(
             (p for p in probe.processes if p.unit.startswith(configured.unit)), None
@@ -432,11 +536,12 @@ def _static(
     known: DetectedService,
     probe: ProbeResult,
     read: ReadFile,
+    path: str = "",
 ) -> DetectedService:
     argv: tuple[str, ...] = process.argv if process else ()
     env = dict(process.env) if process else {}
     started, pod = (process.argv, process.pod) if process is not None else (known.argv, "")
-    manifest = configured.manifest or find_manifest(probe.pods, started, read, pod) or known.manifest
+    manifest = path or configured.manifest or find_manifest(probe.pods, started, read, pod) or known.manifest
     if not manifest and probe.manifest in ("present", "aside", "hidden"):
         manifest = MANIFEST
     text = read_pod(manifest, read) if manifest else ""

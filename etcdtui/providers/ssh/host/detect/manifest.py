@@ -96,6 +96,13 @@ def pod_in(text: str, others: Iterable[str] = ()) -> PodName | None:
         return None
 
 
+def has_annotation(text: str, name: str) -> bool:
+    try:
+        return name in _load(text)["metadata"]["annotations"]
+    except (ValueError, KeyError, TypeError):
+        return False
+
+
 def _name_match_length(text: str, pod: str) -> int:
     """Return the length of the pod name prefix that matches the manifest's name, or 0."""
     about = _load(text)["metadata"]

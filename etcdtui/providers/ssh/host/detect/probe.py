@@ -86,6 +86,8 @@ fi
 )
 
 
+K3S_PROCESS = "k3s-server"
+_CONTAINER = re.compile("docker|libpod|kubepods|lxc")
 _HIERARCHY = re.compile(r"^\d+:[^:]*:")
 _STATIC_POD = re.compile(r"/(?!user\.slice)([^/.]+(\.slice)?/)*[^/]*pod[0-9a-f]{32}\b")
 
@@ -220,6 +222,16 @@ class ProbeResult:
     pods: list[str] = field(default_factory=list)
     """The manifests in the kubelet's static pod directory that mention etcd."""
     stopped: list[StoppedContainer] = field(default_factory=list)
+    services: dict[str, dict[str, str]] = field(default_factory=dict)
+    """The properties of the units that may run k3s, RKE2 or k0s."""
+    init_scripts: dict[str, bool] = field(default_factory=dict)
+    """The OpenRC services that run one of those, and whether they start at boot."""
+    dropins: list[str] = field(default_factory=list)
+    """The paths of additional configuration files of k3s and RKE2."""
+    texts: dict[str, str] = field(default_factory=dict)
+    """The files that were read to interpret this probe, by path."""
+    embedded: list[Process] = field(default_factory=list)
+    """The k3s servers that root runs on the host itself. They may have another datastore than etcd."""
 
 
 def host_path(path: str, mounts: Mapping[str, str]) -> str:
@@ -249,7 +261,7 @@ def probe_arguments(
     """Return the arguments for `PROBE`. Empty values are not probed.
 
     Args:
-        known_units: units of distributions that embed etcd, each as ``UNIT=DATA_DIRECTORY``.
+        known_units: the usual units of distributions, which may start them through a wrapper.
     """
     # systemd 219 takes one property for each -p.
     properties = " ".join(f"-p{name}" for name in UNIT_PROPERTIES)
@@ -276,7 +288,7 @@ _PROCESS_LINE = re.compile(r"/proc/(\d+)/(?:status:(Name|State|Uid|PPid):\t|(cgr
 def parse_probe(text: str) -> ProbeResult:
     """Parse the output of a probe; unknown lines are skipped."""
     probe, init = ProbeResult(), ""
-    units: list[dict[str, str]] = []
+    units: dict[str, list[dict[str, str]]] = {"likely": [], "server": []}
     process: Process | None = None
     # Avoid splitlines(): an argument may contain other characters that it treats as line breaks.
     for line in text.split("\n"):
@@ -310,16 +322,17 @@ def parse_probe(text: str) -> ProbeResult:
             probe.space = (*probe.space, (free * size, blocks * size))
         elif word == "host":
             probe.host = rest
-        elif word == "candidate":
-            name, _, state = rest.partition(" ")
-            probe.candidates[name] = state.startswith("enabled")
-            if state.endswith((" active", " reloading")):
-                probe.active.add(name)
-        elif word == "likely":
+        elif word in units:
             key, _, value = rest.partition("=")
-            if not key or not units:
-                units.append({})
-            units[-1][key] = f"{units[-1][key]}\n{value}" if key in units[-1] else value
+            if not key or not units[word]:
+                units[word].append({})
+            unit = units[word][-1]
+            unit[key] = f"{unit[key]}\n{value}" if key in unit else value
+        elif word == "init":
+            name, _, state = rest.partition(" ")
+            probe.init_scripts[name] = state == "enabled"
+        elif word == "dropin":
+            probe.dropins.append(rest)
         elif word == "beside" and len(parts := rest.split(" ", 2)) == 3 and parts[0].isdecimal():
             probe.beside.append(Neighbor(int(parts[0]), parts[1], parts[2]))
         elif word == "within" and probe.beside:
@@ -332,7 +345,10 @@ def parse_probe(text: str) -> ProbeResult:
             probe.pods.append(rest)
         elif process is not None:
             _set_property(process, word, rest)
-    for unit in units:
+    probe.services = {
+        unit["Id"]: unit for unit in units["server"] if unit.get("Id") and unit.get("ExecStart")
+    }
+    for unit in units["likely"]:
         commands = list(shown_commands(unit.get("ExecStart", "")))
         name = unit.get("Id", "")
         if name and (_ETCD_UNIT_NAME.fullmatch(name) or not commands or any(map(may_start_etcd, commands))):
@@ -342,6 +358,13 @@ def parse_probe(text: str) -> ProbeResult:
     for entry in probe.processes:
         entry.cgroup = entry.cgroup.removeprefix(init)
     probe.processes = [entry for entry in probe.processes if _is_alive(entry)]
+    probe.embedded = [
+        entry
+        for entry in probe.processes
+        if entry.comm == K3S_PROCESS
+        and entry.uid == 0
+        and not (entry.contained or _CONTAINER.search(entry.cgroup))
+    ]
     return probe
 
 

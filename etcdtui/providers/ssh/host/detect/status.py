@@ -107,6 +107,8 @@ def _systemd(
     if (restarts := unit.get("NRestarts", "0")) not in ("", "0"):
         parts.append(f"restarted {plural(int(restarts), 'time')} by systemd" if restarts.isdecimal() else "")
     if state is RunState.RUNNING and process is None:
+        if detected.server is not None and active != "deactivating":
+            state = RunState.STARTING
         parts.append(Mismatch("the unit is active but has no etcd process"))
     if unit.get("UnitFileState") in ("disabled", "masked"):
         parts.append(Mismatch(f"the unit is {unit['UnitFileState']}: it does not start at boot"))
@@ -138,6 +140,8 @@ def _static(
     parts = [f"pid {process.pid}" if process else "", f"static pod {detected.manifest}".rstrip()]
     if probe.manifest == "hidden":
         parts.append("reading the manifest directory requires root")
+    if detected.unit:
+        return _rke2(probe, detected.unit, process, parts)
     if process is not None:
         if detected.manifest and probe.manifest in ("absent", "aside"):
             parts.append("its manifest was moved out: the kubelet is stopping it")
@@ -146,6 +150,28 @@ def _static(
         parts.append("its manifest exists, but etcd is not running: check the kubelet")
         return RunState.STARTING, parts, None
     return RunState.STOPPED, [*parts, _MANIFEST.get(probe.manifest, "")], None
+
+
+def is_service_down(probe: ProbeResult) -> bool:
+    """Return whether the probed unit is stopped, has failed or waits for its restart."""
+    is_queued = probe.unit.get("Job", "0") not in ("", "0")
+    has_ended = probe.unit.get("ActiveState") in ("inactive", "failed") and not is_queued
+    return has_ended or probe.unit.get("SubState") == "auto-restart"
+
+
+def _rke2(
+    probe: ProbeResult, unit: str, process: Process | None, parts: list[str]
+) -> tuple[RunState, list[str], Process | None]:
+    """The manifest says nothing: it stays while the unit is stopped, and every start writes it again."""
+    active, sub = probe.unit.get("ActiveState", "unknown"), probe.unit.get("SubState", "")
+    parts.append(f"{unit} {active} ({sub})")
+    if process is not None:
+        if is_service_down(probe):
+            parts.append(Mismatch(f"{unit} is down, so no kubelet would start etcd again"))
+        return RunState.RUNNING, parts, process
+    if not is_service_down(probe):
+        return RunState.STARTING, [*parts, "its kubelet has not started etcd"], None
+    return (RunState.STOPPED if active == "inactive" else RunState.FAILED), parts, None
 
 
 def _process(

@@ -10,8 +10,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+from etcdtui.model.distributions import Distribution, Server
 from etcdtui.providers.ssh.host.detect.probe import Neighbor, Process, unit_of
 from etcdtui.providers.ssh.host.detect.shell_command import CONTAINER_TOOLS, SHELLS, WRAPPERS
+from etcdtui.suggestions import Command
 
 
 class Action(StrEnum):
@@ -42,8 +44,6 @@ class Supervisor:
     """Name of the systemd unit that runs the supervisor, or a regex for it."""
     data: str = ""
     """Path of etcd's data directory."""
-    config: str = ""
-    """Path of etcd's config file, if etcd is embedded in the supervisor's process."""
     tls: tuple[str, ...] = ()
     """Paths of the CA, client certificate and client key on the host."""
     commands: Mapping[Action, str] = field(default_factory=dict)
@@ -56,6 +56,8 @@ class Supervisor:
     """Manual instructions that take the place of `instead` if the operator asked for this `Action.id`."""
     is_distribution: bool = False
     """Whether it manages the membership, so that etcd's own procedures do not apply."""
+    certificates: str = ""
+    """The way to renew etcd's certificates, if it manages them."""
 
     def argv(self, action: Action, service: str) -> list[str]:
         """Return the command for an action on a container or service."""
@@ -106,15 +108,9 @@ def _restarting(name: str, above: str, start: str, stop: str) -> Supervisor:
     )  # fmt: skip
 
 
-_K0S = "/var/lib/k0s/pki"
 KOPS_ROLL = "`kops rolling-update cluster --instance-group-roles=control-plane --force --yes`"
 """Without --yes, kOps only shows a preview. Without the role, it replaces the workers too."""
 KOPS_APPLY = f"with `kops edit cluster`, then run `kops update cluster --yes` and {KOPS_ROLL}"
-
-
-def _rancher(name: str) -> tuple[str, ...]:
-    folder = f"/var/lib/rancher/{name}/server/tls/etcd"
-    return f"{folder}/server-ca.crt", f"{folder}/client.crt", f"{folder}/client.key"
 
 
 def _procedures(*, remove: str, add: str, restore: str, recover: str) -> dict[str, str]:
@@ -126,32 +122,60 @@ def _procedures(*, remove: str, add: str, restore: str, recover: str) -> dict[st
     }  # fmt: skip
 
 
-def _rancher_procedures(name: str, stop: str) -> dict[str, str]:
-    server = f"/var/lib/rancher/{name}/server"
-    first = f"run {stop} on all servers, and copy {server}/token and {server}/db to a safe place"
-    rejoin = (
-        f"start it normally. On each other server, move {server}/db to another place, point `server:` at "
-        "that first server, keep the token, and start it"
-    )
-    return _procedures(
-        remove=f"check that the other servers have a quorum, and copy {server}/token and the snapshots in "
-        f"{server}/db to another host. Run `kubectl delete node NAME`, which removes its member, and disable "
-        "its unit: its next start discards its etcd data",
-        add=f"start {name} on the host with the cluster's token, and with `server:` set to a running server",
-        restore=f"{first}. On one server, unset `server:` and run `{name} server --cluster-reset "
-        "--cluster-reset-restore-path=FILE` with the unit's other options and the token of the snapshot's "
-        f"time; then {rejoin}",
-        recover=f"{first}. On the server with the newest data, unset `server:` and run "
-        f"`{name} server --cluster-reset` with the unit's other options; then {rejoin}",
-    )
+def supervisor_of_server(server: Server) -> Supervisor:
+    """Return the row for a server of k3s, RKE2 or k0s, with its own service and paths."""
+    name, root, stop, start = server.distribution, server.root, server.line("stop"), server.line("start")
+    printed = "{} prints the steps for each host".format
+    if name.is_rancher:
+        setting = f"add it to `etcd-arg` in {server.config}"
+        remove = (
+            f"check that the other servers have a quorum, and copy {server.token_file} and the snapshots in "
+            f"{root}/server/db to another host. Run `kubectl delete node NAME`, which removes its member, "
+            "and disable its service: its next start discards its etcd data"
+        )
+        add = f"start {name} on the host with the cluster's token, and with `server:` set to a running server"
+        reset = f"stop all servers, and run `{server.command('server', '--cluster-reset')}"
+        restore = f"{reset} --cluster-reset-restore-path=FILE` on one"
+        recover = f"{reset}` on the one with the newest data"
+        rotate = server.command("certificate", "rotate", "--service", "etcd")
+        certificates = (
+            f"on each server run `{stop} && {rotate} && {start}`; for the CA, "
+            f"`{server.command('certificate', 'rotate-ca')}`"
+        )
+    else:
+        setting = f"set spec.storage.etcd.extraArgs in {server.config}"
+        remove = (
+            "check that the other controllers have a quorum, and save an archive of `k0s backup` on another "
+            f"host. Run `{server.command('etcd', 'leave', '--peer-address', 'ITS_IP')}`, then on that "
+            f"controller `{stop}` and `{server.command('reset')}`, which deletes {root} with its etcd "
+            "data and certificates"
+        )
+        create = server.command("token", "create", "--role=controller")
+        add = f"join a controller with a new token of `{create}`"
+        restore = f"stop all controllers, and run `{server.command('restore', 'ARCHIVE')}` on one"
+        recover = "stop all controllers, and start the one with the newest data once with force-new-cluster"
+        certificates = (
+            f"on one controller at a time, run `{stop} && {start}`, which reissues them but keeps the CA; "
+            "k0s has no command for the CA: see "
+            "docs.k0sproject.io/stable/troubleshooting/certificate-authorities"
+        )
+    # Only the service can keep etcd stopped.
+    manual = f"no service of {name} was found: use the tool that has started it"
+    unsupported = () if server.service else (Action.START, Action.STOP, Action.KILL)
+    return Supervisor(
+        name=name, above="k0s" if name is Distribution.K0S else "", data=server.etcd_dir,
+        tls=server.client_tls, is_distribution=True, certificates=certificates,
+        instead={
+            **dict.fromkeys(unsupported, manual), Action.UPGRADE: f"upgrade {name}, which bundles etcd",
+            Action.CONFIGURE: f"to change a setting, {setting}, and restart one server at a time",
+        },
+        procedures=_procedures(
+            remove=remove, add=add, restore=f"{restore}; {printed(Command('restore', ('SNAPSHOT',)))}",
+            recover=f"{recover}; {printed(Command('recover-quorum'))}",
+        ),
+    )  # fmt: skip
 
 
-_ETCD_ARG = "set `etcd-arg` in /etc/rancher/{}/config.yaml, and restart one server at a time"
-_K0S_RESTORE = (
-    "run `k0s stop` on all controllers, and move /var/lib/k0s to a safe place on each. On the controller "
-    "that saved the archive with `k0s backup`, run `k0s restore ARCHIVE` and start it; it does not take a "
-    "plain snapshot. Join the other controllers with new tokens"
-)
 _OPENSHIFT_RECOVERY = (
     "keep /var/lib/etcd on all control planes, and follow OpenShift's disaster recovery guide"
 )
@@ -161,48 +185,7 @@ _KOPS_RESTORE = (
 )
 
 SUPERVISORS = (
-    Supervisor(
-        name="k0s", above="k0s", unit="k0scontroller.service", data="/var/lib/k0s/etcd",
-        tls=(f"{_K0S}/etcd/ca.crt", f"{_K0S}/apiserver-etcd-client.crt", f"{_K0S}/apiserver-etcd-client.key"),
-        instead={
-            Action.START: "run `k0s start` there", Action.STOP: "run `k0s stop` there",
-            Action.KILL: "run `k0s stop` there",
-            Action.UPGRADE: "upgrade k0s, which bundles etcd",
-            Action.CONFIGURE: "set spec.storage.etcd.extraArgs in k0s.yaml, and restart one controller at a "
-            "time",
-        },
-        is_distribution=True,
-        procedures=_procedures(
-            remove="check that the other controllers have a quorum, and save an archive of `k0s backup` on "
-            "another host. Run `k0s etcd leave --peer-address ITS_IP`, then on that controller `k0s stop` "
-            "and `k0s reset`, which deletes /var/lib/k0s with its etcd data and certificates",
-            add="join a controller with a new token of `k0s token create --role=controller`",
-            restore=_K0S_RESTORE,
-            recover="k0s has no command for this. Run `k0s stop` on all controllers, and copy /var/lib/k0s "
-            "to a safe place on each. Start the one with the newest data once with `force-new-cluster: "
-            '"true"` in spec.storage.etcd.extraArgs (untested), remove that setting, and join the others '
-            "with new tokens and empty data directories. Or use `k0s restore ARCHIVE` with a backup",
-        ),
-    ),
-    Supervisor(
-        name="k3s", above="k3s-server", unit="k3s.service", data="/var/lib/rancher/k3s/server/db/etcd",
-        config="/var/lib/rancher/k3s/server/db/etcd/config", tls=_rancher("k3s"),
-        instead={
-            Action.START: "run `systemctl start k3s` there", Action.STOP: "run `systemctl stop k3s` there",
-            Action.KILL: "run `systemctl stop k3s` there",
-            Action.UPGRADE: "upgrade k3s, which embeds etcd", Action.CONFIGURE: _ETCD_ARG.format("k3s"),
-        },
-        is_distribution=True, procedures=_rancher_procedures("k3s", "`systemctl stop k3s`"),
-    ),
-    Supervisor(
-        name="RKE2", manifest=r"/rke2/", tls=_rancher("rke2"),
-        instead={
-            Action.UPGRADE: "upgrade RKE2, which bundles etcd", Action.CONFIGURE: _ETCD_ARG.format("rke2"),
-        },
-        is_distribution=True,
-        # Stopping the unit leaves etcd's pod running.
-        procedures=_rancher_procedures("rke2", "`systemctl stop rke2-server` and `rke2-killall.sh`"),
-    ),
+    *(supervisor_of_server(Server.usual(distribution)) for distribution in Distribution),
     Supervisor(
         name="OpenShift", manifest=r"/etcd-pod\.yaml$",
         instead={
@@ -274,8 +257,6 @@ _ACCESSORIES = SHELLS | WRAPPERS | CONTAINER_TOOLS | {
 def supervisor_of(process: Process) -> tuple[Supervisor | None, str]:
     """Return a process's supervisor (other than systemd or the kubelet) and its service ID there."""
     for row in SUPERVISORS:
-        if row.config and process.comm == row.above:
-            return row, ""
         for parent in process.above:
             if row.above and parent.name == row.above:
                 names = [process.env.get(name, "") for name in row.variables]
@@ -321,5 +302,5 @@ def others_in(neighbors: Iterable[Neighbor], unit: str, process: Process | None)
     return tuple(dict.fromkeys(other.name for other in unrelated))
 
 
-KNOWN_UNITS = " ".join(f"{row.unit}={row.data}" for row in SUPERVISORS if row.data)
-"""``UNIT=DATA_DIR`` pairs for the probe: units that run etcd together with other components."""
+KNOWN_UNITS = " ".join(f"{distribution.default_service}.service" for distribution in Distribution)
+"""The usual units of the distributions, for the probe."""

@@ -128,18 +128,23 @@ echo "host $(cat /proc/sys/kernel/hostname)"
 # Matches the etcd binary, a script that starts it, or a snap.
 starts='([/ "@+!:=-]etcd|[/ ](start|run)[-_]?etcd|/etcd[-_.]?(wrapper|start|run)|/snap run [a-z.-]*etcd)'
 starts="$starts([.]sh)?([^A-Za-z0-9._/-]|\$)"
-names=$(for d in /etc/systemd/system /run/systemd/system /run/systemd/generator \
+matches=$(set --
+for d in /etc/systemd/system /run/systemd/system /run/systemd/generator \
     /usr/local/lib/systemd/system /lib/systemd/system /usr/lib/systemd/system; do
-    for file in "$d"/*.service; do [ ! -f "$file" ] || printf '%s\n' "$file"; done
-done | tr '\n' '\0' | xargs -0 -r awk -v etcd="$starts" '
-    FNR == 1 { text = "" }
+    for file in "$d"/*.service; do [ ! -f "$file" ] || [ ! -r "$file" ] || set -- "$@" "$file"; done
+done
+[ $# = 0 ] || awk -v etcd="$starts" -v usual=" $known " '
+    FNR == 1 { text = ""; name = FILENAME; sub(/.*\//, "", name) }
     { text = text " " $0 }
     /\\$/ { sub(/\\$/, "", text); next }
-    text ~ /^[ \t]*ExecStart[ \t]*=/ && (text ~ etcd || FILENAME ~ /\/etcd(2|-member|-server)?@?\.service$/) {
-        print FILENAME
+    text ~ /^[ \t]*ExecStart[ \t]*=/ {
+        if (text ~ /[\/= ](k3s|rke2|k0s)[^a-z0-9].*(server|controller)/ || index(usual, " " name " "))
+            print "server", name
+        else if (text ~ etcd || name ~ /^etcd(2|-member|-server)?@?[.]service$/) print "etcd", name
     }
     { text = "" }
-' 2>/dev/null | sed 's|.*/||' | sort -u | while read -r name; do
+' "$@" 2>/dev/null | sort -u)
+names=$(printf '%s\n' "$matches" | sed -n 's/^etcd //p' | while read -r name; do
     case $name in
     *@.service)
         for file in /etc/systemd/system/*.wants/"${name%.service}"*.service; do
@@ -151,11 +156,16 @@ done)
 # Query all units in one call. There may be many, and some only mention etcd.
 [ -z "$names" ] || systemctl show -pId -pUnitFileState -pActiveState -pExecStart -- $names 2>/dev/null |
     sed 's/^/likely /'
-# Units of distributions that embed etcd, if their etcd data directory exists.
-for pair in $known; do
-    [ -d "${pair#*=}/member" ] || continue
-    state=$(systemctl is-enabled "${pair%%=*}" 2>/dev/null)
-    [ -z "$state" ] || echo "candidate ${pair%%=*} $state $(systemctl is-active "${pair%%=*}" 2>/dev/null)"
+# The services of k3s, RKE2 and k0s, and the files that add to their configuration.
+names=$(printf '%s\n' "$matches" | sed -n '/@[.]service$/d; s/^server //p')
+[ -z "$names" ] || systemctl show -pId -pUnitFileState -pActiveState -pSubState -pExecStart -pEnvironment \
+    -pEnvironmentFiles -- $names 2>/dev/null | sed 's/^/server /'
+[ ! -d /run/openrc ] || grep -lsE '^command=.*/(k3s|k0s)"?$' /etc/init.d/* | while read -r file; do
+    set -- /etc/runlevels/*/"${file##*/}"
+    line init "${file##*/} $([ ! -e "$1" ] || echo enabled)"
+done
+for file in /etc/rancher/*/*.d/*.yaml /etc/rancher/*/*.d/*.yml; do
+    [ ! -f "$file" ] || line dropin "$file"
 done
 # Inspect stopped containers, because nothing else reveals their etcd.
 path='{{println .Path}}' arguments='{{range .Args}}{{println .}}{{end}}'
@@ -195,7 +205,7 @@ FULL_PROBE = Script(
     "# shellcheck disable=SC2013,SC2086,SC3013\n",
     PROBE,
     SURVEY,
-    needs="awk basename cat head readlink sort tail xargs",
+    needs="awk basename cat head readlink sort tail",
     optional="busctl",
 )
 """Takes the same arguments as `PROBE`."""

@@ -48,8 +48,8 @@ comments in the script for ``is_release FOLDER`` and ``link_to PROGRAM``.
 PROGRAM_FROM_IMAGE = Script(
     PROGRAM,
     FROM_IMAGE,
-    needs="awk cat chmod cut df find ls mkdir mktemp mv rm rmdir sha256sum sort sync touch tr",
-    optional="ctr docker tar timeout",
+    needs="awk cat chmod cut df ls mkdir mktemp mv rm rmdir sha256sum sort sync touch tr",
+    optional="ctr docker find tar timeout",
 )
 # Since etcd 3.6, only etcdutl can restore snapshots.
 FIND_TOOL = Script(

@@ -14,6 +14,7 @@ from urllib.parse import urljoin, urlsplit
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.etcd.log_formats import container_lines
 from etcdtui.model.bootstrap.plan import CLIENT_PORT
+from etcdtui.model.distributions import Distribution
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.config_file import load
 from etcdtui.model.state.advertised import is_loopback, parse_ip
@@ -25,9 +26,10 @@ from etcdtui.providers.certs.parse import load as load_chain
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.shell import HostCommand
+from etcdtui.providers.ssh.host.detect.detection import member_process
 from etcdtui.providers.ssh.host.detect.manifest import MANIFEST, command_of
 from etcdtui.providers.ssh.host.detect.probe import Process, parse_probe
-from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.kubeadm import readyz
 from etcdtui.providers.ssh.host.service import kubelet
 from etcdtui.providers.ssh.host.settings.node_config import host_addresses
@@ -212,11 +214,27 @@ class ControlPlane:
                     replace(s, probed_address=own.probed_address) if s.is_static_pod else s for s in servers
                 ]
                 servers.append(replace(own, last_error=last_error.strip()))
+        servers += self._built_in()
         # A host without a member has no settings. Its next member listens on the default port.
         listen = host.etcd.settings.get("listen-client-urls") or f"//localhost:{CLIENT_PORT}"
         urls = (*self._client_urls, *listen.split(","))
         server = next((s for s in servers if uses_etcd(s.flags, urls) or self._is_cut_off(s, urls)), None)
         return server and replace(server, was_denied=server.is_static_pod and bool(_DENIAL.search(log)))
+
+    def _built_in(self) -> Iterator[_ApiServer]:
+        """Yield the API server inside k3s's process, or that of a k0s that is not running it."""
+        host, server = self._host, self._host.etcd.server
+        flags = {"etcd-servers": "".join(host.etcd.client_urls[:1])}
+        if server is not None and server.distribution is Distribution.K0S:
+            yield _ApiServer(flags, False)
+        elif server is not None and server.api_url:
+            address, _, port = server.api_url.removeprefix("https://").rpartition(":")
+            client, (ca, cert, key) = f"{server.root}/server/tls/client-kube-apiserver", server.client_tls
+            flags |= {"bind-address": address.strip("[]"), "secure-port": port}
+            flags |= {"kubelet-client-certificate": f"{client}.crt", "kubelet-client-key": f"{client}.key"}
+            flags |= {"etcd-cafile": ca, "etcd-certfile": cert, "etcd-keyfile": key}
+            process = member_process(host.probe(FULL_PROBE_TIMEOUT), host.configured, host.etcd)
+            yield _ApiServer(flags, False, process.pid if process else None)
 
     def _is_cut_off(self, server: _ApiServer, urls: Iterable[str]) -> bool:
         """Return whether an API server expects this etcd on loopback, where it does not listen."""
@@ -237,7 +255,7 @@ class ControlPlane:
             Readiness.NOT_READY,
             check=f"GET {url}",
             run=str(server.pid or ""),
-            can_restart=server.is_static_pod or bool(server.unit),
+            can_restart=(server.is_static_pod or bool(server.unit)) and self._host.etcd.server is None,
             files=tuple(filter(None, map(flags.get, ("etcd-cafile", "etcd-certfile", "etcd-keyfile")))),
             endpoints=_endpoints(flags),
         )

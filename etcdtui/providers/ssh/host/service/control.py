@@ -25,6 +25,7 @@ from etcdtui.providers.ssh.host.detect.status import describe
 from etcdtui.providers.ssh.host.detect.supervision import Action, supervisor_of
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.log import Log
+from etcdtui.providers.ssh.host.service.server import ServerControl
 from etcdtui.providers.ssh.host.service.static_pod import StaticPod
 
 PROBE_WAIT = 15.0
@@ -165,7 +166,12 @@ class Service:
 
     @property
     def is_static_pod(self) -> bool:
-        return self.host.etcd.manager is ServiceManager.STATIC_POD
+        """Whether etcd is a static pod that is controlled through its manifest."""
+        return self.host.etcd.manager is ServiceManager.STATIC_POD and self.host.etcd.server is None
+
+    def _server(self) -> ServerControl | None:
+        server = self.host.etcd.server
+        return None if server is None else ServerControl(self.host, server, self._log)
 
     def _static_pod(self, action: Action) -> StaticPod:
         self.host.require(action)
@@ -174,6 +180,8 @@ class Service:
     def plan_start(self, version: str = "") -> Operation:
         del version  # The path of etcd is the same for every version.
         self._detect()
+        if server := self._server():
+            return server.plan_start(self.start)
         if self.is_static_pod:
             return self._static_pod(Action.START).plan_start(self.start)
         control = self.command("start", self._latest_pid())
@@ -184,6 +192,8 @@ class Service:
 
     def plan_stop(self, timeout: float = STOP_TIMEOUT) -> Operation:
         self._detect()
+        if server := self._server():
+            return server.plan_stop(partial(self.stop, timeout))
         if self.is_static_pod:
             return self._static_pod(Action.STOP).plan_stop(partial(self.stop, timeout))
         return self._plan(self.command("stop", self._latest_pid()), partial(self.stop, timeout))
@@ -213,6 +223,9 @@ class Service:
         """
         host = self.host
         state, detail, pid = self._state()
+        if server := self._server():
+            with _unknown_if_disconnected(host, "the start"):
+                return server.start()
         # A static pod without a process may be waiting for the kubelet's back-off.
         if state.has_process and (pid is not None or not self.is_static_pod):
             return f"{host.name}: already running ({detail})"
@@ -303,11 +316,14 @@ class Service:
     def _end(self, verb: str, timeout: float) -> str:
         host = self.host
         state, _, pid = self._state()
+        if verb == "stop" and (server := self._server()):
+            with _unknown_if_disconnected(host, "the stop"):
+                return server.stop(timeout)
         if self.is_static_pod and verb == "stop":
             with _unknown_if_disconnected(host, "the stop"):
                 return self._static_pod(Action.STOP).stop(timeout)
         control = self.command(verb, pid)
-        if (state.has_ended or self.is_static_pod) and pid is None and verb == "kill":
+        if (state.has_ended or self.is_static_pod or host.etcd.server) and pid is None and verb == "kill":
             return f"{host.name}: not running"
         restarts = (
             host.etcd.manager is ServiceManager.SYSTEMD and host.unit_property("SubState") == "auto-restart"
@@ -315,7 +331,7 @@ class Service:
         if pid is None and not restarts and state is not RunState.STARTING:
             return f"{host.name}: not running"
         needs_record = host.etcd.manager in (ServiceManager.PROCESS, ServiceManager.SUPERVISED)
-        if needs_record and not host.configured.command:
+        if needs_record and not (host.configured.command or host.etcd.server):
             host.record()
         try:
             control.command.run()
@@ -363,6 +379,11 @@ class Service:
         """
         host, detected = self.host, self.host.etcd
         host.require(Action(verb))
+        if detected.server is not None and verb == "kill":
+            # `systemctl kill` would also hit the containerd shims in the unit, and with them all pods.
+            return _signal(host, verb, pid)
+        if detected.server is not None:
+            return Control(HostCommand(host.shell, detected.server.control(verb)))
         if verb != "start" and (stray := self._stray_process(pid)) is not None:
             return _end_stray(host, stray, verb)
         match detected.manager, verb:

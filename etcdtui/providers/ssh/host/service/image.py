@@ -125,7 +125,7 @@ for cache in $caches; do
     # Leave space for etcd's data, which may be on the same disk.
     [ "$(df -Pk "${cache%/*}" | awk 'NR == 2 { print $4 }')" -gt 200000 ] || continue
     { [ -d "$cache" ] || mkdir -m 755 "$cache"; } && [ ! -L "$cache" ] && ours "$cache" || continue
-    find "$cache" -mindepth 1 -maxdepth 1 -mtime +7 -exec rm -rf {} +
+    find "$cache" -mindepth 1 -maxdepth 1 -mtime +7 -exec rm -rf {} + 2>/dev/null
     part=$(mktemp -d "$cache/part.XXXXXX") || continue
     extract etcd || { echo 'it has no etcd binary' >&2; exit 1; }
     extract etcdutl || extract etcdctl

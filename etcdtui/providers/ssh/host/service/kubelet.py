@@ -214,6 +214,10 @@ class Pods:
         return {process.pid for process in self.processes}
 
 
+def list_processes(host: Host, name: str) -> list[Process]:
+    return parse_probe(host.shell.run_privileged(script(LIST_PROCESSES, name)).text).processes
+
+
 def read_pods(host: Host, programs: Sequence[str]) -> Pods:
     names = "\n".join(program[:_COMM_LENGTH] for program in programs)
     pods = {name: host.etcd.pod if name == "etcd" else PodName(name, name) for name in programs}

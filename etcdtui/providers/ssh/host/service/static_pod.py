@@ -178,6 +178,20 @@ class StaticPod:
                 self._terminate(late, timeout)
         return f"{host.name}: stopped" + (f" (pid {process.pid})" if process else "") + note
 
+    def end_processes(self, timeout: float) -> None:
+        """Stop etcd, and first an API server that has no other etcd. The kubelet must be stopped."""
+        host = self._host
+
+        def api_servers() -> list[int]:
+            running = kubelet.read_pods(host, (API_SERVER,)).processes
+            return [server.pid for server in running if self._is_only_etcd_of(server)]
+
+        for name in ("TERM", "KILL"):
+            kubelet.send_signal(host, name, api_servers())
+            wait_until(lambda: not api_servers(), kubelet.GRACE_PERIOD, kubelet.POLL)
+        if (process := self._process()) is not None:
+            self._terminate(process, timeout)
+
     def _process(self) -> Process | None:
         host = self._host
         return member_process(host.probe(FULL_PROBE_TIMEOUT), host.configured, host.etcd)

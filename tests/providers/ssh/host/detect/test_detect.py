@@ -14,6 +14,7 @@ from etcdtui.providers.ssh.connection.shell import SAFELY
 from etcdtui.providers.ssh.host.detect import detection as detect
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import parse_probe
+from tests.providers.ssh.host.detect.canned import listed
 
 UNIT = "cgroup 0::/system.slice/etcd.service\nmain 20"
 SESSION = "cgroup 0::/system.slice/ssh.service\nmain 3"
@@ -39,20 +40,20 @@ def process(pid: int, uid: int, more: str = "") -> str:
         (process(9, 1000, OWN_SERVICE) + process(20, 105, UNIT), UNKNOWN, [20]),
         (process(9, 1000, OWN_POD) + process(20, 0), UNKNOWN, [20]),
         (process(9, 1000, SESSION) + process(20, 105, UNIT), UNKNOWN, [20]),
-        (process(9, 1000, WEB) + process(20, 105, UNIT) + "candidate etcd.service enabled\n", UNKNOWN, [20]),
-        (process(9, 1000, CONTAINER) + "candidate etcd.service enabled\n", UNKNOWN, []),
+        (process(9, 1000, WEB) + process(20, 105, UNIT) + listed("etcd", "enabled"), UNKNOWN, [20]),
+        (process(9, 1000, CONTAINER) + listed("etcd", "enabled"), UNKNOWN, []),
         (process(9, 0, ANY_POD) + process(20, 0, STATIC_POD), UNKNOWN, [20]),
         # The SSH user and the owner of the data are trusted.
         (process(9, 1000) + process(20, 77), UNKNOWN, [20]),
         (process(9, 1000) + process(20, 105) + "data present\nowner 105\n", UNKNOWN, [20]),
         # The real member is down.
-        (process(9, 1000) + "candidate etcd.service enabled\n", UNKNOWN, []),
+        (process(9, 1000) + listed("etcd", "enabled"), UNKNOWN, []),
         (process(9, 1000), DetectedService(manager=ServiceManager.SYSTEMD, unit="etcd.service"), []),
         (process(9, 1000) + "manifest present\n", UNKNOWN, []),
         (process(9, 1000), DetectedService(manager=ServiceManager.PROCESS, uid=105), []),
         (process(9, 1000) + process(20, 105), DetectedService(manager=ServiceManager.PROCESS, uid=105), [20]),
         # Nothing else is known to run etcd, so a user's own process is accepted.
-        (process(9, 1000) + "candidate etcd.service disabled\n", UNKNOWN, [9]),
+        (process(9, 1000) + listed("etcd", "disabled"), UNKNOWN, [9]),
         (process(9, 1000) + process(20, 105), UNKNOWN, []),
     ],
 )
@@ -92,7 +93,7 @@ def test_member_of_another_cluster_is_not_mistaken_for_the_stopped_member() -> N
 
 def test_unit_on_another_port_is_not_mistaken_for_the_stopped_unit() -> None:
     """Both units are enabled at boot, and the profile names neither."""
-    candidates = "candidate a.service enabled\ncandidate b.service enabled\n"
+    candidates = f"{listed('a', 'enabled')}{listed('b', 'enabled')}"
 
     def found(port: int) -> DetectedService:
         text = f"cgroup 0::/system.slice/b.service\nenv ETCD_LISTEN_CLIENT_URLS=http://10.0.0.1:{port}"

@@ -25,6 +25,7 @@ from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.detect.unit import environment_files
 from etcdtui.providers.ssh.host.host import exclude_others
 from etcdtui.providers.ssh.host.service.control import Service
+from tests.providers.ssh.host.detect.canned import listed
 from tests.support.tools import etcd
 
 ID = "4f8a1b2c3d4e" + "5" * 52
@@ -151,7 +152,7 @@ def test_actions_are_refused_under_a_supervisor_that_restarts_etcd(above: str, w
 def test_stop_is_refused_for_auto_removed_or_unit_managed_containers() -> None:
     group = f"/proc/20/cgroup:0::/docker/{ID}\n"
     assert "--rm" in found_in(f"{group}container docker {ID} true /kv\n").refusal(Action.STOP)[0]
-    unit = found_in(f"{group}container docker {ID} false /kv\ncandidate kv.service enabled active\n")
+    unit = found_in(f"{group}container docker {ID} false /kv\n{listed('kv', 'enabled', 'active')}")
     assert "run by kv.service" in unit.refusal(Action.STOP)[0]
 
 
@@ -445,7 +446,7 @@ def test_stopped_container_is_detected_as_the_service() -> None:
     """The container has never been seen running, and its paths refer to its image."""
     words = "/usr/local/bin/etcd", "--name=a", "--data-dir=/d"
     text = f"stopped podman {ID} kv\n" + "".join(f"argument {word}\n" for word in words)
-    package = "candidate etcd.service disabled inactive\n"
+    package = listed("etcd", "disabled", "inactive")
     detected = detect(parse_probe(text + package), SshHost(), DetectedService(), lambda _: "")
     assert (detected.manager, detected.service, detected.member_name) == (
         ServiceManager.SUPERVISED,
@@ -458,9 +459,7 @@ def test_stopped_container_is_detected_as_the_service() -> None:
         and detected.refusal(Action.CONFIGURE)[0]
     )
     # An enabled unit takes precedence, because it may be the one that runs the container.
-    unit = detect(
-        parse_probe(f"{text}candidate kv.service enabled\n"), SshHost(), DetectedService(), lambda _: ""
-    )
+    unit = detect(parse_probe(f"{text}{listed('kv', 'enabled')}"), SshHost(), DetectedService(), lambda _: "")
     assert unit.unit == "kv.service"
     two = detect(parse_probe(text + text), SshHost(), DetectedService(), lambda _: "")
     assert "several stopped containers" in two.why

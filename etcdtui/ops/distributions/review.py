@@ -1,0 +1,95 @@
+"""Adds to any plan what the servers of k3s, RKE2 and k0s do in response to its steps."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator
+from dataclasses import replace
+
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.distributions import Distribution, Server
+from etcdtui.model.notes import Note, effect, task, warning
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.maintenance import Defragment, DisarmAlarm
+from etcdtui.ops.arguments.members import AddMember, RemoveMember
+from etcdtui.ops.arguments.nodes import DataIsOlder, KillNode, NoCorruptAlarm, StartNode, StopNode
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Plan, all_args, with_guard
+
+
+def with_distribution(plan: Plan, state: ClusterState) -> Plan:
+    """Return the plan with the notes and guards for the cluster's distribution, if it has one."""
+    if (server := state.server) is None or not plan.steps:
+        return plan
+    name, steps, notes = server.distribution, plan.steps, list[Note]()
+    started = [step.node for step in steps if step.is_a(StartNode)]
+    killed = [kill.node for kill in all_args(steps, KillNode)]
+    # k3s is one process, so killing etcd restarts all of it. RKE2 exits when it loses its leader lease.
+    if name.is_rancher and (started or killed):
+        notes.append(effect(f"whenever {name} starts, it defragments its member and disarms all alarms"))
+        if not any(step.is_a(DisarmAlarm) for step in steps):
+            steps = with_guard(steps, NoCorruptAlarm(name))
+    for node in started:
+        if state.members_known and (row := state.row_of_node(node)) is not None and row.member is None:
+            text = f"{sanitize(node)} has no member: {name} may discard its data, and found a second cluster"
+            steps = with_guard(steps, DataIsOlder(node, f"{text} unless it is set up to join this one"))
+    notes += _outages(plan, state, name)
+    if name.is_rancher and any(step.is_a(AddMember) for step in steps):
+        notes.append(warning(f"{name} promotes a learner by itself, and removes it after 5 stalled minutes"))
+    for removal in all_args(steps, RemoveMember):
+        if removal.member is not None and (row := state.row_of_member(removal.member)) is not None:
+            notes += _after_removal(row, (row.node and row.node.server) or server)
+    return replace(plan, steps=steps, notes=(*plan.notes, *notes))
+
+
+def _outages(plan: Plan, state: ClusterState, name: Distribution) -> Iterator[Note]:
+    """Describe the effect on Kubernetes. Each API server uses only the member on its own host."""
+    stopped = [step.node for step in plan.steps if step.is_a(StopNode)]
+    if servers := {node.name: node.server for node in map(state.node, stopped) if node and node.server}:
+        services = " and ".join(dict.fromkeys(own.service for own in servers.values()))
+        kubelet = " and the kubelet" if name.is_rancher else ""
+        text = f"stopping {services} also stops the Kubernetes API server{kubelet} on {', '.join(servers)}"
+        yield warning(sanitize(f"{text}; running pods are not stopped"))
+    if names := sanitize(", ".join(step.node for step in plan.steps if step.has(Trait.MAY_RESTART))):
+        if name is Distribution.K3S:
+            yield warning(f"etcd is part of the k3s process, so the API server on {names} is killed too")
+        else:
+            yield warning(f"the Kubernetes API server on {names} fails until its etcd is back")
+    if any(step.is_a(Defragment) for step in plan.steps):
+        text = "the Kubernetes API server on a member's host stalls during its defragmentation"
+        restart = f"; after about 10 s, {name} can lose its leader lease and restart"
+        yield warning(text + (restart if name.is_rancher else ""))
+
+
+def _after_removal(row: EndpointRow, server: Server) -> Iterator[Note]:
+    """The host of a removed member still has its service, which starts when the host comes back."""
+    name, host = server.distribution, sanitize(row.node.name if row.node else row.name)
+    service = shlex.quote(server.service or name.default_service)
+    disable = f"rc-update del {service}" if server.is_openrc else f"systemctl disable {service}"
+    if name.is_rancher:
+        yield warning(
+            f"if {host} comes back, {name} discards its etcd data and rejoins or founds a new cluster"
+        )
+    else:
+        yield warning(f"if {host} comes back without its data and a join token, k0s founds a second cluster")
+    yield task(f"before {host} is on the network again, run there: `{disable}; {server.full_stop()}`")
+    if name.is_rancher:
+        # A member is named after its Kubernetes node, with eight random digits.
+        node = shlex.quote(row.member.name.rpartition("-")[0] if row.member else "") or "NAME"
+        yield task(f"delete its Kubernetes node: `kubectl delete node {node}`")
+        yield task(f"to let {host} rejoin, first set `server:` to a running server in its {server.config}")
+    else:
+        yield task(f"to let {host} rejoin, move {server.root} away there, and join it with a new token")
+
+
+@guard(NoCorruptAlarm)
+def _no_corrupt_alarm(args: NoCorruptAlarm, state: ClusterState) -> Answer:
+    """Refuse a start that would disarm the alarm, after which the diverged member serves again."""
+    reported = any("CORRUPT" in error for status in state.answers for error in status.errors)  # text of etcd
+    if reported or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
+        text = (
+            f"{args.distribution} disarms the CORRUPT alarm when it starts, although the data still differs"
+        )
+        return Answer(False, f"{text}: find and remove the diverged member first", True)
+    return Answer(True, "no CORRUPT alarm is known that a start would hide")
