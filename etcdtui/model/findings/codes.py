@@ -176,5 +176,6 @@ class Code(StrEnum):
     BUDGETS_OVERLAP = "budgets-overlap", "drift"
     LOGIN_FAILED = "login-failed", "rights"
     PERMISSION_MISSING = "permission-missing", "rights"
+    TOOL_MISSING = "tool-missing", "rights"
     RESTORE_UNAVAILABLE = "restore-unavailable", "restore"
     CHECK_FAILED = "check-failed"

@@ -97,6 +97,10 @@ def failed_login(host: str, reason: str) -> Finding:
     return critical(Code.LOGIN_FAILED, reason, check=host)
 
 
+def missing_tool(host: str, tool: str, purposes: Sequence[str]) -> Finding:
+    return warning(Code.TOOL_MISSING, f"{tool} is missing: needed to {', '.join(purposes)}", check=host)
+
+
 def root_access(host: str, access: str, *, is_enough: bool, can_ask: bool) -> Finding:
     """Judge an account's permissions on a host. With `can_ask`, a sudo password may still give it root."""
     if is_enough:

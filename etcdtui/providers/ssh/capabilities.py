@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import TYPE_CHECKING, Concatenate, ParamSpec, TypeVar
 
 from etcdtui import paths
@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
     from etcdtui.providers.ssh.host.releases.versions import Releases
+    from etcdtui.providers.tools import Work
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -107,6 +108,11 @@ class NodeCapabilities:
         host = self._host(node)
         host.require(Action.CONFIGURE)
         return host
+
+    def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
+        from etcdtui.providers.ssh.host.required_tools import missing_tools
+
+        return missing_tools(self._host(node).files, work)
 
     # -- StartStop, Killable ---------------------------------------------------------------------------
 
@@ -198,7 +204,7 @@ class NodeCapabilities:
         return reconfigure.remarks(edits)
 
     def node_addresses(self, node: str) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.settings.node_config import host_addresses
+        from etcdtui.providers.ssh.host.settings.sources import host_addresses
 
         return host_addresses(self._host(node))
 

@@ -281,7 +281,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.providers.ssh.host.detect.drift import check_host
 
         self.connect(CONNECT_TIMEOUT)
-        return tuple(check_host(host, read_only=read_only) for host in self.hosts().values())
+        return tuple(each for host in self.hosts().values() for each in check_host(host, read_only=read_only))
 
     def connect_now(self) -> None:
         with self._lock:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.findings.hosts import HostFacts, failed_login, root_access
+from etcdtui.model.findings.hosts import HostFacts, failed_login, missing_tool, root_access
 from etcdtui.model.health import Finding
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.state.membership import hardening_changes
@@ -11,6 +11,8 @@ from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.host.detect.mounts import host_storage
 from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.required_tools import missing_tools, tools_by_work
+from etcdtui.providers.tools import Work
 
 
 def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
@@ -38,12 +40,17 @@ def _starts_empty(host: EtcdHost) -> bool:
     return state == "new" or (not state and host.shell.root in (Root.IS, Root.SUDO))
 
 
-def check_host(host: EtcdHost, *, read_only: bool) -> Finding:
-    """Check the login and the root access."""
+def check_host(host: EtcdHost, *, read_only: bool) -> tuple[Finding, ...]:
+    """Check the login, the root access and the tools."""
+    work = [Work.WATCH] if read_only else list(Work)
     try:
         host.probe()
         is_enough = host.shell.has_passwordless_root() or read_only or not host.files.need_root
+        missing = missing_tools(host.files, work)
     except ProviderError as error:
-        return failed_login(host.name, error.message)
+        return (failed_login(host.name, error.message),)
     access = f"user {host.connection.hop.user}: {host.shell.root}"
-    return root_access(host.name, access, is_enough=is_enough, can_ask=host.shell.root is Root.PASSWORD)
+    return (
+        root_access(host.name, access, is_enough=is_enough, can_ask=host.shell.root is Root.PASSWORD),
+        *(missing_tool(host.name, tool, [w for w in work if tool in tools_by_work()[w]]) for tool in missing),
+    )

@@ -115,6 +115,8 @@ def _get_with_curl(host: Host, url: str, key_pair: KeyPair | None) -> Response:
         result = host.shell.run_privileged([*argv, "--cert", key_pair[0], "--key", key_pair[1]])
     if result.code == 127:
         raise NodeError("sshd does not allow forwarding, and curl is not installed")
+    if result.code == 58:
+        raise NodeError("sshd does not allow forwarding, and curl cannot load the client key")
     expires = None
     if match := re.search(r"expire date: (.* GMT)", result.err):
         with contextlib.suppress(ValueError):
