@@ -93,7 +93,7 @@ def _urls_of(
     return urls, "" if urls else "not read yet"
 
 
-def _in_order(members: Iterable[Member]) -> tuple[Member, ...]:
+def members_in_order(members: Iterable[Member]) -> tuple[Member, ...]:
     """Return members in the natural order of their names, followed by those that have never started."""
     return tuple(sorted(members, key=lambda member: (not member.name, natural_order(member.name), member.id)))
 
@@ -108,7 +108,7 @@ def join_rows(
     """
     rows: list[EndpointRow] = []
     nodes = tuple(nodes)
-    members = _in_order(members)
+    members = members_in_order(members)
     listed = {m.id for m in members}
     all_readings, readings = readings, {u: r for u, r in readings.items() if r.route is Route.DIRECT}
     node_by_id = _nodes_of(members, nodes, readings, listed)

@@ -43,7 +43,7 @@ from etcdtui.model.cluster import (
     State,
     with_revision,
 )
-from etcdtui.model.state.topology import join_rows, mark_unreachable
+from etcdtui.model.state.topology import join_rows, mark_unreachable, members_in_order
 from etcdtui.providers.base import HasClusterIdentity, HasFindings, HasNodes, Provider, Remote, WatchesNodes
 from etcdtui.runtime.polling import cross_checks
 from etcdtui.runtime.polling.pending import Pending
@@ -556,6 +556,7 @@ class Poller:
             self._known.members_denied = isinstance(error, NotPermitted)
             if members is not None:
                 self._known.members, self._known.members_known = members, True
+                self._known.members_by_name = members_in_order(members)
                 self._match_workers()
                 if "nodes" in self._side and members != self._known.listed_for:
                     self._side["nodes"].wake(again=True)
@@ -644,7 +645,7 @@ class Poller:
         state = ClusterState(
             name=self.provider.name,
             rows=mark_unreachable(rows, self.provider.seeds()) if confirmed else rows,
-            members=tuple(row.member for row in rows if row.member is not None),
+            members=known.members_by_name,
             members_known=known.members_known and "members" not in late,
             members_error=known.members_error,
             members_denied=known.members_denied,

@@ -44,6 +44,8 @@ class PollerState:
 
     readings: dict[str, Reading] = field(default_factory=dict)
     members: tuple[Member, ...] = ()
+    members_by_name: tuple[Member, ...] = ()
+    """The same members for the state. Providers get etcd's order, from which they order new nodes."""
     members_known: bool = False
     members_error: str = ""
     members_denied: bool = False
