@@ -104,13 +104,13 @@ def plan_revoke(request: Request, api: EtcdReader, lease_id: int, lock_key: str)
 
 
 def _effects(lease: Lease) -> Iterator[Note | str]:
+    if any(key.startswith(ROOTS) for key in lease.keys):
+        yield warning("this deletes keys of Kubernetes, and bypasses its API server")
     lines = [_name(key) for key in lease.keys[:MAX_NAMED_KEYS]]
     if len(lease.keys) > MAX_NAMED_KEYS:
         groups = deleted_keys.count_by_kind(lease.keys, _MAX_GROUPS)
         lines = [*(f"{group}: {count_keys(count)}" for group, count in groups.items()), "such as:", *lines]
     yield effect(f"deletes {count_keys(len(lease.keys))}" if lines else "the lease has no keys", lines=lines)
-    if any(key.startswith(ROOTS) for key in lease.keys):
-        yield warning("this deletes keys of Kubernetes, and bypasses its API server")
     yield "its client can no longer renew the lease or write with it"
     if lines:
         yield "the keys are saved first; undelete restores them without a lease"

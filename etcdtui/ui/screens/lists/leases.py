@@ -26,8 +26,8 @@ from etcdtui.ui.threads import post, run
 
 T = TypeVar("T")
 _UNREAD = "…"
-_ARRANGE_INTERVAL = 2.0
-"""Seconds between sorting and filtering while all leases are read."""
+_ARRANGED_PER_SECOND = 10_000
+"""While all leases are read, a longer list is sorted and filtered less often than once per second."""
 _ID_FILTER = re.compile(r"[0-9a-f]{6,16}", re.IGNORECASE)
 """A filter for an ID, which needs no requests."""
 
@@ -234,6 +234,7 @@ class LeasesScreen(_CountdownScreen[int]):
         needs_all = self.order not in ("", "id") or (self.words and not _ID_FILTER.fullmatch(self.words))
         self.reader.scan(self.items if needs_all else ())
         self._is_scanning, self._left_unread = self.reader.unread > 0, 0
+        self._arranged_at = time.monotonic()
         self.update_leases()
 
     def action_back(self) -> None:
@@ -256,7 +257,8 @@ class LeasesScreen(_CountdownScreen[int]):
 
     def update_leases(self) -> None:
         """Sort and filter again as a scan advances."""
-        is_due = not self.reader.unread or time.monotonic() - self._arranged_at > _ARRANGE_INTERVAL
+        interval = max(1.0, len(self.items) / _ARRANGED_PER_SECOND)
+        is_due = not self.reader.unread or time.monotonic() - self._arranged_at > interval
         if self._is_scanning and is_due and self.app.screen is self:
             self._is_scanning, self._arranged_at = self.reader.unread > 0, time.monotonic()
             self._arrange_again(self.items)
