@@ -103,7 +103,8 @@ def test_suggested_command_restores_every_key_after_a_compaction(store: Store) -
     for key in others:
         store.api.put(key, b"", 20)
     plan = store.plan()
-    assert plan.notes[0].text == "deletes 119 keys" and "-\\xff\\x1b[2J" in plan.notes[0].lines
+    assert plan.notes[0].kind is NoteKind.WARNING and "keys of Kubernetes" in plan.notes[0].text
+    assert plan.notes[1].text == "deletes 119 keys" and "-\\xff\\x1b[2J" in plan.notes[1].lines
     result = store.session.execute(plan)
     assert result.outcome is Outcome.DONE and not warnings(result), result
     assert store.values() == others and store.api.lease(store.lease, 20) is None

@@ -9,6 +9,8 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import TypeVar
 
+from textual.timer import Timer
+
 from etcdtui.errors import NotPermitted
 from etcdtui.etcd.lease_uses import Purpose, Use, UseFinder
 from etcdtui.model.key_names import key_name
@@ -21,13 +23,14 @@ from etcdtui.runtime.lookups.leases import LeaseReader, LeaseStatus
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.key_value import ValueScreen
-from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
+from etcdtui.ui.screens.lists.base import MAX_ROWS_IN_UI_THREAD, ListAction, ListColumn, ListScreen
 from etcdtui.ui.threads import post, run
 
 T = TypeVar("T")
 _UNREAD = "…"
 _ARRANGED_PER_SECOND = 10_000
 """While all leases are read, a longer list is sorted and filtered less often than once per second."""
+_TYPING_PAUSE = 0.4
 _ID_FILTER = re.compile(r"[0-9a-f]{6,16}", re.IGNORECASE)
 """A filter for an ID, which needs no requests."""
 
@@ -130,6 +133,7 @@ class LeasesScreen(_CountdownScreen[int]):
         self._left_unread = 0
         """The number of leases that were not read because the operator stopped the scan."""
         self._arranged_at = 0.0
+        self._typing: Timer | None = None
 
     def read(self) -> Sequence[int]:
         return sorted(leader_api(self.session, needs_leader=False).lease_ids(TIMEOUT))
@@ -140,7 +144,6 @@ class LeasesScreen(_CountdownScreen[int]):
 
     def plan_ended(self) -> None:
         """List the leases again, but keep what a scan has read."""
-        self.reader.forget(self.on_screen)
         super().action_reload()
 
     def show_items(self, items: Sequence[int]) -> None:
@@ -150,7 +153,7 @@ class LeasesScreen(_CountdownScreen[int]):
     def _arrange_again(self, items: Sequence[int]) -> None:
         if self.order and self.shown and self.selected == self.shown[0]:
             # The cursor stays in the first row, instead of following its lease down the list.
-            self.items, self._problem = items, ""
+            self.items, self.problem = items, ""
             self._arrange(to_top=True)
         else:
             super().show_items(items)
@@ -223,6 +226,15 @@ class LeasesScreen(_CountdownScreen[int]):
     # -- reading all leases ----------------------------------------------------------------
 
     def apply_filter(self, words: str) -> None:
+        """Filter a long list only when the typing pauses, because each pass takes a while."""
+        if self._typing is not None:
+            self._typing.stop()
+        if words and len(self.items) > MAX_ROWS_IN_UI_THREAD:
+            self._typing = self.set_timer(_TYPING_PAUSE, partial(self._filter_now, words))
+        else:
+            self._filter_now(words)
+
+    def _filter_now(self, words: str) -> None:
         super().apply_filter(words)
         self._scan_if_needed()
 
