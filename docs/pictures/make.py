@@ -135,6 +135,27 @@ async def scenes(session: Session) -> None:
     await large(session)
 
 
+async def snapshot_list(session: Session) -> None:
+    """Capture the list of snapshots, with one that has just been verified."""
+    app = EtcdtuiApp(session)
+    async with app.run_test(size=(SIZE[0], 20), notifications=True) as pilot:
+        await shows(app, pilot, "3 of 3 voters healthy")
+        await pilot.press("colon", *"snapshots", "enter")
+        api = session.provider.dial(session.provider.seeds()[0])
+        for saved in range(1, 5):
+            for order in range(40 * saved):
+                api.put(b"/shop/orders/%d-%d" % (saved, order), os.urandom(2000), 5)
+            await pilot.press("T")
+            await shows(app, pilot, "Run (y)")
+            await pilot.press("y")
+            await shows(app, pilot, f"Snapshots  {saved}", "Done")
+            app.clear_notifications()
+        api.close()
+        await pilot.press("g", "v")
+        await shows(app, pilot, "just now")
+        keep(app, "snapshots")
+
+
 async def large(session: Session) -> None:
     """Capture the console in a large terminal."""
     app = EtcdtuiApp(session)
@@ -191,11 +212,13 @@ def main() -> int:
     root = Path("/tmp/etcdtui")  # the pictures show it  # noqa: S108
     root.mkdir()
     os.environ["XDG_STATE_HOME"] = str(root / "state")
+    os.environ["XDG_DATA_HOME"] = str(root / "data")
     try:
         provider = open_demo(root / "demo", nodes=3, binary=etcd())
         try:
             session = Session(provider, profile="demo", refresh=0.5, audit=AuditLog(root / "audit.jsonl"))
             try:
+                asyncio.run(snapshot_list(session))
                 asyncio.run(scenes(session))
             finally:
                 session.close()

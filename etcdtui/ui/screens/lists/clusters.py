@@ -117,9 +117,9 @@ class ClustersScreen(ListScreen[Summary, None]):
         if self._fleet.configured:
             return []
         width = self.app.size.width - 5
-        lines: list[Line] = [(Span("Searched", "title"),)]
+        lines: list[Line] = [(Span("Searched", "title"),)] if self._fleet.notes else []
         lines += [(Span(f"  {cut(note, width)}", "dim"),) for note in self._fleet.notes[:6]]
-        lines += [(), (Span("First steps", "title"),)]
+        lines += [(Span("First steps", "title"),)]
         lines += [(Span(f"  {command:<33}", "key"), Span(text)) for command, text in FIRST_STEPS]
         return [*lines, ()]
 

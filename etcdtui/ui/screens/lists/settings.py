@@ -85,8 +85,8 @@ class SettingsScreen(ListScreen[Setting, None]):
         return " ".join((super().searched_text(item), *(f"{row.label} {row.value}" for row in item.rows)))
 
     def details(self, item: Setting) -> Sequence[tuple[str, str]]:
-        values = [(row.label, _value_text(row)) for row in item.rows]
-        return [*values, *((f"source of {row.label}", row.source) for row in item.rows)]
+        values = [(f"value on {row.label}", _value_text(row)) for row in item.rows]
+        return [*values, *((f"source on {row.label}", row.source) for row in item.rows)]
 
     def actions(self) -> Sequence[ListAction[Setting]]:
         return (
