@@ -29,6 +29,7 @@ import etcdtui.ui
 from etcdtui import paths
 from etcdtui.config.profiles import LocalProfile, UiSettings
 from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.access import Credentials
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
@@ -37,6 +38,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.prompter import ChoicePanel, HostKeyPanel, SecretPanel
 from etcdtui.ui.screens.action import DismissPanel, InterruptedScreen, QuitPanel
+from etcdtui.ui.screens.key_editor import ConflictPanel
 from etcdtui.ui.screens.lists.base import ListScreen
 from etcdtui.ui.screens.quit import LeavePanel
 from tests.model.views.test_stored_values import POD
@@ -67,8 +69,11 @@ PANELS: list[Callable[[], Screen]] = [
     lambda: DismissPanel(PLAN),
     lambda: InterruptedScreen([PLAN]),
     lambda: LeavePanel([]),
+    lambda: ConflictPanel(None, None, [], can_merge=True),
 ]
 """Panels that no key opens on a healthy local cluster."""
+NEED_DATA = {"ValueScreen", "ChangeScreen", "KeyAccessScreen", "LeaseKeysScreen", "PermissionsScreen"}
+"""Screens that need a key, a change or a user."""
 _WORKERS = ("etcdtui-work", "etcdtui-prepare", "etcdtui-run", "etcdtui-feed")
 _ENDLESS = ("WatchScreen", "WritersScreen")
 """Screens that keep reading."""
@@ -93,6 +98,11 @@ def provider(
                 api.put(name, b"earlier", 20)
                 api.put(name, value, 20, lease=api.lease_grant(3600, 20))
             api.delete(key + b"-deleted", 20)
+        if request.param == "filled":
+            api.user_add(Credentials("ann", "secret"), 20)
+            api.role_add("app", 20)
+            api.role_allow("app", "read", b"/app/", 20)
+            api.user_grant("ann", "app", 20)
         yield opened
     finally:
         api.close()
@@ -251,8 +261,7 @@ async def test_every_key_on_every_screen_then_random_keys(provider: LocalProvide
     choose = random.Random(f"{seed} {filled}")
     async with operating(provider, (120, 36) if filled else (80, 24)) as operator:
         routes = await operator.explore()
-        # These two need a key and a change.
-        assert all_screens() - routes.keys() == (set() if filled else {"ValueScreen", "ChangeScreen"})
+        assert all_screens() - routes.keys() == (set() if filled else NEED_DATA)
         for route in routes.values():
             await operator.follow(route)
             for _ in range(RANDOM_KEYS):

@@ -201,8 +201,9 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
             cause="Its peers are connected to it, so it runs. Only its client URL fails.",
             manual=f"check the route and the firewall to {sanitize(row.endpoint, 120)}",
         )  # fmt: skip
+    detail = sanitize(node.detail, 200) if node and node.detail != node.run_state else ""
     causes = {
-        RunState.STOPPED: "Its etcd was stopped.",
+        RunState.STOPPED: f"Its etcd is not running ({detail})." if detail else "Its etcd was stopped.",
         RunState.FAILED: "The etcd process exited. See its log.",
     }
     cause = causes.get(node.run_state if node else RunState.UNKNOWN) or as_sentence(row.reading.hint)

@@ -11,7 +11,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.facts import DAY, CertificateFact, Defect, Role, SharedProblem, shared_problems
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import duration, plural, sanitize
+from etcdtui.model.text import duration, name_list, plural, sanitize
 
 CHECK = "certificates"
 _GATEWAY_FIX = "replace it, set client-cert-file to a trusted one, or set enable-grpc-gateway to false"
@@ -84,7 +84,7 @@ def _kubeadm_finding(problems: Sequence[SharedProblem], now: float) -> Finding:
     files = sorted({posixpath.basename(fact.file) for fact in urgent})
     more = f" and {len(files) - _MAX_NAMED} more" if files[_MAX_NAMED:] else ""
     when = f"expire in {duration(left)}" if left > 0 else f"expired {duration(-left)} ago"
-    text = f"kubeadm's certificates on {', '.join(members)} {when}: {', '.join(files[:_MAX_NAMED])}{more}"
+    text = f"kubeadm's certificates on {name_list(members)} {when}: {', '.join(files[:_MAX_NAMED])}{more}"
     return problem(
         Severity.CRITICAL if left < DAY else Severity.WARNING,
         Code.KUBEADM_CERTIFICATES_EXPIRY,
@@ -107,7 +107,7 @@ def _finding(state: ClusterState, shared: SharedProblem) -> Finding:
         is_imminent = certificate.not_after - state.wall_time < DAY
         if defect.is_renewable and first.role is not Role.KUBERNETES_CA:
             remedies.append(Remedy("certs-rotate-ca" if certificate.is_ca else "certs-renew"))
-    nodes = sanitize(", ".join(sorted(members)), 200)
+    nodes = sanitize(name_list(members), 200)
     stops_etcd = shared.is_fatal and not first.role.is_kubernetes
     rows = [row.key for row in state.rows if stops_etcd and members == {row.name}]
     code, manual, repair = Code(defect.kind), _instruction(first), ""

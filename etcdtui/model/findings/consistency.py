@@ -12,7 +12,7 @@ from etcdtui.model.findings.base import critical, names, not_checked, ok, warnin
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import name_list, plural, sanitize
 
 APPLY_LAG_CRITICAL = 5000
 """Committed but unapplied entries at which etcd rejects writes (`maxGapBetweenApplyAndCommitIndex`)."""
@@ -80,7 +80,7 @@ def compare_member_lists(state: ClusterState, lists: Mapping[str, Collection[Mem
         return
     views = [
         f"{', '.join(holders)}: "
-        + ", ".join(sorted(m.label + (" (learner)" if m.is_learner else "") for m in lists[holders[0]]))
+        + name_list(m.label + (" (learner)" if m.is_learner else "") for m in lists[holders[0]])
         for holders in groups.values()
     ]
     text = f"the member lists differ ({sanitize('; '.join(views), 300)})"
@@ -100,7 +100,7 @@ def revisions(state: ClusterState) -> Iterator[Finding]:
         return
     for behind in dict.fromkeys(gap.behind for gap in state.revision_gaps):
         gaps = [gap for gap in state.revision_gaps if gap.behind == behind]
-        others = sanitize(", ".join(sorted(state.label(gap.ahead) for gap in gaps)), 200)
+        others = sanitize(name_list(state.label(gap.ahead) for gap in gaps), 200)
         text = (
             f"{sanitize(state.label(behind), 60)} has lost writes: its revision is {gaps[0].revision}, "
             f"but {gaps[0].expected} on {others} at the same raft index"
@@ -123,7 +123,7 @@ def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]
         return ok("data", f"{plural(len(hashes), 'voter')} hold the same data up to revision {revision}")
     odd = [row for row in state.voters if hashes.get(row.name, common) != common]
     if count * 2 <= len(hashes) or not odd:
-        members = sanitize(", ".join(hashes), 200)
+        members = sanitize(name_list(hashes), 200)
         text = f"the data of {members} differs at revision {revision}: no majority agrees"
         return _diverged(Code.HASH_MISMATCH, text, hashes, None)
     text = f"{names(odd)} has different data than the majority at revision {revision}"

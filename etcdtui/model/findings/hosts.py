@@ -13,7 +13,7 @@ from etcdtui.model.findings.mounts import START_ALL, hides_etcd
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.mounts import MissingMount
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.suggestions import Command
 
 CHECK = "drift"
@@ -42,7 +42,7 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     yield from mismatches or [ok(CHECK, "members, units, processes and data agree")]
     unused = {row.node.name for row in state.rows if row.node and not row.member and state.members_known}
     if names := [sanitize(host.name) for host in hosts if host.starts_empty and host.name not in unused]:
-        text = f"{', '.join(names)}: would start with an empty data directory; `harden` prevents that"
+        text = f"{name_list(names)}: would start with an empty data directory; `harden` prevents that"
         # Planning a remedy reads root's files, and advice does not justify a password prompt.
         would_prompt = any(host.needs_password for host in hosts)
         remedies = Remedy("harden"), Remedy("harden", options=(("restart", "yes"),))

@@ -16,7 +16,7 @@ from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts, Flaw, 
 from etcdtui.model.settings.effective import differences
 from etcdtui.model.settings.setting import describe
 from etcdtui.model.state.space import spaces
-from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.model.text import name_list, plural, sanitize, si_bytes
 from etcdtui.suggestions import Command
 
 CHECK, COMPACTION = "settings", "compaction"
@@ -158,7 +158,7 @@ def _timeouts(members: Mapping[str, MemberSettings]) -> Iterator[Finding]:
 
 
 def _by_value(members: Mapping[str, list[str]], unit: str = "") -> str:
-    return sanitize(", ".join(f"{value}{unit} ({', '.join(names)})" for value, names in members.items()), 300)
+    return sanitize(", ".join(f"{value}{unit} ({name_list(names)})" for value, names in members.items()), 300)
 
 
 def uncompacted_history(state: ClusterState) -> tuple[int, int] | None:

@@ -13,7 +13,7 @@ from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, StatefulSet
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of
-from etcdtui.model.text import duration, sanitize
+from etcdtui.model.text import duration, name_list, sanitize
 from etcdtui.suggestions import Command
 
 CHECK = "drift"
@@ -222,7 +222,7 @@ def _outdated_pods(workload: StatefulSet) -> Iterator[Finding]:
         if not names:
             continue
         run = "runs" if len(names) == 1 else "run"
-        text = f"{', '.join(names)} {run} an older template of StatefulSet {workload.name}"
+        text = f"{name_list(names)} {run} an older template of StatefulSet {workload.name}"
         if names is kept:
             # Lowering the partition would make Kubernetes replace the pods without checking etcd's health.
             patch = '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'

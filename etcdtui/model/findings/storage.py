@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, warning
+from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.health import Finding, Remedy
@@ -58,9 +58,11 @@ def alarms(state: ClusterState) -> Iterator[Finding]:
                 # Defragmenting the only member blocks the cluster, which rejects writes anyway.
                 Remedy("free-space", override=len(state.members) == 1),
                 cause="The database reached its quota. etcd rejects writes until the alarm is disarmed.",
-                manual="etcdctl compact with the current revision, etcdctl defrag on each member, then "
-                "etcdctl alarm disarm. If live keys fill the quota, delete some, or raise the quota with "
-                f"{Command('settings set', ('quota-backend-bytes=SIZE',))}",
+                manual=run(
+                    "etcdctl compact with the current revision, etcdctl defrag on each member, then "
+                    "etcdctl alarm disarm. If live keys fill the quota, delete some, or raise the quota with",
+                    Command("settings set", ("quota-backend-bytes=SIZE",)),
+                ),
             )
         elif kind == "CORRUPT":
             yield _corrupt(state, report, member_ids)
@@ -80,10 +82,10 @@ def _corrupt(state: ClusterState, report: Callable[..., Finding], member_ids: li
     if state.revision_gaps:
         return report(follows="data")
     if len(rows) == 1:
-        manual = f"{replace_manually(rows[0])}, as {compare} shows. Then: {disarm}"
+        manual = run(f"{replace_manually(rows[0])}, as shown by", compare), f"then {disarm}"
         return report(replace_diverged(rows[0]), cause=cause, manual=manual)
     if not _were_removed(state, member_ids):
-        manual = f"find the member with {compare} and replace it. Then: {disarm}"
+        manual = run("find the member with", compare), f"replace it, then {disarm}"
         return report(cause=cause, manual=manual)
     cause = "The member was removed, but its alarm remains. etcd rejects reads and writes."
     return report(Remedy("disarm-alarm"), cause=cause, manual=disarm)

@@ -12,7 +12,7 @@ from etcdtui.errors import EtcdtuiError, NodeError, NotOffered, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult, task, warning
 from etcdtui.model.state.dependents import Dependent, Readiness, label_of
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import (
     AwaitedDependent,
     ResetDependents,
@@ -50,12 +50,12 @@ def labels(dependents: Iterable[Dependent]) -> str:
     nodes: dict[str, list[str]] = {}
     for dependent in dependents:
         nodes.setdefault(dependent.name, []).append(dependent.node)
-    return " and ".join(label_of(name, ", ".join(names)) for name, names in nodes.items())
+    return " and ".join(label_of(name, name_list(names)) for name, names in nodes.items())
 
 
 def _are_ready(dependents: Sequence[Dependent]) -> str:
     if len(dependents) > 1 and all(dependent.is_pod for dependent in dependents):
-        return sanitize(f"pods {', '.join(dependent.node for dependent in dependents)} are ready")
+        return sanitize(f"pods {name_list(dependent.node for dependent in dependents)} are ready")
     return f"{labels(dependents)} is ready"
 
 

@@ -88,6 +88,8 @@ class Field:
     """False for an option that only the command line and the remedy of a finding set."""
     is_filter: bool = False
     """Whether omitting it selects more. The flag then refuses an empty value, and a text may be repeated."""
+    is_exact: bool = False
+    """Whether spaces around the text are part of it, as in the name of a key."""
     offered: Callable[[Provider], bool] | None = None
     """Returns whether the option applies to a provider. None means that it applies to all providers."""
 
@@ -109,7 +111,7 @@ class Action:
     fields: tuple[Field, ...] = ()
     """The form fields. Their values are passed in `Request.options`."""
     group: str = "node"
-    """The section of `etcdtui --help`: node, rolling, members, maintenance, recovery or bootstrap."""
+    """The section of `etcdtui --help-all`: node, rolling, members, maintenance, recovery or bootstrap."""
     examples: tuple[str, ...] = ()
     """Command lines for `--help` and the manual page, without the leading ``etcdtui``."""
     replanned: bool = False
@@ -257,8 +259,7 @@ def values(action: Action, options: Mapping[str, Any]) -> dict[str, Any]:
     result: dict[str, Any] = {}
     for name, spec in fields.items():
         given = options.get(name)
-        if isinstance(given, str) and spec.kind is Kind.SECRET:
-            # Do not strip a secret, because spaces may be part of it.
+        if isinstance(given, str) and (spec.is_exact or spec.kind is Kind.SECRET):
             given = given or None
         elif isinstance(given, str):
             given = _parsed(spec, given.strip()) if given.strip() else None

@@ -27,7 +27,7 @@ from etcdtui.errors import (
 from etcdtui.etcd.errors import may_have_happened
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.notes import Note, NoteKind, StepResult, Topic, archived, task, warning
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import natural_order, sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
 from etcdtui.ops.engine import guards
@@ -250,7 +250,10 @@ class _Run:
         undos = [
             undo for step in reversed(done) if (undo := step.own_undo) and (undo.verb, undo.node) not in ran
         ]
-        down = [sanitize(name) for name in sorted(stopped_nodes(self.state) - self.idle - {end.described})]
+        down = [
+            sanitize(name)
+            for name in sorted(stopped_nodes(self.state) - self.idle - {end.described}, key=natural_order)
+        ]
         return Result(
             self.plan,
             end.outcome,

@@ -15,7 +15,7 @@ from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.observed.facts import CertificateFact, Role, SettingProblem, Unchecked, shared_problems
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.nodes import RestartNode, StopNode
 from etcdtui.ops.arguments.rolling import RestartWithVersion
 from etcdtui.ops.engine.plan import Plan
@@ -88,7 +88,7 @@ def check_restart(
     if reasons:
         more = f" (and {len(reasons) - MAX_REASONS} more)" if len(reasons) > MAX_REASONS else ""
         raise GuardRefused(
-            f"{sanitize(', '.join(sorted(names)), 200)} would not rejoin after a restart: "
+            f"{sanitize(name_list(names), 200)} would not rejoin after a restart: "
             f"{'; '.join(reasons[:MAX_REASONS])}{more}",
             "fix that first; nothing was restarted",
         )
@@ -158,4 +158,4 @@ def _setting_problems(
             flag = _UNKNOWN_FLAG.search(problem.terms)
             if not (is_changed or (changes_version and flag and is_version_specific(flag[1]))):
                 members_by_problem.setdefault(problem.text, []).append(sanitize(name, 60))
-    return [f"{', '.join(members)}: {problem}" for problem, members in members_by_problem.items()]
+    return [f"{name_list(members)}: {problem}" for problem, members in members_by_problem.items()]

@@ -9,7 +9,7 @@ from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import Node
 from etcdtui.model.notes import Note, warning
 from etcdtui.model.state.quorum import quorum_status
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.nodes import DataIsOlder
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
@@ -101,7 +101,7 @@ def plan_start_all(request: Request) -> Plan:
         order,
         *filter(None, (checks[node.name].sentence() for node in down)),
     )
-    names = ", ".join(sanitize(node.name) for node in down)
+    names = name_list(node.name for node in down)
     known = tuple(row for row in rows if row is not None)
     return make_plan(
         request,

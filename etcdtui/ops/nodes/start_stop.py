@@ -10,7 +10,7 @@ from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.notes import Note, Notes, Topic, effect, suggestion, warning
 from etcdtui.model.state.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.arguments.nodes import (
     KeepsData,
@@ -241,7 +241,7 @@ def budget_note(state: ClusterState, row: EndpointRow, then: str = "then") -> No
         return effect(f"{sanitize(row.name)} is already down: {quorum_status(state).sentence()}")
     text = f"{then} {after.healthy} of {after.voters} voters are healthy"
     if not after.has_quorum:
-        return warning(f"{text}, quorum is {after.quorum}: the cluster rejects writes")
+        return warning(f"{then} the cluster rejects writes")
     return effect(f"{text}, failure tolerance {after.failure_tolerance}")
 
 
@@ -473,7 +473,7 @@ def plan_stop_all(request: Request) -> Plan:
         *pods.owner_remarks(provider),
         _start_again(state, state.nodes),
     )
-    names = ", ".join(sanitize(node.name) for _, node in pairs)
+    names = name_list(node.name for _, node in pairs)
     known = tuple(row for row, _ in pairs if row is not None)
     return make_plan(
         request,

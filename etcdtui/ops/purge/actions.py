@@ -86,7 +86,7 @@ PURGE = Action(
     plan=plan_purge,
     follow_up=lambda _plan: Remedy("free-space", options=(("before_alarm", "yes"),)),
     fields=(
-        Field("prefix", "Prefix", Kind.TEXT, "such as /registry/events/", required=True),
+        Field("prefix", "Prefix", Kind.TEXT, "such as /registry/events/", required=True, is_exact=True),
         _filter("in_namespace", "Namespaces", "only objects in one of these"),
         _filter("label", "Labels", "only objects with all of these, such as app=runner,tier!=db"),
         _filter(

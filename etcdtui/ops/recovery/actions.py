@@ -18,7 +18,7 @@ from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
 from etcdtui.model.findings import startup
 from etcdtui.model.notes import Note, Topic, effect, task, warning
 from etcdtui.model.state.client_access import ROOT
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.ops.access import api_servers as api_access
 from etcdtui.ops.access import lockout
 from etcdtui.ops.arguments.nodes import DataIsOlder, NodeStopped, StartAll, StartNode
@@ -147,7 +147,7 @@ def plan_restore(request: Request) -> Plan:
         *alarm_notes(admin.alarms),
         *restore_notes(rebuild.founds, pairs),
     )
-    change = f"{path.name} into a new cluster on {sanitize(', '.join(names))}"
+    change = f"{path.name} into a new cluster on {name_list(names)}"
     size = max(source.status.size, largest(held.values()))
     plan = make_plan(
         request, RESTORE.id, f"restore {change}", steps, notes, (), dangerous=True, size=size,
@@ -376,7 +376,7 @@ def mount_guards(provider: Provider, pairs: tuple[Pair, ...], survivor: str) -> 
 def find_survivor(pairs: tuple[Pair, ...], held: Mapping[str, StoredData], name: str) -> Pair:
     """Return the node to recover from. Raises UsageError, or NodeError if it has no data."""
     if not name:
-        names = ", ".join(sanitize(node.name) for _, node in pairs)
+        names = name_list(node.name for _, node in pairs)
         raise UsageError(
             "no member answers, so it is unknown which one has the newest data",
             f"choose the node to recover from: {names}",
@@ -495,7 +495,7 @@ def _writes_lost_by_recovery(
 def _sole_member_notes(
     state: ClusterState, node: Node, others: Sequence[Pair], survivor: SoleMember
 ) -> tuple[Note | str, ...]:
-    name, rest = sanitize(node.name), ", ".join(sanitize(other.name) for _, other in others)
+    name, rest = sanitize(node.name), name_list(other.name for _, other in others)
     stopped = f"; stopped, with archived data: {rest}" if rest else ""
     identity = "the same ID" if survivor.founds is None else f"a new ID, {survivor.founds:x},"
     return (

@@ -42,10 +42,7 @@ _REDRAW_INTERVAL = 0.5
 def purge_prefix(console: Console, session: Session, prefix: bytes) -> None:
     """Open the form of `purge` for exactly this prefix, or its review if the form cannot hold the prefix."""
     text = to_text(prefix)
-    if text != text.strip():
-        # Options are stripped, so the purge would select other keys.
-        console.say("A prefix that starts or ends with whitespace cannot be purged", "warning")
-    elif text == sanitize(text):
+    if text == sanitize(text):
         console.begin(PURGE, {"prefix": text})
     else:
         console.change(PURGE.title, lambda: session.prepare(PURGE.id, None, {"prefix": text}), lambda _: None)

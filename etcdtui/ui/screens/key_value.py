@@ -14,7 +14,7 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.model.views.draft import Draft
-from etcdtui.model.views.stored_values import StoredValue, compare, describe
+from etcdtui.model.views.stored_values import StoredValue, compare, describe, is_secret
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys.changes import kubernetes_warning, parse_ttl, plan_delete, to_bytes, to_text
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
@@ -40,7 +40,7 @@ class DecodedKey(NamedTuple):
     @property
     def is_secret(self) -> bool:
         """Return whether the value is hidden by default."""
-        return b"/secrets/" in self.kv.key or (self.value.object is not None and self.value.object.is_secret)
+        return is_secret(self.kv.key, self.kv.value)
 
 
 def decode_key(reader: KeyReader, kv: KeyValue) -> DecodedKey:

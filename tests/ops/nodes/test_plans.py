@@ -159,7 +159,7 @@ def test_review_warns_when_the_target_is_the_leader() -> None:
 
 def test_quorum_loss_is_the_first_consequence() -> None:
     assert make("stop-node", simple(3, down=(3,)), "n2").consequences[0] == (
-        "warning: then 1 of 3 voters are healthy, quorum is 2: the cluster rejects writes"
+        "warning: then the cluster rejects writes"
     )
 
 

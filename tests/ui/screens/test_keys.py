@@ -455,8 +455,6 @@ async def test_purge_of_a_prefix_deletes_exactly_its_keys(
     for key in (prefix + b"x", b" /a/x", *similar):
         api.put(key, b"1", 20)
     async with browser(cluster, tmp_path, keys=8 + len(similar)) as (app, pilot):
-        await pilot.press("D")
-        await shows(app, pilot, "whitespace cannot be purged")
         app.screen.query_one(Grid).move_to(to_text(prefix))
         await pilot.press("D")
         if prefix == b"/a/":

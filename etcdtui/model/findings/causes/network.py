@@ -16,6 +16,7 @@ from etcdtui.model.health import Remedy, Step
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.network import Layer, Link
 from etcdtui.model.state.events import Severity
+from etcdtui.model.text import name_list
 
 _BLOCKED = "etcd runs, so a firewall, a NetworkPolicy or a route blocks it. A restart does not help."
 _OPEN_CONNECTIONS = "Open connections still work, so this becomes an outage at the next restart."
@@ -176,7 +177,7 @@ def _address_of(incident: Incident, row: EndpointRow) -> str:
 
 
 def _join(words: Iterable[str]) -> str:
-    return ", ".join(dict.fromkeys(words))
+    return name_list(set(words))
 
 
 def http_api(incident: Incident, row: EndpointRow) -> Cause | None:

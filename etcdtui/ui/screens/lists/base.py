@@ -273,7 +273,7 @@ class ListScreen(ListSheet[R], Generic[T, R]):
         self._details.show([rule((Span(more, "dim"),), width), *lines])
         own = [(_key_name(key), action.label) for key, action in self._offered().items()]
         shared = (("/", "filter"), ("o", "sort"), ("y", "copy"), ("O", "reverse"), ("i", "details"))
-        self.hint(*own, *shared, ("Y", "copy all rows"), *self.last_keys())
+        self.hint(*own, *shared, ("Y", "copy all rows"), (":", "commands"), *self.last_keys())
 
     def on_grid_highlighted(self, event: Grid.Highlighted) -> None:
         event.stop()
