@@ -148,6 +148,8 @@ class AppActions(Console):
             self.start(remedy)
         elif command.name in ("resume", "undo") and command.arguments and self.past.at is None:
             self.flow.continue_plan(command.arguments[0], undo=command.name == "undo")
+        elif offer.id == "undelete":
+            self.action_undelete(offer.words[1:])
         elif offer.id == "health":
             self.action_health(compare_data=len(offer.words) > 1)
         else:
@@ -397,10 +399,12 @@ class AppActions(Console):
 
         self.push_screen(LISTS[name](self.session))
 
-    def action_undelete(self) -> None:
+    def action_undelete(self, arguments: Sequence[str] = ()) -> None:
         from etcdtui.ui.screens.lists.undelete import UndeleteScreen
+        from etcdtui.ui.suggested import undelete_options
 
-        self.push_screen(UndeleteScreen(self.session, b""))
+        if (options := undelete_options(arguments)) is not None:
+            self.push_screen(UndeleteScreen.with_options(self.session, options))
 
     def action_past(self, seconds: int) -> None:
         """Go back or forward in time."""

@@ -69,7 +69,10 @@ class Offers(NamedTuple):
         if (view := VIEWS.get(command.name, "")) in self.keys:
             if not words or command.name in _PLAN_COMMANDS:
                 return Offer(view, (view,), format_key(self.keys[view]))
-            return Offer(view, (view, *words)) if (view, words) == ("health", COMPARE_DATA) else None
+            is_known = (
+                undelete_options(words) if view == "undelete" else (view, words) == ("health", COMPARE_DATA)
+            )
+            return Offer(view, (view, *words)) if is_known else None
         name = command.name.replace(" ", "-")
         action = next((action for action in self.actions if name in (action.id, name_of(action))), None)
         return None if action is None else self._action(action, words)
@@ -135,6 +138,35 @@ class Offers(NamedTuple):
         for command in dict.fromkeys(commands):
             if (offer := self.of(command)) is not None and offer.remedy(state) is not None:
                 yield command
+
+
+class UndeleteOptions(NamedTuple):
+    """The arguments of `undelete` that the list of deleted keys takes."""
+
+    prefix: str = ""
+    file: str = ""
+    since: int = 0
+    leased: bool = False
+    short_lived: bool = False
+
+
+def undelete_options(words: Sequence[str]) -> UndeleteOptions | None:
+    """Parse the arguments of `undelete`; None if the console cannot honor all of them."""
+    options, remaining = UndeleteOptions(), iter(words)
+    for number, word in enumerate(remaining):
+        if word == "--from" and (file := next(remaining, "")):
+            options = options._replace(file=file)
+        elif word == "--since" and (since := next(remaining, "")).isdecimal():
+            options = options._replace(since=int(since[:19]))
+        elif word == "--leased":
+            options = options._replace(leased=True)
+        elif word == "--short-lived":
+            options = options._replace(short_lived=True)
+        elif number == 0 and not word.startswith("--"):
+            options = options._replace(prefix=word)
+        else:
+            return None
+    return options
 
 
 def name_of(action: Action) -> str:

@@ -23,6 +23,7 @@ from etcdtui.ui.screens import (
     columns,
     commands,
     help,
+    key_editor,
     main,
     quit,
     reports,
@@ -85,6 +86,11 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
     ),
     action.DismissPanel: (lambda: action.DismissPanel(FOUND[0]), lambda _: None),
     action.InterruptedScreen: (lambda: action.InterruptedScreen(FOUND), lambda _: None),
+    key_editor.ConflictPanel: (
+        lambda: key_editor.ConflictPanel(None, None, [], can_merge=True),
+        lambda _: None,
+    ),
+    key_editor.DiscardPanel: (key_editor.DiscardPanel, lambda _: None),
     quit.LeavePanel: (lambda: quit.LeavePanel([]), lambda _: None),
 }
 """For each panel class: a factory, and a function that delivers a late result to the panel."""

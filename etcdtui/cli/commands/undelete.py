@@ -383,9 +383,7 @@ def _source(
     if isinstance(file, DeletedKeysFile):
         if args.at not in (None, revisions.LAST):
             raise UsageError(f"{file.path} holds the keys of one deletion only", "leave out --at")
-        origin = file.origin
-        name = f"{file.path.name} (revision {origin.revision} of cluster {origin.cluster_id})"
-        return Source(file, name, revisions.SavedDeletion(file), lambda _revision: origin.time)
+        return revisions.saved_deletion(file)
     if args.at == revisions.LAST:
         history = revisions.SnapshotHistory(file, now)
         source = Source(history, f"{file.path.name}, {revisions.BEFORE}", history)

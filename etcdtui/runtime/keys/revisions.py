@@ -401,6 +401,13 @@ def open_source(session: Session, word: str, prefix: bytes) -> Source:
     return Source(history, BEFORE, history, RevisionClock(session.profile), hint)
 
 
+def saved_deletion(file: DeletedKeysFile) -> Source:
+    """Return the keys that a deletion has saved."""
+    origin = file.origin
+    name = f"{file.path.name} (revision {origin.revision} of cluster {origin.cluster_id})"
+    return Source(file, name, SavedDeletion(file), lambda _revision: origin.time)
+
+
 def dated_by_cluster(source: Source, session: Session, prefix: bytes) -> Source:
     """Return a source that takes the revisions and times of deletions from the cluster's history."""
     history = ClusterHistory(session, prefix, is_optional=True)

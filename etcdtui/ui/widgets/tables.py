@@ -162,7 +162,7 @@ class Grid(ScrollView, can_focus=True):
     def _scroll_to_row(self, index: int) -> None:
         top, page = self.scroll_offset.y, max(1, self.size.height - self.header_height)
         if not top <= index < top + page:
-            self.scroll_to(y=index if index < top else index - page + 1, animate=False)
+            self.scroll_to(y=index if index < top else index - page + 1, animate=False, force=True)
 
     def action_go(self, where: str) -> None:
         """Move the cursor, or scroll horizontally."""

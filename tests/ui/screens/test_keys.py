@@ -447,22 +447,31 @@ async def test_watch_shows_diffs_and_stands_still_off_the_last_row(
         await shows(app, pilot, "/: filter · Esc: close", '-   "a": 1')
 
 
-@pytest.mark.parametrize("prefix", [b"/a/", b"/a\xff/", pytest.param(b"/a\n/", marks=pytest.mark.long)])
+@pytest.mark.parametrize(
+    "prefix", [b"/a/", b"/a\xff/", b" /", pytest.param(b"/a\n/", marks=pytest.mark.long)]
+)
 async def test_purge_of_a_prefix_deletes_exactly_its_keys(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path, prefix: bytes
 ) -> None:
     similar = {b"/a/x", b"/a /x", "/a\ufffd/x".encode(), b"/a\\xff/x", b"/ab"} - {prefix + b"x"}
-    for key in (prefix + b"x", b" /a/x", *similar):
+    for key in (prefix + b"x", b"  /x", *similar):
         api.put(key, b"1", 20)
     async with browser(cluster, tmp_path, keys=8 + len(similar)) as (app, pilot):
         app.screen.query_one(Grid).move_to(to_text(prefix))
         await pilot.press("D")
-        if prefix == b"/a/":
+        if prefix in (b"/a/", b" /"):
             await shows(app, pilot, "Enter: review")
             await pilot.press("enter")
         await shows(app, pilot, "purge 1 key", "Run (y)")
         await pilot.press("y")
         await until(pilot, lambda: not app.busy)
         assert api.get(prefix + b"x", 20) is None
+        if prefix == b"/a/":
+            # The summary's second suggestion lists the saved keys.
+            await shows(app, pilot, "restore the keys")
+            await pilot.press("2")
+            await shows(app, pilot, "1 deleted", "/a/x")
+            await pilot.press("enter")
+            await shows(app, pilot, "bring back 1 key", "Run (y)")
         await escape_until(pilot, lambda: isinstance(app.screen, KeysScreen))
         await shows(app, pilot, f"all  {7 + len(similar)} keys")

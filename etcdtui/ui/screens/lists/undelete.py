@@ -4,27 +4,38 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import ExitStack, closing
 from dataclasses import replace
+from pathlib import Path
 from typing import NamedTuple
 
 from textual.binding import Binding
 
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ops.keys.changes import to_text
+from etcdtui.ops.keys.changes import to_bytes, to_text
+from etcdtui.ops.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.ops.undelete.compare import Source, differences
 from etcdtui.ops.undelete.deletions import Deletion, format_time
 from etcdtui.ops.undelete.plan import discard, prepare
 from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
 from etcdtui.runtime.keys.browser import was_compacted
-from etcdtui.runtime.keys.revisions import LAST, ClusterMoment, dated_by_cluster, open_source, suggestions
+from etcdtui.runtime.keys.revisions import (
+    LAST,
+    ClusterMoment,
+    dated_by_cluster,
+    open_source,
+    saved_deletion,
+    suggestions,
+)
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.rendering.value_diff import diff_lines
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.suggested import UndeleteOptions
 from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.feed import Feed
 
@@ -101,12 +112,25 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         self._plan_id = ""
         """The last plan; its values are deleted unless it can be resumed."""
         self._has_restored = False
+        self._saved: Path | None = None
+        """The file in which a deletion has saved its keys, in place of the cluster's history."""
+        self._files = ExitStack()
+
+    @classmethod
+    def with_options(cls, session: Session, options: UndeleteOptions) -> UndeleteScreen:
+        screen = cls(session, to_bytes(options.prefix))
+        screen._options = replace(
+            screen._options, since=options.since, leased=options.leased, short_lived=options.short_lived
+        )
+        screen._saved = Path(options.file).expanduser() if options.file else None
+        return screen
 
     def on_unmount(self) -> None:
         """Stop reading, and delete the values of a plan that was not run."""
         if self._feed is not None:
             self._feed.stop()
         self._discard()
+        self._files.close()
 
     # -- reading ---------------------------------------------------------------------------
 
@@ -127,6 +151,14 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         if file is not None:
             source = Source(file, f"{sanitize(file.path.name)} (revision {file.at})")
             return _Opened(dated_by_cluster(source, session, prefix), ())
+        if self._saved is not None:
+            if not is_deleted_keys_file(self._saved):
+                raise UsageError(
+                    f"{self._saved}: not a file of deleted keys", "open a snapshot from :snapshots"
+                )
+            return _Opened(
+                saved_deletion(self._files.enter_context(closing(DeletedKeysFile(self._saved)))), ()
+            )
         source = open_source(session, moment, prefix)
         return _Opened(source, tuple(suggestions(session.profile, source.log.first if source.log else 1)))
 
@@ -142,6 +174,8 @@ class UndeleteScreen(ListScreen[_Row, bool]):
                 continue
             if scope.is_short_lived(known):
                 yield "short-lived"
+            elif self._options.since and (current is not None or scope.other_deletion(known)):
+                continue
             elif difference.is_status_alone:
                 yield "changed only in status"
             else:
@@ -246,7 +280,11 @@ class UndeleteScreen(ListScreen[_Row, bool]):
             ListAction("d", "mark this deletion", self._mark_deletion, applies=is_old, changes=True),
             ListAction("a", "mark all", lambda _: self._toggle(self.shown), changes=True),
         )
-        return marking if self._snapshot else (ListAction("t", "time", on_list=self._ask_for_time), *marking)
+        return (
+            marking
+            if self._snapshot or self._saved
+            else (ListAction("t", "time", on_list=self._ask_for_time), *marking)
+        )
 
     def _mark(self, row: _Row) -> None:
         self._toggle([row])

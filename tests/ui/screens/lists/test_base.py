@@ -95,6 +95,16 @@ async def test_a_long_list_formats_only_a_few_rows():
         assert len(screen.formatted) < 1000
 
 
+async def test_selected_row_is_visible_after_a_filter_is_cleared():
+    session = ScriptedSession(healthy())
+    async with console(session) as (app, pilot):
+        app.push_screen(screen := Numbers(session, range(900)))
+        await shows(app, pilot, "Numbers  900")
+        await pilot.press("slash", *"n777", "enter", "escape")
+        await until(pilot, lambda: len(screen.shown) == 900 and screen.selected in screen.on_screen)
+        assert screen.selected == 777
+
+
 async def test_alarms_follow_the_cluster_and_start_their_remedies(monkeypatch):
     monkeypatch.setattr(scripted, "ACTIONS", (*scripted.ACTIONS, DISARM_ALARM, FREE_SPACE))
     session = ScriptedSession(nospace())
