@@ -26,3 +26,9 @@ class NeedsTools(Protocol):
 
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
         """Return the programs that a node lacks for this work. May block and raise ProviderError."""
+
+
+@runtime_checkable
+class PlansNodes(Protocol):
+    def planned_nodes(self) -> tuple[str, ...]:
+        """Return the nodes of a bootstrap. A host without etcd is not among the nodes of a cluster yet."""

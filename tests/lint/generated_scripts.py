@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.kube.statefulset.bitnami.join_command import join_command
+from etcdtui.providers.kube.statefulset.bitnami.join_command import _joining
 from etcdtui.providers.offline import archive
 from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.connection import shell
@@ -17,9 +17,7 @@ _ITEMS = (
     installer.file("/etc/etcd.yaml", 0o640, "root:etcd"),
     *installer.enable("etcd.service"),
 )
-_JOIN = join_command(
-    {}, NewNode("etcd-1", "http://etcd-1:2380", "http://etcd-1:2379", member_id=1), "a=http://a:2380"
-)
+_NODE = NewNode("etcd-1", "http://etcd-1:2380", "http://etcd-1:2379", member_id=1)
 
 GENERATED: dict[str, Script] = {
     "etcdtui.providers.ssh.connection.shell.repeated": shell.repeated("echo"),
@@ -27,5 +25,7 @@ GENERATED: dict[str, Script] = {
     "etcdtui.providers.offline.archive.unarchiving": archive.unarchiving(),
     "etcdtui.providers.offline.archive.moving_in": archive.moving_in(),
     "etcdtui.providers.ssh.host.join.installer._installing": installer.Installer(_ITEMS, root=True).argv[2],
-    "etcdtui.providers.kube.statefulset.bitnami.join_command.join_command": _JOIN[2],
+    "etcdtui.providers.kube.statefulset.bitnami.join_command._joining": _joining(
+        _NODE, "a=http://a:2380", ["--debug"], has_command=False
+    ),
 }

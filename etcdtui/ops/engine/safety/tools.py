@@ -25,7 +25,7 @@ from etcdtui.ops.arguments.rolling import InstallVersion, RestartWithVersion, Sw
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
-from etcdtui.providers.tools import NeedsTools, Work
+from etcdtui.providers.tools import NeedsTools, PlansNodes, Work
 from etcdtui.shared_threads import run_all
 
 TIMEOUT = 10.0
@@ -50,7 +50,7 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
         return
     work, missing = defaultdict[str, set[Work]](set), dict[str, tuple[str, ...]]()
     for step in plan.steps:
-        for name in _nodes(step, state):
+        for name in _nodes(step, provider, state):
             if (node := state.node(name)) is None or not node.unreachable:
                 work[name].update(_work(step))
 
@@ -63,9 +63,11 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
         raise GuardRefused("; ".join(lacks), "install what is missing, and try again")
 
 
-def _nodes(step: Step, state: ClusterState) -> list[str]:
+def _nodes(step: Step, provider: Provider, state: ClusterState) -> list[str]:
     """Return the nodes on which a step runs scripts."""
     verb = VERBS.get(step.verb, StepArgs)
+    if verb is CheckForBootstrap and isinstance(provider, PlansNodes):
+        return list(provider.planned_nodes())
     if step.node:
         return [step.node] if verb in _WORK or verb.lock is Lock.NODES else []
     return [node.name for node in state.nodes] if verb in _WORK or step.has(Trait.ALL_NODES) else []

@@ -280,6 +280,9 @@ class SshBootstrapProvider(SshProvider):
         of_all = next((result for result in results if not result.place), PreflightResult(""))
         return (*(s for s in results if s.place), replace(of_all, wrong=(*of_all.wrong, *wrong)))
 
+    def planned_nodes(self) -> tuple[str, ...]:
+        return tuple(self._members)
+
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
         unpacks = Work.INSTALL in work and self.boot.release.source is not Source.INSTALLED
         return missing_tools(self._host(node).files, (*work, *[Work.UNPACK] * unpacks))

@@ -7,6 +7,7 @@ their version and on DNS. Plain etcd with ``initial-cluster-state=existing`` can
 from __future__ import annotations
 
 import shlex
+from collections.abc import Sequence
 
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.statefulset.observe.resources import (
@@ -41,7 +42,12 @@ def join_command(container: Json, node: NewNode, initial_cluster: str) -> list[s
     """Return a container command that makes one pod join. All other pods start as before."""
     original, words = without_join_command(container).get("command") or [], command_of(container)
     flags = words[words.index(_RUN) + 1 :] if words else []
-    as_before = '"$@"' if original else f'{_ENTRYPOINT} "${{@:-{_RUN}}}"'
+    text = _joining(node, initial_cluster, flags, has_command=bool(original))
+    return ["sh", "-c", str(text), JOIN_MARKER, *original]
+
+
+def _joining(node: NewNode, initial_cluster: str, flags: Sequence[str], *, has_command: bool) -> Script:
+    as_before = '"$@"' if has_command else f'{_ENTRYPOINT} "${{@:-{_RUN}}}"'
     lines = (
         f'[ "$ETCD_NAME" = {shlex.quote(node.name)} ] || exec {as_before}',
         # Older preStop scripts read the ID from this file to remove the member when Helm scales down.
@@ -55,4 +61,4 @@ def join_command(container: Json, node: NewNode, initial_cluster: str) -> list[s
         'export ETCD_INITIAL_CLUSTER_STATE=existing PATH="$PATH:/opt/bitnami/etcd/bin"',
         shlex.join(("exec", "etcd", *flags)),
     )
-    return ["sh", "-c", Script("\n".join(lines), needs="etcd grep mkdir"), JOIN_MARKER, *original]
+    return Script("\n".join(lines), needs="etcd grep mkdir")

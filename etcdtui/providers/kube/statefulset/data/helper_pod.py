@@ -67,7 +67,7 @@ _PUT = Script(
 )
 _DIGEST = Script('[ ! -e "$1" ] || sha256sum -- "$1"', needs="sha256sum")
 _IDLE = Script(f"trap 'exit 0' TERM; sleep {HELPER_POD_TTL} & wait", needs="sleep")
-IDLE_COMMAND = ("sh", "-c", _IDLE)
+IDLE_COMMAND = ("sh", "-c", str(_IDLE))
 """Command that keeps a container running so that we can exec into it."""
 _COPIED_FIELDS = (
     "serviceAccountName", "imagePullSecrets", "securityContext", "nodeSelector", "tolerations",

@@ -18,8 +18,9 @@ folders "$(dirname "$target")"
 whole=$target.part.$$
 mkdir -p "$whole"
 trap 'rm -rf "$whole"' EXIT
-# GNU's tar runs gzip.
-tar -xof "$tarball" -C "$whole" || no "not a tarball, or incomplete"
+# GNU's tar detects the compression, and runs gzip. That of BusyBox may have to be told.
+unpack() { tar "$@" -xof "$tarball" -C "$whole"; }
+unpack || unpack -z || unpack -J || unpack -j || no "not a tarball, or incomplete"
 # A repacked tarball may have etcd in another directory, or at the top level.
 part=$(find "$whole" -type f -name etcd -exec dirname {} \;)
 [ -n "$part" ] && [ -x "$part/etcd" ] || no "there is no etcd in it, or several"
