@@ -14,6 +14,7 @@ import pytest
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.providers.base import NoPrompter
+from etcdtui.providers.ssh.connection import launcher
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.local import LocalConnection
 from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -35,6 +36,12 @@ def shell(tmp_path, monkeypatch):
     secrets = Secrets(NoPrompter())
     with closing(LocalConnection("here", secrets)) as connection:
         yield Shell("here", connection, secrets, may_sudo=False)
+
+
+def test_login_that_runs_another_command_is_no_success(shell, monkeypatch):
+    monkeypatch.setattr(launcher, "command_line", lambda _argv: "echo Please log in as ubuntu")
+    with pytest.raises(NodeError, match="does not run commands: Please log in as ubuntu"):
+        shell.run(["true"])
 
 
 def test_large_input_and_output_do_not_block_each_other(shell):

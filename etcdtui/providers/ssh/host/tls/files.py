@@ -23,12 +23,6 @@ from etcdtui.providers.ssh.host.tls.content import TLS_CONTENT
 
 KUBEADM = "/etc/kubernetes/pki/etcd"
 _OWNERS = {
-    "k3s": "on each server run `systemctl stop k3s && k3s certificate rotate --service etcd && "
-    "systemctl start k3s`; for the CA, `k3s certificate rotate-ca`",
-    "RKE2": "on each server run `systemctl stop rke2-server && rke2 certificate rotate --service etcd && "
-    "systemctl start rke2-server`; for the CA, `rke2 certificate rotate-ca`",
-    "k0s": "on one controller at a time, run `k0s stop && k0s start`, which reissues them but keeps the CA; "
-    "k0s has no command for the CA: see docs.k0sproject.io/stable/troubleshooting/certificate-authorities",
     "OpenShift": "its etcd operator rotates them: see `oc get secrets -n openshift-etcd`",
     "kOps": f"its etcd-manager renews them when it starts: run {KOPS_ROLL}, with --cloudonly if the API is "
     "down; for the CA, see `kops create keypair` in kops.sigs.k8s.io/operations/rotate-secrets",
@@ -61,10 +55,8 @@ exit 0
 
 def read_layout(host: EtcdHost, client: HostTls, neighbors: Iterable[Neighbor] = ()) -> TlsLayout:
     """See `HasTlsFiles.tls_layout`. `client` has the paths of the client files on the host."""
-    if (supervisor := host.etcd.supervisor) is not None and supervisor.name in _OWNERS:
-        raise GuardRefused(
-            f"{host.name}: {supervisor.name} manages these certificates", _OWNERS[supervisor.name]
-        )
+    if (owner := host.etcd.supervisor) and (way := owner.certificates or _OWNERS.get(owner.name)):
+        raise GuardRefused(f"{host.name}: {owner.name} manages these certificates", way)
     host.shell.unlock()
     config, neighbors = read_config(host), tuple(neighbors)
     paths = {name: posixpath.join(host.etcd.cwd, path) for name, path in own_paths(config).items()}
