@@ -7,11 +7,14 @@ import socket
 import threading
 import time
 from collections.abc import Callable, Iterator
+from functools import partial
 from http.client import HTTPException
 
 import pytest
 
+from etcdtui.errors import Refused
 from etcdtui.etcd.access import Target
+from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.rpc.metrics import MetricsConnection
 from etcdtui.model.monitoring import metrics
 from tests.support.timeouts import scaled_timeout
@@ -67,3 +70,20 @@ def test_too_many_series_are_rejected() -> None:
     lines = "".join(f'etcd_server_proposals_committed_total{{n="{n}"}} 1\n' for n in range(20_000))
     with pytest.raises(ValueError, match="too many"):
         metrics.parse(f"\n# TYPE etcd_server_proposals_committed_total counter\n{lines}".encode(), 1.0)
+
+
+@pytest.mark.parametrize(
+    "reply",
+    [b"\0\0\6\4\0\0\0\0\0\0\5\0\0@\0\n", b"HTTP/\x80\x01 200\n", b"HTTP/1.0 400 Bad\r\n\r\n\0\1\xff\xfe"],
+)
+def test_bytes_of_another_protocol_are_not_shown(reply: bytes) -> None:
+    with (
+        member(lambda connection: connection.sendall(reply)) as address,
+        contextlib.closing(dial(Target(f"http://{address}", address))) as api,
+    ):
+        for call in (api.metrics, api.v2_keys, partial(api.http_request, "/version", None)):
+            try:
+                text = str(call(scaled_timeout(5)))
+            except Refused as error:
+                text = str(error)
+            assert text.isascii() and text.isprintable() and "\\x" not in text, text

@@ -367,3 +367,13 @@ def test_age_accepts_weeks_and_several_units(api, run):
     put_all(api, {"/registry/secrets/ci/a": secret("a")})
     result = run("purge /registry/secrets/ prod --older-than 1w1h30m --dry-run")
     assert "older than 1 week 1 hour 30 minutes" in result.stdout
+
+
+def test_bootstrap_key_of_k3s_is_protected_and_named_by_a_snapshot(api, run, tmp_path):
+    assert "server token" not in run(f"snapshot save prod --to {tmp_path}").stdout
+    api.put(b"/bootstrap/5f3a09c15f3a", b"encrypted", 20)
+    result = run("purge /bootstrap/ prod --yes")
+    assert result.returncode == 3 and "CAs and encryption keys" in result.stdout + result.stderr
+    assert "/bootstrap/5f3a09c15f3a" in stored(api)
+    saved = json.loads(run(f"snapshot save prod --to {tmp_path} -o json").stdout)
+    assert "server token" in saved["restore_needs"]
