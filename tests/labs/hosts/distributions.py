@@ -37,7 +37,10 @@ say() { echo "time=\"$(date -u +%FT%TZ)\" level=$1 msg=\"$2\""; }
 _K3S = r"""
 say info 'Starting k3s v1.33.4+k3s1 (148243c4)'
 db=$root/server/db binary=$root/data/current/bin/k3s-server
-embedded() { grep --line-buffered -v '"caller":"etcdmain/' >&2; }
+embedded() { # k3s replaces etcd's main function
+    sed -uE -e '/"caller":"etcdmain\//{ /^."level":"fatal"/!d' \
+        -e 's/.*"ts":("[^"]*").*"error":"([^"]*)".*/time=\1 level=fatal msg="starting etcd: \2"/; }' >&2
+}
 if [ -d $db/etcd/member ]; then
     rm -rf $db/etcd-tmp; cp -a $db/etcd $db/etcd-tmp
     NOTIFY_SOCKET= $binary --name=@NAME@ --data-dir=$db/etcd-tmp --force-new-cluster --heartbeat-interval=10 \
@@ -271,7 +274,12 @@ class DistributionCluster(LabCluster):
     def _start(self, machine: Machine) -> None:
         own = self.stand_in
         if own.is_openrc:
-            machine.run("sh", "-c", f"mkdir -p /etc/runlevels/default; rc-update add {own.service} default")
+            # OpenRC did not boot this machine, so its state directories are missing.
+            states = "daemons exclusive failed inactive options scheduled started starting stopping tmp"
+            machine.run(
+                "mkdir", "-p", "/etc/runlevels/default", *(f"/run/openrc/{s}" for s in states.split())
+            )
+            machine.run("rc-update", "add", own.service, "default")
         else:
             machine.run("sh", "-c", f"systemctl daemon-reload; systemctl enable -q {own.service}")
         machine.run(*own.control("start"))

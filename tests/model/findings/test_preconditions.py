@@ -39,6 +39,7 @@ DELETING_COMMAND = re.compile(
     r"-uninstall\.sh|(k0s|kubeadm) reset|delete (pvc|node)\b|etcdctl member remove|data director(y|ies) away"
 )
 REVIEWED = {
+    "ops/distributions/review.py",
     "etcd/errors.py", "model/findings/availability.py", "model/findings/consistency.py",
     "model/findings/statefulset.py", "providers/kube/bootstrap/preflight.py",
     "providers/kube/bootstrap/steps.py", "providers/kube/statefulset/pods/scaling.py",

@@ -112,6 +112,8 @@ class DetectedService:
     pod: PodName = field(default_factory=PodName)
     server: Server | None = None
     """The server of k3s, RKE2 or k0s that runs etcd. Its service starts and stops etcd."""
+    respawns: bool = False
+    """Whether OpenRC has started that service, so that a missing etcd comes back."""
 
     def refusal(self, action: Action) -> tuple[str, str]:
         """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
@@ -215,7 +217,7 @@ def detect(
         known: the previous detection result.
     """
     read = _once(probe, read)
-    server, has_files = find_server(probe, read)
+    server, has_files = find_server(probe, read, configured.unit)
     if server is None and known.server is not None and known.server.service in probe.services:
         server = known.server
     if server is not None and _is_chosen(server, configured, known, probe, has_files):
@@ -244,8 +246,8 @@ def _is_chosen(
         is_named = configured.unit and server.service in (configured.unit, _unit(configured.unit).unit)
         return bool(is_named) or configured.manifest == server.manifest
     if known.manager is not ServiceManager.UNKNOWN:
-        return known.server is not None
-    if has_files and (_embedding(probe, server) or _own_process(probe, server)):
+        return known.server is not None or (bool(known.unit) and known.unit == server.unit)
+    if _embedding(probe, server) or _own_process(probe, server):
         return True
     has_other = probe.processes or probe.manifest in ("present", "aside") or any(probe.candidates.values())
     return not has_other and (has_files or not probe.candidates)
@@ -284,6 +286,8 @@ def _served(
         manager = ServiceManager.SUPERVISED if server.service else ServiceManager.PROCESS
         detected = DetectedService(
             manager=ServiceManager.SYSTEMD if server.unit else manager,
+            respawns=server.is_openrc and server.service in probe.active,
+            label=server.service,
             argv=process.argv if process else (), binary=process.exe if process else known.binary,
             uid=process.uid if process else known.uid, log_file=configured.log_file or server.log_file,
         )  # fmt: skip
@@ -431,7 +435,7 @@ def as_process(
 def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> DetectedService:
     """Return the service with the settings of its systemd unit, based on a full probe of the unit."""
     if detected.server is not None:
-        server = find_server(probe, read := _once(probe, read))[0]
+        server = find_server(probe, read := _once(probe, read), detected.unit)[0]
         server = server if server is not None and server.unit == detected.unit else detected.server
         return _served(server, SshHost(), detected, probe, read)
     process, row = unit_process(probe), supervisor_of_unit(detected.unit)

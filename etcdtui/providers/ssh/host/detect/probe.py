@@ -216,7 +216,7 @@ class ProbeResult:
     candidates: dict[str, bool] = field(default_factory=dict)
     """Units whose ExecStart runs etcd, and whether they start at boot."""
     active: set[str] = field(default_factory=set)
-    """The candidate units that are active."""
+    """The candidate units and OpenRC services that are active."""
     beside: list[Neighbor] = field(default_factory=list)
     """The processes of the units that were probed."""
     pods: list[str] = field(default_factory=list)
@@ -330,7 +330,8 @@ def parse_probe(text: str) -> ProbeResult:
             unit[key] = f"{unit[key]}\n{value}" if key in unit else value
         elif word == "init":
             name, _, state = rest.partition(" ")
-            probe.init_scripts[name] = state == "enabled"
+            probe.init_scripts[name] = state.startswith("enabled")
+            probe.active |= {name} if state.endswith("started") else set()
         elif word == "dropin":
             probe.dropins.append(rest)
         elif word == "beside" and len(parts := rest.split(" ", 2)) == 3 and parts[0].isdecimal():

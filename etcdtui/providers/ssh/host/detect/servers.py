@@ -44,20 +44,27 @@ class _Service(NamedTuple):
     """Only an OpenRC service has one."""
 
 
-def find_server(probe: ProbeResult, read: ReadFile) -> tuple[Server | None, bool]:
+def find_server(probe: ProbeResult, read: ReadFile, named: str = "") -> tuple[Server | None, bool]:
     """Return the server that a full probe shows, and whether it has etcd's files.
 
     Agents and servers with another datastore are skipped. An enabled server that is set up for etcd is not,
     because its data may be lost.
+
+    Args:
+        named: a unit that is known to run the member, even if its files cannot be read.
     """
     lacks_files = None
-    for service in sorted(_services(probe, read), key=lambda own: (not own.is_active, not own.is_enabled)):
+    services = [
+        own for own in _services(probe, read) if named in ("", own.name, own.name.removesuffix(".service"))
+    ]
+    for service in sorted(services, key=lambda own: (not own.is_active, not own.is_enabled)):
         if (distribution := _distribution_of(service)) is not None:
             server, wants_etcd = _server(distribution, service, probe, read)
             for candidate in (*_running_in(server, probe), server):
                 if _has_etcd_files(candidate, read):
                     return candidate, True
-            lacks_files = lacks_files or (server if wants_etcd and service.is_enabled else None)
+            if lacks_files is None and (named or (wants_etcd and (service.is_enabled or service.is_active))):
+                lacks_files = server
     for candidate in _running_in(Server.usual(Distribution.K3S), probe):
         if _has_etcd_files(candidate, read):
             return candidate, True
@@ -131,7 +138,7 @@ def _services(probe: ProbeResult, read: ReadFile) -> Iterator[_Service]:
         files = [path for path in (f"/etc/rancher/k3s/{name}.env",) if read(path).strip()]
         env = read_environment_file(re.sub(r"(?m)^export ", "", "".join(map(read, files))))
         log_file = _assigned(text, "output_log") or f"/var/log/{posixpath.basename(program)}.log"
-        yield _Service(name, [program, *words], env, files, is_enabled, log_file=log_file)
+        yield _Service(name, [program, *words], env, files, is_enabled, name in probe.active, log_file)
 
 
 def _assigned(script: str, variable: str) -> str:

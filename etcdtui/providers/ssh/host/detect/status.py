@@ -190,6 +190,8 @@ def _process(
         return RunState.RUNNING, [f"pid {others[0].pid}", wrong], others[0]
     if probe.pidfile is not None:
         return RunState.STOPPED, [f"pid {probe.pidfile} of {configured.pid_file} is gone"], None
+    if detected.respawns:
+        return RunState.STARTING, [f"{supervised} is started, but etcd is not running"], None
     if supervised:
         return RunState.STOPPED, [f"{supervised} is stopped"], None
     unknown = "" if detected.argv else ", and its command line is unknown"

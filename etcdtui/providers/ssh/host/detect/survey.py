@@ -162,7 +162,10 @@ names=$(printf '%s\n' "$matches" | sed -n '/@[.]service$/d; s/^server //p')
     -pEnvironmentFiles -- $names 2>/dev/null | sed 's/^/server /'
 [ ! -d /run/openrc ] || grep -lsE '^command=.*/(k3s|k0s)"?$' /etc/init.d/* | while read -r file; do
     set -- /etc/runlevels/*/"${file##*/}"
-    line init "${file##*/} $([ ! -e "$1" ] || echo enabled)"
+    state=''
+    [ ! -L "$1" ] || state=enabled
+    [ ! -L "/run/openrc/started/${file##*/}" ] || state="$state started"
+    line init "${file##*/} $state"
 done
 for file in /etc/rancher/*/*.d/*.yaml /etc/rancher/*/*.d/*.yml; do
     [ ! -f "$file" ] || line dropin "$file"

@@ -105,7 +105,7 @@ class ServerControl:
             )
 
     def _service_error(self) -> str:
-        return self._log.service_error() or self._state()[1]
+        return (self._log.service_error() if self._has_pods else self._log.last_error()) or self._state()[1]
 
     def _stays_up(self) -> bool:
         pid = self._pid()
