@@ -13,7 +13,7 @@ from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.providers.ssh.connection.shell import SAFELY
 from etcdtui.providers.ssh.host.detect import detection as detect
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
-from etcdtui.providers.ssh.host.detect.probe import parse_probe
+from etcdtui.providers.ssh.host.detect.probe import ARGUMENTS, parse_probe
 from tests.providers.ssh.host.detect.canned import listed
 
 UNIT = "cgroup 0::/system.slice/etcd.service\nmain 20"
@@ -141,3 +141,12 @@ def test_argument_cannot_forge_a_line_of_probe_output(character: str) -> None:
     probe = parse_probe(process(7, 1000) + f"/proc/7/cmdline:{forged}\n")
     assert (len(probe.processes), probe.unit) == (1, {})
     assert probe.processes[0].argv == ("etcd", forged)
+
+
+@pytest.mark.parametrize("prelude", ["", "grep() { return 2; }"], ids=["gnu", "grep without -z"])
+def test_arguments_keep_their_boundaries(tmp_path: Path, prelude: str) -> None:
+    file = tmp_path / "cmdline"
+    file.write_bytes(b"etcd\0--name=a b\0\0x\nproc 1\0")
+    argv = ["sh", "-c", f'{prelude}{ARGUMENTS}arguments "$@"', "sh", str(file), str(tmp_path / "gone")]
+    lines = subprocess.check_output(argv, text=True).splitlines()
+    assert lines == [f"{file}:{word}" for word in ("etcd", "--name=a b", "", "x proc 1")]
