@@ -20,7 +20,7 @@ from tests.providers.ssh.stage import run_to_its_end
     [
         ("k3s", "k3s certificate rotate"),
         ("RKE2", "rke2 certificate rotate"),
-        ("k0s", "k0s start.*keeps the CA"),
+        ("k0s", "start --no-block k0scontroller.*keeps the CA"),
         ("kOps", "--instance-group-roles=control-plane --force --yes"),
     ],
 )
