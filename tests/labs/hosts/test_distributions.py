@@ -159,7 +159,13 @@ def test_etcd_that_has_outlived_rke2_is_not_left_without_a_kubelet(hosts: Lab, t
             # rke2-killall.sh deletes the manifests.
             stop(seen, "n1")
             n1.run("sh", "-c", f"rm {RKE2.root}/agent/pod-manifests/*")
+        n1.run("sed", "-i", "s/^child kubelet/setsid kubelet/", "/usr/local/bin/rke2")
         with opened(hosts, tmp_path) as seen:
             seen.until(lambda _: state_of(seen, "n1") is RunState.STOPPED)
             seen.done("start-node", "n1")
             seen.settled()
+            # This kubelet outlives the unit, so a stop of etcd would not hold.
+            before, result = pids(n1, "etcd"), seen.act("stop-node", "n1")
+            n1.run("pkill", "-x", "kubelet")
+            assert result.outcome is Outcome.FAILED and "its kubelet still runs" in result.message
+            assert pids(n1, "etcd") == before
