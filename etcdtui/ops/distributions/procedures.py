@@ -63,7 +63,9 @@ def refusal(state: ClusterState, server: Server, survivor: Node, backup: Backup 
         steps = _k0s(first, others, backup)
     lines = list(_cautions(state, server, first, backup))
     for number, step in enumerate((*_stops([*others, first]), *steps), 1):
-        lines += [f"{number}. On {step.host}: {step.text}", *(f"     {line}" for line in step.commands)]
+        # If a move fails, the server must not start with its old data.
+        chain = [*(f"{line} &&" for line in step.commands[:-1]), *step.commands[-1:]]
+        lines += [f"{number}. On {step.host}: {step.text}", *(f"     {line}" for line in chain)]
     goal = "restore a snapshot" if backup else "recover the quorum"
     message = f"{sanitize(state.name)}: {server.distribution} manages this etcd, so etcdtui does not {goal}"
     hint = "follow its own procedure; nothing was changed"
@@ -72,6 +74,7 @@ def refusal(state: ClusterState, server: Server, survivor: Node, backup: Backup 
 
 def _cautions(state: ClusterState, server: Server, first: _Host, backup: Backup | None) -> Iterator[str]:
     yield f"Run these steps as root. They follow the source code of {server.distribution}, and are untested."
+    yield "If a directory to move is a mount point, move its content instead."
     if backup:
         yield "All writes since the backup are lost. The revision goes back, so restart the workers too."
         if backup.is_on_server:

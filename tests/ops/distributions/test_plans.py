@@ -131,6 +131,7 @@ def test_procedure_stops_all_servers_first_and_deletes_nothing(distribution, opt
     assert all("systemctl stop own.service" in command for command in commands[:3])
     assert not {"rm", "reset"} & set(" ".join(commands).split())
     assert any(f"'--data-dir={ROOT}'" in command for command in commands)
+    assert all(command.endswith(" &&") for command in commands if command.startswith("mv "))
     subprocess.run(["sh", "-n"], input="\n".join(commands), text=True, check=True)
 
 
