@@ -110,6 +110,10 @@ class Finding:
     """The manual fix of a member that has to be started afterwards, without that start."""
     refused: tuple[str, ...] = ()
     """The actions of `refusals`."""
+    proof: str = ""
+    """The fact that confirms the cause, if the message is not that fact itself."""
+    verify: Step = ""
+    """A read-only command that settles whether the cause is right. Only a likely cause has one."""
     identity: object = field(default_factory=object, compare=False, repr=False)
     """Shared by all copies that `replace` makes."""
 
@@ -125,6 +129,13 @@ class Finding:
     def is_problem(self) -> bool:
         return self.severity in (Severity.WARNING, Severity.CRITICAL)
 
+    @property
+    def certainty(self) -> str:
+        """``confirmed`` or ``likely`` for a problem that follows no other; otherwise empty."""
+        if not self.is_problem or self.follows:
+            return ""
+        return "likely" if self.verify else "confirmed"
+
     def offering(self, *candidates: Remedy) -> Finding:
         """Return it with other candidates, the best first."""
         best = candidates[0] if candidates else Remedy("")
@@ -132,7 +143,7 @@ class Finding:
 
     def caused_by(self, check: str) -> Finding:
         """Return it as a consequence of another check's finding, without advice of its own."""
-        return replace(self, follows=check, remedy="", candidates=(), manual=())
+        return replace(self, follows=check, remedy="", candidates=(), manual=(), proof="", verify="")
 
 
 @dataclass(frozen=True, slots=True)

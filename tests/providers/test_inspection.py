@@ -4,9 +4,12 @@ import os
 import random
 import shutil
 import socket
+import socketserver
 import subprocess
+import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -15,6 +18,7 @@ from etcdtui.errors import NodeError
 from etcdtui.etcd.starts import RELEVANT_LINES, read_starts
 from etcdtui.model.observed.evidence import Address, NodeEvidence, parse_address
 from etcdtui.model.observed.network import Layer
+from etcdtui.model.observed.surroundings import Resource, public_variables
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
 from etcdtui.providers.inspection import NodeAccess
@@ -111,6 +115,62 @@ def test_node_without_tools_is_not_checked(member, tmp_path):
     assert probe(only(tmp_path), member[0].peer_url)[:2] == (None, None)
 
 
+ANSWER = b"HTTP/1.0 200 OK\r\nX-Etcd-Cluster-Id: c1\r\n\r\n[]"
+
+
+def read_request(connection):
+    request = b""
+    while not request.endswith(b"\r\n\r\n") and (more := connection.recv(1 << 16)):
+        request += more
+    return request
+
+
+@pytest.mark.parametrize(("largest", "failed"), [(1400, Layer.MTU), (0, Layer.IDENTITY)])
+def test_lost_large_requests_are_told_from_a_silent_port(tmp_path, largest, failed):
+    """The server ignores large requests. It does not prove how a network drops packets."""
+    done = threading.Event()
+
+    class Handler(socketserver.BaseRequestHandler):
+        def handle(self):
+            if 0 < len(read_request(self.request)) <= largest:
+                self.request.sendall(ANSWER)
+            else:
+                done.wait()
+
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, args=(0.05,)).start()
+        url = f"http://127.0.0.1:{server.server_address[1]}"
+        try:
+            assert probe_urls(only(tmp_path, "bash", "true"), resolve(()), {url: True})[url].failed is failed
+        finally:
+            done.set()
+            server.shutdown()
+
+
+@pytest.mark.skipif(not Path("/proc/net/tcp").exists(), reason="needs Linux")
+def test_secrets_in_the_environment_do_not_leave_the_node(tmp_path):
+    variables = {
+        "HTTPS_PROXY": "http://user:s3cret@x/@proxy.example:3128/?token=s3cret",
+        "http_proxy": "u:s3cret@p:80", "TOKEN": "s3cret\ns3cret=1", "NO_PROXY": ".local", "GOGC": "1",
+    }  # fmt: skip
+    source, outputs, evidence = tmp_path / "env", [], NodeEvidence()
+    source.write_text(f"HTTPS_PROXY={variables['HTTPS_PROXY']}\n#GOGC=1\n")
+    real = access_with(os.environ["PATH"])
+
+    def run(argv, timeout):
+        outputs.append(real.run(argv, timeout))
+        return outputs[-1]
+
+    with subprocess.Popen([shutil.which("cat")], stdin=subprocess.PIPE, env=variables) as process:
+        read_node(replace(real, run=run, pid=process.pid, sources=(str(source),)), (), evidence)
+    assert "s3cret" not in outputs[0]
+    assert evidence.surroundings.variables == public_variables(variables) == {
+        "HTTPS_PROXY": "proxy.example:3128", "http_proxy": "p:80", "TOKEN": "",
+        "NO_PROXY": ".local", "GOGC": "1",
+    }  # fmt: skip
+    assert evidence.surroundings.defined_in == {"HTTPS_PROXY": str(source)}
+
+
 def test_urls_are_probed_in_parallel(tmp_path):
     """Each server answers only after all five have a connection."""
     servers = [socket.create_server(("127.0.0.1", 0)) for _ in range(5)]
@@ -119,8 +179,8 @@ def test_urls_are_probed_in_parallel(tmp_path):
         probes = pool.submit(probe_urls, only(tmp_path, "bash"), resolve(()), urls, 10)
         for server, (connection, _) in [(server, server.accept()) for server in servers]:
             with server, connection:
-                connection.recv(4096)
-                connection.sendall(b"HTTP/1.0 200 OK\r\nX-Etcd-Cluster-Id: c1\r\n\r\n")
+                read_request(connection)
+                connection.sendall(ANSWER)
     assert [result.cluster_id for result in probes.result().values()] == ["c1"] * 5
 
 
@@ -137,12 +197,15 @@ def test_sockets_files_and_limits_are_read(member, tmp_path):
     file.write_text("four")
     file.chmod(0o640)
     paths = str(file), f"{tmp_path}/gone", f"{process.data_dir}/member/wal/*"
-    read_node(access_with(os.environ["PATH"], pid=process.pid), paths, evidence)
+    read_node(access_with(os.environ["PATH"], pid=process.pid), paths, evidence, paths[1:2])
     assert parse_address(process.peer_url)._replace(scheme="") in evidence.sockets
     assert evidence.files[str(file)][:4] == (False, 4, 0o640, evidence.account)
     assert evidence.files[str(file)].changed == pytest.approx(file.stat().st_ctime, abs=0.001)
     assert evidence.files[paths[1]] is None and any(path.endswith(".wal") for path in evidence.files)
-    assert 3 < evidence.open_files < evidence.limits["open files"]
+    (limit,) = (own for own in evidence.surroundings.limits if own.resource is Resource.OPEN_FILES)
+    assert 3 < limit.used < limit.value and evidence.started == pytest.approx(time.time(), abs=600)
+    disk = evidence.surroundings.file_systems[paths[1]]
+    assert "rw" in disk.options and 0 < disk.free <= disk.size
     assert evidence.clock[0] <= 0 <= evidence.clock[1] and 0 < evidence.booted < time.time()
 
 

@@ -20,6 +20,7 @@ from etcdtui.model.findings.rules import (
     Rule,
     advice,
     cause_of,
+    certainty_of,
     condensed,
     manual_of,
     ranked,
@@ -124,6 +125,8 @@ def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str
         lines += [f"  {sanitize(line)}" for line in finding.details]
     if rule := _rule(finding):
         lines.append(f"  {sanitize(cause_of(finding))} {rule.link}")
+    if certainty := certainty_of(finding, target):
+        lines.append(f"  {finding.certainty}: {'to check, ' * bool(finding.verify)}{certainty}")
     lines += [f"  changed: {sanitize(line)}" for line in finding.changes]
     if fix := remedy_line(finding, state, target):
         lines.append(f"  fix: {fix}")
@@ -144,6 +147,7 @@ def _objects(result: _Diagnosis, target: list[str]) -> list[dict[str, object]]:
 
 def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[str, object]:
     rule, fix = _rule(finding), remedy_line(finding, state, target)
+    basis = certainty_of(finding, target)
     return {
         "severity": finding.severity.value,
         "check": finding.check,
@@ -157,4 +161,7 @@ def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[st
         "manual": None if fix else manual_of(finding, target) or None,
         "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
         "changes": [sanitize(line) for line in finding.changes],
+        "certainty": finding.certainty or None,
+        "confirmed_by": (basis or sanitize(finding.message)) if finding.certainty == "confirmed" else None,
+        "verify": basis if finding.certainty == "likely" else None,
     }

@@ -98,8 +98,11 @@ RULES = (
          "the binary, the configuration file or a file's permissions keep a member from starting",
          "The member fails at every start until the file is repaired.", "op-guide/configuration/"),
     Rule("limits",
-         "a member fails at its limit of open files, file size, processes or address space",
+         "a limit of a member's process, cgroup or host is reached",
          "The limit is too low for etcd.", "op-guide/hardware/"),
+    Rule("proxy",
+         "a proxy variable sends a member's connections to a proxy, and they fail",
+         "etcd obeys HTTP_PROXY and HTTPS_PROXY unless NO_PROXY has the address.", "op-guide/configuration/"),
     Rule("startup",
          "a member cannot start because of its host, or has crashed with a panic",
          "The member fails at every start until the cause is removed.", "op-guide/failures/"),
@@ -277,6 +280,12 @@ def manual_of(finding: Finding, target: Sequence[str] = ()) -> str:
         return ""
     steps = finding.manual or finding.refusals[:1]
     return sanitize("; ".join(step if isinstance(step, str) else step.sentence(target) for step in steps))
+
+
+def certainty_of(finding: Finding, target: Sequence[str] = ()) -> str:
+    """Return the fact that confirms a cause, or the command that settles it. See `Finding.certainty`."""
+    step = finding.verify or finding.proof if finding.certainty else ""
+    return sanitize(step if isinstance(step, str) else step.sentence(target))
 
 
 def advice(findings: Iterable[Finding]) -> tuple[Finding, ...]:

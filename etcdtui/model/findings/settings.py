@@ -11,6 +11,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.findings.base import critical, names, not_checked, ok, run, warning
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.startup import REMOVE_ONE
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts, Flaw, MemberSettings
 from etcdtui.model.settings.effective import differences
@@ -77,9 +78,10 @@ def _fatal_settings(state: ClusterState, facts: ClusterFacts) -> Iterator[Findin
             if row.reading.answered or runs:
                 latent.setdefault((code or Code.SETTING_BLOCKS_RESTART, text, terms), []).append(row)
             else:
+                repair = REMOVE_ONE if flaw is Flaw.SET_TWICE else "correct that"
                 yield critical(
                     code or Code.SETTING_BLOCKS_START, f"{names([row])} does not start: {text}", row=row,
-                    manual="correct that, then start the member", repair="correct that", terms=[terms],
+                    manual=f"{repair}, then start the member", repair=repair, terms=[terms],
                 )  # fmt: skip
     for (code, text, terms), rows in latent.items():
         message = f"{names(rows)} would not rejoin after a restart: {text}"

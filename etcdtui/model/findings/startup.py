@@ -32,6 +32,8 @@ class Failure:
     """Whether the certificate and settings checks detect it too. They know when it has been fixed."""
     needs_start: bool = True
     """Whether the member has to be started after `repair`."""
+    has_files: bool = False
+    """Whether the data is lost although the data directory has a WAL and a database."""
 
     @property
     def check(self) -> str:
@@ -39,6 +41,7 @@ class Failure:
 
 
 _SET_INITIAL_CLUSTER = "set --initial-cluster to the names and peer URLs of the member list"
+REMOVE_ONE = "remove the variable or the flag"
 _EXPIRED = "certificate has expired"
 
 UNREADABLE_DATA = Failure("", Code.DATA_UNREADABLE, "its data is damaged")
@@ -81,9 +84,12 @@ FAILURES = (
             "stop the client that leaks connections or raise LimitNOFILE"),
     Failure(r"has already been bootstrapped|failed to purge|/member/\S*: no such file or directory",
             Code.MEMBER_DATA_LOST, "its WAL or its whole data directory is gone"),
+    Failure(r"tocommit\(\d+\) is out of range", Code.MEMBER_DATA_LOST,
+            "its data is older than what it has acknowledged: its disk was rolled back, or has lost writes",
+            has_files=True),
     Failure(r"crc mismatch|max entry size limit exceeded|wal: (file|snapshot) not found|wal: slice bounds|"
             r"(failed to read(?! \w+ on stream)|cannot read|read wal error).*(WAL|unexpected EOF)|walpb:|"
-            r"tocommit\(\d+\) is out of range|state\.commit \d+ is out of range",
+            r"state\.commit \d+ is out of range",
             Code.WAL_DAMAGED, "its write-ahead log is damaged"),
     DAMAGED_DATABASE,
     Failure(r"cannot assign requested address", Code.ADDRESS_UNAVAILABLE,
@@ -95,13 +101,18 @@ FAILURES = (
     Failure(r"file already locked|flocked by another process|another etcd process is using",
             Code.DATA_DIR_LOCKED, "another etcd uses its data directory", "stop that process",
             while_running=True),
+    Failure(r"conflicting environment variable", Code.SETTING_BLOCKS_START,
+            "a setting is both a flag and a variable", REMOVE_ONE, is_in_facts=True),
     Failure(r"flag provided but not defined|invalid (boolean )?value .* for |"
-            r"conflicting environment variable|"
             r"--election-timeout\S* (should be|is too long)|expected IP in URL for binding",
             Code.SETTING_BLOCKS_START, "etcd rejects a setting", "correct the setting", is_in_facts=True),
     Failure(r"failed to verify flags|error verifying flags|unexpected TLS cipher suite|"
             r"couldn't find local name|but missing from --initial",
             Code.SETTING_BLOCKS_START, "etcd rejects a setting", "correct the setting"),
+    Failure(r"disallowed custom content in v2store", Code.VERSION_INCOMPATIBLE,
+            "its data has keys of the v2 API, which this etcd version refuses",
+            "run the previous version with --enable-v2, and migrate or delete the v2 keys; upgrade only when "
+            "`etcdutl check v2store` passes"),
     Failure(r"cannot be downgraded|invalid downgrade|version \S+ is not supported|"
             r"incompatible with current running",
             Code.VERSION_INCOMPATIBLE, "its etcd version does not fit its data or the cluster",
@@ -152,7 +163,7 @@ def explain(state: ClusterState, row: EndpointRow, failure: Failure, message: st
     """Yield the finding for a failure, unless it is outdated. `message` has the error to quote."""
     if failure.is_in_facts and _facts_are_complete(state, row):
         return
-    if failure.check == "lost data" and storage_of(state, row).has_data:
+    if failure.check == "lost data" and not failure.has_files and storage_of(state, row).has_data:
         # The disk was mounted, or the directory was moved back, after etcd had logged this.
         return
     is_retired = state.members_known and row.member is None and row.node and row.node.run_state.has_ended

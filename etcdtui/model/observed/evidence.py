@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import Member
 from etcdtui.model.observed.network import Layer
+from etcdtui.model.observed.surroundings import Surroundings
 
 _URL = re.compile(r"(https?)://(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\]):(\d{1,5})/?", re.ASCII)
 
@@ -67,6 +68,16 @@ class FileStatus(NamedTuple):
     """The time of the last change of the content, the owner or the mode."""
 
 
+class DataSummary(NamedTuple):
+    """The content of a data directory. All numbers are 0 if it has no member data."""
+
+    cluster_id: int
+    member_id: int
+    raft_index: int
+    revision: int
+    has_writes: bool
+
+
 @dataclass(slots=True)
 class NodeEvidence:
     """A field that could not be read keeps its default."""
@@ -85,9 +96,9 @@ class NodeEvidence:
     """The unit files, environment files, manifest and configuration file."""
     files: dict[str, FileStatus | None] = field(default_factory=dict)
     """By path. None if the file is known not to exist."""
-    limits: dict[str, int] = field(default_factory=dict)
-    """The soft limits of the process, by their names in /proc/PID/limits, such as ``open files``."""
-    open_files: int = 0
+    surroundings: Surroundings = field(default_factory=Surroundings)
+    started: float = 0.0
+    """The time at which the running process was started."""
     booted: float = 0.0
     clock: tuple[float, float] | None = None
     """The least and the most that the node's clock can be ahead of ours."""
@@ -97,6 +108,20 @@ class NodeEvidence:
     """The last lines of the current or last run, if the member does not serve."""
     exit_error: str = ""
     """The error with which the last run failed. Empty after a normal shutdown or a kill."""
+    has_crashed: bool = False
+    """Whether that error has ended a run that served clients."""
+    was_shut_down: bool = False
+    """Whether the last run has logged a normal shutdown."""
+    last_logged: float = 0.0
+    """The time of the last line of `log`."""
+    failed_at: float = 0.0
+    """The time of `exit_error`; 0 if it has no timestamp."""
+    log_command: str = ""
+    """A command that prints the end of the log on the node."""
+    trial: str | None = None
+    """etcd's error in a trial start with the current settings. Empty if it started, None without a trial."""
+    data: DataSummary | None = None
+    """It is read only if etcd's error is about its data or its membership."""
     firewall: Sequence[str] = ()
     """The rules that drop or reject packets. They are read only if a TCP connection has failed."""
     http_api: tuple[int, str] | None = None

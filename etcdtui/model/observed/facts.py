@@ -205,6 +205,7 @@ class Flaw(StrEnum):
     """The kinds of `SettingProblem` that another finding may report better."""
 
     EMPTY_FILE = "empty-file"
+    SET_TWICE = "set-twice"
     LOST_ADDRESS = "lost-address"
     MOVED_PEER_URL = "moved-peer-url"
 

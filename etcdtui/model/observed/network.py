@@ -17,6 +17,7 @@ class Layer(StrEnum):
     SOCKET = "socket"
     DNS = "DNS"
     TCP = "TCP"
+    MTU = "MTU"
     TLS = "TLS"
     IDENTITY = "identity"
     RAFT = "raft"
@@ -30,6 +31,7 @@ _MEANINGS = {
     Layer.SOCKET: "nothing listens at the advertised URL",
     Layer.DNS: "the name does not resolve, or leads to another machine",
     Layer.TCP: "the connection times out or is rejected",
+    Layer.MTU: "small requests pass, but full-size packets are lost",
     Layer.TLS: "the handshake fails",
     Layer.IDENTITY: "the peer port does not answer, or belongs to another cluster",
     Layer.RAFT: "etcd is not connected to this peer, or has no leader",

@@ -12,7 +12,7 @@ from etcdtui.model.observed.facts import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.config_file import load, load_or_empty, of_file, settings_of
 from etcdtui.model.settings.environment import parse_variables
-from etcdtui.model.settings.setting import Setting, describe
+from etcdtui.model.settings.setting import Setting, describe, variable_of
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
 
@@ -88,8 +88,9 @@ def resolve(given: Iterable[Setting], *, is_complete: bool = True) -> MemberSett
     conflicts = tuple(
         SettingProblem.of(
             flags[name],
-            f"is also set as a variable ({sanitize(others[name].where, 120)}), "
-            "and etcd refuses to start with both",
+            f"is also set as the variable {sanitize(variable_of(name), 60)} "
+            f"({sanitize(others[name].where, 120)}), and etcd refuses to start with both",
+            flaw=Flaw.SET_TWICE,
         )
         for name in flags
         if name in others and is_complete

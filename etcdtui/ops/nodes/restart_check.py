@@ -33,7 +33,7 @@ _may_try = ContextVar("may_try", default=True)
 
 @contextlib.contextmanager
 def without_trials() -> Iterator[None]:
-    """Skip trial starts in this thread. A diagnosis plans its remedies, but must start nothing on a node."""
+    """Skip trial starts in this thread. A diagnosis plans its remedies often, also in the background."""
     token = _may_try.set(False)
     try:
         yield

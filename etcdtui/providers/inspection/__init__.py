@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable
 
 from etcdtui.model.observed.mounts import NodeStorage
@@ -29,6 +29,14 @@ class NodeAccess:
     """The files of a pod are as old as the pod, so their times prove no change."""
     is_contained: bool = False
     """Whether etcd runs in a container, and the commands run outside of it."""
+    last_pid: int | None = None
+    """The PID of the process that has exited."""
+    unit: str = ""
+    command: tuple[str, ...] = field(default=(), repr=False)
+    """The start command, including its wrappers."""
+    variables: Mapping[str, str] = field(default_factory=dict)
+    """The variables of the next start, as `public_variables` returns them."""
+    log_command: str = ""
 
 
 @runtime_checkable

@@ -1,4 +1,4 @@
-"""Reads a node's clock, addresses, listening sockets, limits, file metadata and firewall rules."""
+"""Reads a node's clock, addresses, listening sockets, file metadata, surroundings and firewall rules."""
 
 from __future__ import annotations
 
@@ -13,20 +13,37 @@ from etcdtui.etcd.starts import parse_time
 from etcdtui.model.observed.evidence import Address, FileStatus, NodeEvidence
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
+from etcdtui.providers.inspection.surroundings import SURROUNDINGS, parse_surroundings
 from etcdtui.providers.script import Script, script
 
 _SCRIPT = Script(
+    SURROUNDINGS,
     r"""
-pid=$1 cwd=$2; shift 2; PATH=$PATH:/sbin:/usr/sbin
+pid=$1 cwd=$2 place=$3 unit=$4; shift 4; PATH=$PATH:/sbin:/usr/sbin
 exec 2>/dev/null
 date '+clock %s %z'
 grep '^btime ' /proc/stat
 { ip -o addr | awk '{ print $4 }' | grep . || hostname -I || hostname -i; } | sed 's/^/address /'
 cat "/proc/${pid:-self}/net/tcp" "/proc/${pid:-self}/net/tcp6" | awk '$4 == "0A" { print "socket", $2 }'
 if [ -n "$pid" ]; then
-    stat -c 'account %U %u' "/proc/$pid"; cat "/proc/$pid/limits"; echo "open $(ls "/proc/$pid/fd" | wc -l)"
+    stat -c 'account %U %u' "/proc/$pid"; of_process "$pid"; of_use "$pid"
+    echo "ticks $(sed 's/.*) //' "/proc/$pid/stat" | awk '{ print $20 }')"
 fi
+# A command in a pod has the variables, the limits and the cgroup of its container.
+[ "$place" != pod ] || of_process $$
+of_host "$unit"
+[ -n "$pid" ] || [ "$place" = pod ] || of_listeners
+root='' mounts=/proc/self/mountinfo
+[ "$place" != container ] || root=/proc/$pid/root mounts=/proc/$pid/mountinfo
 [ -z "$cwd" ] || cd -- "$cwd" || cwd=''
+while [ $# != 0 ]; do
+    word=$1; shift
+    case $word in
+    directory=/*) (of_directory "$mounts" "$root" "${word#*=}");;
+    source=*) of_source "${word#*=}";;
+    --) break;;
+    esac
+done
 for file; do
     case $file in /*) ;; *) [ -n "$cwd" ] || continue;; esac
     case $file in */\*) set -- "${file%/*}"/*.wal;; *) set -- "$file";; esac
@@ -47,18 +64,33 @@ PATH=$PATH:/sbin:/usr/sbin
     needs="grep head",
     optional="iptables nft",
 )
+_DEFAULTS = ("/etc/systemd/system.conf",)
+"""Its ``DefaultEnvironment`` and ``DefaultLimit*`` apply to every unit."""
+_TICKS_PER_SECOND = 100
 _FILE = r"^file ([\da-f]{1,4}) (\d{1,20}) (\S+) (\d+) (\S+) (\d+) (\S+ \S+(?: [+-]\d{4})?) (.+)"
 
 
-def read_node(access: NodeAccess, paths: Iterable[str], evidence: NodeEvidence) -> str:
+def read_node(
+    access: NodeAccess, paths: Iterable[str], evidence: NodeEvidence, directories: Iterable[str] = ()
+) -> str:
     """Fill in the evidence, and return the node's UTC offset. Raises ProviderError.
 
     Args:
         paths: the files to look at. ``DIRECTORY/*`` stands for the WAL files in that directory.
+        directories: the paths whose file systems are read.
     """
-    before, files = time.time(), (path for path in dict.fromkeys(paths) if path and path.isprintable())
-    output = access.run(script(_SCRIPT, str(access.pid or ""), access.cwd, *files), TIMEOUT)
-    return parse_node(output, evidence, before, time.time())
+    place = "pod" if access.is_pod else "container" if access.is_contained else "host"
+    words = [f"directory={path}" for path in directories]
+    words += (f"source={path}" for path in (*_DEFAULTS * bool(access.unit), *access.sources))
+    words = [word for word in dict.fromkeys((*words, "--", *paths)) if word and word.isprintable()]
+    before = time.time()
+    output = access.run(
+        script(_SCRIPT, str(access.pid or ""), access.cwd, place, access.unit, *words), TIMEOUT
+    )
+    zone = parse_node(output, evidence, before, time.time())
+    now = before + (evidence.clock[1] - 1 if evidence.clock else 0)
+    evidence.surroundings = parse_surroundings(output, access, now)
+    return zone
 
 
 def parse_node(output: str, evidence: NodeEvidence, before: float, after: float) -> str:
@@ -66,15 +98,15 @@ def parse_node(output: str, evidence: NodeEvidence, before: float, after: float)
     flags, zone = re.MULTILINE | re.ASCII, "Z"
     if clock := re.search(r"^clock (\d{1,11}) ([+-]\d{4})", output, flags):
         evidence.clock, zone = (int(clock[1]) - after, int(clock[1]) + 1 - before), clock[2]
-    numbers = dict(re.findall(r"^(btime|open) +(\d{1,11})$", output, flags))
-    evidence.booted, evidence.open_files = int(numbers.get("btime", 0)), int(numbers.get("open", 0))
+    numbers = dict(re.findall(r"^(btime|ticks) +(\d{1,13})$", output, flags))
+    evidence.booted = int(numbers.get("btime", 0))
+    if "ticks" in numbers:
+        evidence.started = evidence.booted + int(numbers["ticks"]) / _TICKS_PER_SECOND
     words = re.split(r"[\s/]", " ".join(re.findall(r"^address (.*)", output, flags)))
     addresses = filter(None, map(parse_ip, words))
     evidence.addresses = tuple(str(ip) for ip in addresses if not ip.is_loopback and not ip.is_link_local)
     sockets = re.findall(r"^socket ([\dA-F]{8}|[\dA-F]{32}):([\dA-F]{4})$", output, flags)
     evidence.sockets = tuple(Address("", _socket_host(host), int(port, 16)) for host, port in sockets)
-    limits = re.findall(r"^Max (\w+(?: \w+)*)  +(\d{1,20}) ", output, flags)
-    evidence.limits = {name: int(value) for name, value in limits}
     if account := re.search(r"^account (\S+) (\d+)", output, flags):
         evidence.account = _name(*account.groups())
     files: dict[str, FileStatus | None] = dict.fromkeys(re.findall(r"^missing (.+)", output, flags))

@@ -1,4 +1,4 @@
-"""Probes URLs from a node: name resolution, TCP, TLS with the node's own peer certificate, and /members."""
+"""Probes URLs from a node: name resolution, TCP, packet size, TLS with its peer certificate, /members."""
 
 from __future__ import annotations
 
@@ -23,7 +23,10 @@ PROBE_TIMEOUT = 2.0
 _TIMED_OUT = ("124", "137", "143")
 """The exit codes of ``timeout`` from coreutils and BusyBox."""
 _UNRESOLVED = re.compile(r"bad address|resolve host|not known|name resolution|lookup \S+(:| on )")
-_TCP_ERROR = re.compile(r"(?i)connection refused|no route to host|network is unreachable|not permitted")
+_TCP_ERROR = re.compile(
+    r"(?i)connection refused|no route to host|network is unreachable|not permitted"
+    r"|cannot assign requested address"
+)
 _TLS_ERROR = re.compile(r"curl: \(\d+\) (.*)|verify error:num=\d+:(.*)|:error:\w+:[^:]*:[^:]*:([^:]*)")
 _LIMIT_OF_TOOL = re.compile(
     r"(?i)curl: \((?:58|77)\) (?!SSL peer)|unable to load|could not (?:read|find|load)|unknown option"
@@ -32,6 +35,7 @@ _LIMIT_OF_TOOL = re.compile(
 """curl or openssl could not load the key, or is too old for the peer. That says nothing about the link."""
 # Every output line starts with the number of its URL. "@ STEP CODE" follows the output of each step.
 # The request comes before the plain connection, because etcd logs a connection without a TLS handshake.
+# It is padded beyond a jumbo frame. If it times out, two requests without TLS show whether size matters.
 _SCRIPT = Script(
     r"""
 t=$1 container=$2 cwd=$3 ca=$4 cert=$5 key=$6; shift 6
@@ -42,8 +46,11 @@ if [ -n "$container" ]; then
 fi
 has() { command -v "$1" >/dev/null; }
 if timeout 5 true 2>/dev/null; then limit() { timeout "$@"; }; else limit() { shift; "$@"; }; fi
-get() { printf 'GET /members HTTP/1.0\r\nHost: %s\r\n\r\n' "${url#*//}"; }
-fetch() { curl -q -gsSi --noproxy '*' --max-time "$t" "$@" "$url/members"; }
+large=$(printf '%04700d' 0) pad=$large path=members
+get() {
+    printf 'GET /%s HTTP/1.0\r\nHost: %s\r\nX-Pad: %s\r\nX-Pad: %s\r\n\r\n' "$path" "${url#*//}" "$pad" "$pad"
+}
+fetch() { curl -q -gsSi --noproxy '*' --max-time "$t" -H "X-Pad: $pad" -H "X-Pad: $pad" "$@" "$url/$path"; }
 request() {
     if [ "${url%%:*}" = http ]; then
         if has curl; then fetch
@@ -79,17 +86,24 @@ connect() {
     elif has curl; then fetch -v 2>&1 | grep -Eq 'Connected to|Established connection'
     else return 127; fi
 }
+is_late() { case $1 in 28 | 124 | 137 | 143) ;; *) false;; esac; }
 probe() {
     url=$2
     case $3 in *:*) ;; *[!0-9.]*)
         limit "$((t * 3))" getent ahosts "$3"; code=$?; printf '\n@ resolve %s\n' $code
         case $code in 2 | 124) return;; esac;;
     esac
+    result=0
     if [ "$1" = peer ]; then
-        reply=$(request "$3" "$4" 2>&1); printf '%s\n@ request %s\n' "$reply" $?
-        case $reply in *[Cc]luster-[Ii]d:*) return;; esac
+        reply=$(request "$3" "$4" 2>&1); result=$?; printf '%s\n@ request %s\n' "$reply" $result
+        case $reply in *[Cc]luster-[Ii]d:*\[*\]*) return;; esac
     fi
-    connect "$3" "$4"; printf '\n@ connect %s\n' $?
+    connect "$3" "$4"; code=$?; printf '\n@ connect %s\n' $code
+    [ $code = 0 ] && is_late $result || return
+    url=http://${url#*//} path=version
+    pad=0; request "$3" "$4" >/dev/null 2>&1; code=$?; printf '@ small %s\n' $code
+    ! is_late $code || return
+    pad=$large; request "$3" "$4" >/dev/null 2>&1; printf '@ large %s\n' $?
 }
 n=0
 while [ $# -gt 3 ]; do
@@ -144,6 +158,8 @@ def parse_probe(address: Address, lines: Sequence[str]) -> Probe:
     resolved = tuple(dict.fromkeys(filter(parse_ip, (*text.split(), address.host))))
     probe = partial(Probe, addresses=resolved)
     request_code, reply = steps.get("request", ("", ""))
+    if steps.get("large", ("",))[0] in ("28", *_TIMED_OUT):
+        return probe(Layer.TCP, Layer.MTU, "a request of 100 bytes is answered, and one of 9 kB times out")
     if cluster := re.search(r"(?im)^X-Etcd-Cluster-ID: ([\da-f]+)", reply):
         return probe(Layer.IDENTITY, cluster_id=cluster[1], members=_members(reply))
     if status := re.search(r"(?m)^HTTP/[\d.]+ (.*)", reply):

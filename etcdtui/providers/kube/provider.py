@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import re
+import shlex
 import threading
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -22,6 +23,7 @@ from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
 from etcdtui.model.notes import Note
+from etcdtui.model.observed.surroundings import public_variables
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import sanitize
@@ -105,7 +107,13 @@ class PodLogs(KubeProviderBase):
             count = min(lines, EXIT_LOG_LINES)
             return (*self.log_previous(node, count), *self.log_tail(node, count))
 
-        return NodeAccess(run, read_log, is_pod=True)
+        container = owner.container(node)
+        logs = shlex.join(
+            ["kubectl", "logs", "--tail=100", "-n", container.namespace, node, "-c", container.name]
+        )
+        given = owner.state().etcd.template.get("env") or ()
+        variables = public_variables({own["name"]: own.get("value", "") for own in given})
+        return NodeAccess(run, read_log, is_pod=True, variables=variables, log_command=logs)
 
     def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
         """Return the first log lines at or after `moment`, which is in UTC like container clocks."""

@@ -144,7 +144,8 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
             return (result.stdout + result.stderr).decode(errors="replace")
 
         pid = next((own.pid for own in self.nodes() if own.name == node), None)
-        return NodeAccess(run, partial(self.log_tail, node), pid, str(self.directory))
+        log = shlex.join(["tail", "-n", "100", str(self._cluster.nodes[node].log)])
+        return NodeAccess(run, partial(self.log_tail, node), pid, str(self.directory), log_command=log)
 
     def nodes(self) -> tuple[Node, ...]:
         """Return the current state of the nodes. Only changed files are reread.

@@ -13,7 +13,8 @@ from http import HTTPStatus
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.errors import EXIT_LOG_LINES
 from etcdtui.etcd.starts import read_starts
-from etcdtui.model.cluster import ClusterState, EndpointRow, Member, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, State
+from etcdtui.model.findings import startup
 from etcdtui.model.findings.causes.incident import (
     client_urls,
     distinct_rows,
@@ -21,16 +22,28 @@ from etcdtui.model.findings.causes.incident import (
     peer_urls,
     without_row,
 )
+from etcdtui.model.findings.codes import DATA_IS_GONE
 from etcdtui.model.findings.logs import LINES
-from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start, parse_address
+from etcdtui.model.observed.evidence import DataSummary, Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
 from etcdtui.model.observed.network import Layer
+from etcdtui.model.observed.surroundings import without_credentials
 from etcdtui.model.state.advertised import is_loopback
+from etcdtui.ops.engine.safety.data_checks import stored_data
 from etcdtui.providers.inspection import TIMEOUT, CanInspect, NodeAccess
 from etcdtui.providers.inspection.node import read_firewall, read_node
 from etcdtui.providers.inspection.peers import PROBE_TIMEOUT, probe_urls
 from etcdtui.providers.settings.node_config import tls_paths
-from etcdtui.runtime.diagnosis.logs import exit_error, relevant_run
+from etcdtui.providers.settings.trial_start import CanTrySettings
+from etcdtui.providers.traits import traits
+from etcdtui.runtime.diagnosis.logs import (
+    exit_error,
+    has_crashed,
+    is_dated,
+    last_logged,
+    relevant_run,
+    was_shut_down,
+)
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import run_all
 
@@ -39,6 +52,7 @@ SEARCHED_LINES = 50_000
 _NO_ACCESS = "probes need access to the nodes: connect with --this-host, --ssh or --context"
 _HTTP_READ = b'{"key": "aGVhbHRo", "serializable": true, "count_only": true}'
 """Counts the key ``health``, which needs no quorum."""
+_MISMATCH = "cluster ID mismatch"
 _UNKNOWN_SETTINGS = MemberSettings({}, is_complete=False)
 
 
@@ -59,7 +73,7 @@ def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> E
     if any(probe.failed is Layer.TCP for node in nodes for probe in node.evidence.probes.values()):
         run(node.read_firewall for node in nodes)
     # Threads that are overdue must not change the results any more.
-    return {node.row.name: replace(node.evidence) for node in nodes}
+    return {node.row.name: node.result() for node in nodes}
 
 
 def _attempt(task: Callable[[], None]) -> None:
@@ -85,7 +99,12 @@ class _Node:
         self._session, self._state, self.row = session, state, row
         self._settings = facts.settings.get(row.name, _UNKNOWN_SETTINGS)
         self._access: NodeAccess | None = None
+        self._zone = "Z"
         self.evidence = NodeEvidence(unchecked=_NO_ACCESS)
+
+    def result(self) -> NodeEvidence:
+        time = last_logged(log := self.evidence.log, self._zone)
+        return replace(self.evidence, last_logged=time, failed_at=time if is_dated(log) else 0.0)
 
     def inspect(self, urls: Mapping[str, bool]) -> None:
         node, provider = self.row.node, self._session.provider
@@ -110,11 +129,14 @@ class _Node:
     def _read_node(self, access: NodeAccess) -> None:
         evidence, lines = self.evidence, list[str]()
         evidence.account, evidence.binary, evidence.sources = access.account, access.binary, access.sources
+        evidence.log_command, evidence.surroundings.variables = access.log_command, dict(access.variables)
         with contextlib.suppress(EtcdtuiError):
             lines += access.read_log(LINES if is_serving(self._state, self.row) else SEARCHED_LINES)
         evidence.starts = read_starts(lines)
-        zone = read_node(access, () if access.is_pod else self._paths(access, evidence.starts), evidence)
-        evidence.starts = read_starts(lines, zone)
+        paths = () if access.is_pod else self._paths(access, evidence.starts)
+        directories = *map(self._settings.get, ("data-dir", "wal-dir")), access.binary
+        self._zone = read_node(access, paths, evidence, directories)
+        evidence.starts = read_starts(lines, self._zone)
         if access.is_contained:
             evidence.files = {path: status for path, status in evidence.files.items() if status}
 
@@ -131,9 +153,33 @@ class _Node:
 
     def read_log(self) -> None:
         node, logs = self.row.node, self._session.logs
-        if node and logs and not node.unreachable and not is_serving(self._state, self.row):
-            self.evidence.log = run = relevant_run(self.row, logs.log_tail(node.name, EXIT_LOG_LINES))
-            self.evidence.exit_error = exit_error(run)
+        if not node or not logs or node.unreachable or is_serving(self._state, self.row):
+            return
+        evidence, lines = self.evidence, logs.log_tail(node.name, EXIT_LOG_LINES)
+        evidence.log = run = relevant_run(self.row, list(map(without_credentials, lines)))
+        evidence.exit_error = error = exit_error(run)
+        evidence.has_crashed, evidence.was_shut_down = has_crashed(run, error), was_shut_down(run)
+        if traits(self._session.provider).has_volumes:
+            # The data and the binary of a pod that does not run would need a helper pod.
+            return
+        failure = startup.recognize(error or next((line for line in run[-200:] if _MISMATCH in line), ""))
+        if failure and failure.check in (*DATA_IS_GONE, "removed member", "cluster ID"):
+            self._read_data(node.name)
+        elif error and node.run_state.has_ended and (failure is None or failure.check == "settings"):
+            self._try_settings(node)
+
+    def _read_data(self, node: str) -> None:
+        if data := stored_data(self._session.provider, node):
+            self.evidence.data = DataSummary(
+                data.cluster_id, data.member_id, data.raft_index, data.latest_revision, data.has_writes
+            )
+
+    def _try_settings(self, node: Node) -> None:
+        """Ask etcd whether it still rejects its settings. A trial has its own directory and ports."""
+        provider, settings = self._session.provider, self._settings
+        is_needed = settings.is_verified and not settings.problems and not self.evidence.has_crashed
+        if is_needed and not self._session.read_only and isinstance(provider, CanTrySettings):
+            self.evidence.trial = without_credentials(provider.try_settings(node.name, {}))
 
     def read_firewall(self) -> None:
         if self._access is not None and not self._access.is_pod:

@@ -72,6 +72,28 @@ def exit_error(run: Sequence[str]) -> str:
     return exit_reason(rest, fatal_only=True) or exit_reason(flags) or "".join(early[-1:])
 
 
+def has_crashed(run: Sequence[str], error: str) -> bool:
+    """Return whether an error has ended a run that served. etcd can also fail before it logs its start."""
+    failure = startup.recognize(error)
+    is_early = not exit_reason(run, fatal_only=True) or (failure is not None and failure.check == "settings")
+    return bool(error) and not is_early and any(READY in line for line in run) and not was_shut_down(run)
+
+
+def is_dated(run: Sequence[str]) -> bool:
+    """Return whether the run's error comes from etcd's logger. A shell and the flag parser log no time."""
+    error = exit_reason(run, fatal_only=True)
+    return bool(error) and not error.startswith(("flag provided", "invalid "))
+
+
+def was_shut_down(run: Sequence[str]) -> bool:
+    return any(map(_SHUTDOWN.search, run))
+
+
+def last_logged(run: Sequence[str], zone: str) -> float:
+    """Return the time of the last line that has one, or 0."""
+    return next(filter(None, (parse_time(line, zone) for line in reversed(run))), 0.0)
+
+
 def last_hour(lines: Iterable[str], now: float) -> Iterator[tuple[float, str]]:
     """Yield the last hour's lines with their Unix time. A line without one has the previous line's time."""
     logged_at = now

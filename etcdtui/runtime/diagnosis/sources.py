@@ -32,6 +32,7 @@ from etcdtui.model.findings.logs import LINES, log_findings, slow_requests
 from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.observed.evidence import NodeEvidence
 from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.observed.surroundings import without_credentials
 from etcdtui.model.state.dependents import Readiness
 from etcdtui.model.state.quorum import cut_off
 from etcdtui.ops.engine.safety.data_checks import check_start
@@ -258,7 +259,8 @@ def _member_lists(session: OpenCluster, state: ClusterState) -> Iterable[Finding
 def _log(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     source = session.logs
     if source is not None and row.node is not None:
-        yield from log_findings(state, row, read_log(state, row, source.log_tail(row.node.name, LINES)))
+        lines = list(map(without_credentials, source.log_tail(row.node.name, LINES)))
+        yield from log_findings(state, row, read_log(state, row, lines))
 
 
 def _api_servers(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:

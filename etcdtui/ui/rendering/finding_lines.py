@@ -6,7 +6,15 @@ import shlex
 from collections.abc import Iterable, Iterator, Mapping
 
 from etcdtui.model.findings import PLANNED_WORK
-from etcdtui.model.findings.rules import advice, cause_of, condensed, manual_of, ranked, unchecked
+from etcdtui.model.findings.rules import (
+    advice,
+    cause_of,
+    certainty_of,
+    condensed,
+    manual_of,
+    ranked,
+    unchecked,
+)
 from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import plural, sanitize
@@ -54,6 +62,9 @@ def finding_lines(
         if (cause := cause_of(finding)) and cause != previous:
             yield (Span(f"{_INDENT}{sanitize(cause)}", "dim"),)
         previous = cause
+        if certainty := certainty_of(finding):
+            label = "Likely. To check: " if finding.verify else "Confirmed: "
+            yield (Span(f"{_INDENT}{label}", "dim"), Span(certainty))
         yield from ((Span(f"{_INDENT}Changed: ", "dim"), Span(sanitize(line))) for line in finding.changes)
         if manual := manual_of(finding, shlex.split(target)):
             yield (Span(f"{_INDENT}Manual: ", "dim"), Span(manual))

@@ -6,18 +6,28 @@ from collections.abc import Callable, Iterable, Sequence
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import mounts
-from etcdtui.model.findings.causes import files, network, odd_one, settings
+from etcdtui.model.findings.causes import disks, exits, files, limits, network, odd_one, settings, variables
+from etcdtui.model.findings.causes.certainty import with_certainty
 from etcdtui.model.findings.causes.folding import explanation, fold, lacks_quorum
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.unknown import unknown
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.network import Layer, Link
 from etcdtui.model.state.events import Severity
 
 _Check = Callable[[Incident, EndpointRow], Cause | None]
+_SURROUNDINGS: tuple[_Check, ...] = (
+    limits.frozen,
+    limits.oom_killed,
+    disks.unusable_disk,
+    limits.reached_limit,
+)
+"""Checks of what surrounds the process. Its errors then often look like damage or a wrong setting."""
 _PROVEN: tuple[_Check, ...] = (
     files.broken_binary,
     files.broken_configuration,
+    settings.set_twice,
     settings.moved_data,
     files.lost_wal,
     odd_one.other_member,
@@ -26,6 +36,7 @@ _PROVEN: tuple[_Check, ...] = (
     settings.forced_new_cluster,
     settings.rejected_setting,
     files.denied_file,
+    disks.denied_by_policy,
     odd_one.other_version,
     odd_one.other_ca,
     settings.wrong_advertised_url,
@@ -35,7 +46,9 @@ _PROVEN: tuple[_Check, ...] = (
     settings.low_limit,
 )
 """Checks that take precedence over the findings from a log message or a single certificate."""
-_AFTER_EXIT: tuple[_Check, ...] = (files.reached_limit, settings.unusual_setting, settings.named_setting)
+_AFTER_EXIT: tuple[_Check, ...] = (settings.unusual_setting, settings.named_setting)
+_NOT_OF_SETTINGS = (Code.VERSION_INCOMPATIBLE, Code.DISK_FULL, Code.DISK_FAILING, Code.DATA_DIR_LOCKED)
+"""Errors that say more than a guess at a setting."""
 
 
 def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
@@ -56,6 +69,8 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
             finding = None if row.name in explained() else explanation(incident, row)
             if any(finding in cause.explains for cause in causes):
                 continue
+            if finding and finding.code in (Code.START_FAILED, Code.CRASHED) and exits.exited(incident, row):
+                continue
             if finding and (is_vague or finding.check not in ("startup", "settings", "drift")):
                 known[row.name] = finding
 
@@ -65,25 +80,33 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     if incident.state.data_loss is not None:
         # All other advice would take the side of the members that have lost the data.
         run([settings.moved_data])
-        return fold(incident, causes, {})
+        return with_certainty(incident, fold(incident, causes, {}))
     running = list(filter(is_running, incident.rows))
     for finding in incident.problems("peer URLs"):
         if any(remedy.action == "change-address" for remedy in finding.remedies):
             known = {row.name: finding for row in incident.rows if incident.has_moved(row)} | known
+    run(_SURROUNDINGS)
     run(_PROVEN)
+    run([lambda _, row: network.blocked_join(incident, row, links)])
+    run([lambda _, row: variables.proxy(incident, row, links), exits.refuted, limits.throttled])
+    causes += list(network.peer_causes(incident, links, Layer.MTU, explained()))
     causes += odd_one.other_clocks(incident)
     accept(is_vague=False)
-    run(_AFTER_EXIT, (row for row in incident.rows if row not in running))
+    specific = {finding.row for finding in incident.with_code(*_NOT_OF_SETTINGS)}
+    run(_AFTER_EXIT, (row for row in incident.rows if row not in running and row.key not in specific))
     accept(is_vague=True)
-    run([files.reached_limit, network.unreachable_peers], running)
+    run([exits.exited])
+    run([network.unreachable_peers], running)
+    blocked = {row.name for cause in causes if cause.code.check == "network" for row in cause.rows}
+    others = [link for link in links if link.source not in blocked]
     for layer in (Layer.DNS, Layer.TCP):
-        causes += list(network.peer_causes(incident, links, layer, explained()))
+        causes += list(network.peer_causes(incident, others, layer, explained()))
     causes += list(network.client_causes(incident, explained()))
     if not lacks_quorum(incident, explained()):
         suspects = (row for row in running if not incident.lacks_client_certificate(row))
-        run([settings.unusual_setting, settings.tls_restriction], suspects)
+        run([settings.unusual_setting, settings.tls_restriction, variables.unusual_variable], suspects)
         causes += list(network.peer_causes(incident, links, Layer.TLS, explained()))
     if not lacks_quorum(incident, explained()):
         run([lambda _, row: unknown(incident, row, links)])
     run([network.http_api, network.no_http_api])
-    return fold(incident, causes, known)
+    return with_certainty(incident, fold(incident, causes, known))

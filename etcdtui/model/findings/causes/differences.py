@@ -37,6 +37,9 @@ def differences(incident: Incident, row: EndpointRow) -> dict[str, Difference]:
     if not incident.has_changed(row, *incident.node(row).sources):
         # Hosts may have different layouts, and every error about a file has its path.
         odd = {name: own for name, own in odd.items() if not (name.endswith("-file") and own.value)}
+    if incident.settings(row).get("initial-cluster-state") == "existing":
+        # Every member that was added has it. With ``new``, it could found a second cluster.
+        odd.pop("initial-cluster-state", None)
     for name in DATA_SETTINGS:
         odd.pop(name, None)
         changed.pop(name, None)

@@ -1,31 +1,17 @@
-"""Finds the file or the resource limit that breaks a member."""
+"""Finds the file that breaks a member."""
 
 from __future__ import annotations
 
 import posixpath
-import re
 import shlex
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
-from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Step
 from etcdtui.model.observed.evidence import FileStatus
 from etcdtui.model.observed.facts import Flaw
-
-_LIMITS = (
-    (
-        "open files",
-        "LimitNOFILE",
-        r"too many open files|file descriptor limit|(epollcreate|eventfd|pipe) failed with 24",
-    ),
-    ("file size", "LimitFSIZE", r"file too large|File size limit exceeded|XFSZ"),
-    ("processes", "TasksMax and LimitNPROC", r"new OS thread|newosproc|pthread_create failed"),
-    ("address space", "LimitAS", r"cannot allocate memory|failed to (reserve|map segment)|out of memory"),
-)
-"""The name in /proc/PID/limits, systemd's setting, and the errors of the kernel and the Go runtime."""
 
 
 def broken_binary(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -152,24 +138,3 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
         ("stop all members and copy their data; then mount the old disks, or restore a snapshot",),
         is_warning=incident.serves(row),
     )
-
-
-def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:
-    node = incident.node(row)
-    error = frequent_error(incident, row) if is_running(row) else node.exit_error
-    for name, setting, pattern in _LIMITS:
-        limit = node.limits.get(name)
-        is_full = name == "open files" and limit is not None and node.open_files >= limit - 1
-        if not incident.serves(row) and (is_full or re.search(pattern, error)):
-            text = f"{row.name} has reached its limit of {name}{f' ({limit})' if limit else ''}"
-            step = on_node(row.name, f"raise etcd's limit of {name} (systemd: {setting})")
-            return Cause(
-                Code.RESOURCE_LIMIT,
-                name,
-                (row,),
-                f"{text}: {error[:240]}" if error else text,
-                "The limit is too low, or the host has no memory left." if "memory" in error else "",
-                (step,),
-                needs_restart=True,
-            )
-    return None

@@ -174,7 +174,9 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
         manual=_merged(steps),
         details=(sanitize(line, 700) for line in (*first.details, *(own.message for own in group[1:]))),
     )
-    return replace(finding, changes=_changes(incident, rows))
+    verify = next((cause.verify for cause in group if cause.verify), "")
+    proof = "" if verify else sanitize(first.proof, 400)
+    return replace(finding, changes=_changes(incident, rows), proof=proof, verify=verify)
 
 
 def _merged(steps: Iterable[Step]) -> Iterator[Step]:

@@ -9,8 +9,9 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState
+from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.health import Finding, Manual, Remedy
+from etcdtui.model.health import Finding, Manual, Remedy, Step
 from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
 
@@ -20,6 +21,7 @@ _CLIENT_REJECTED = re.compile(
     r"(?i)certificate[_ ]required|BAD_CERTIFICATE|ALERT_(UNKNOWN_CA|HANDSHAKE_FAILURE)|Unwrap failed"
 )
 """The errors of a TLS client if the server wants a certificate that the client does not have."""
+_NEEDS_PEERS = re.compile(r"cannot fetch cluster info|retrieve cluster information|dial tcp|lookup ")
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,6 +44,9 @@ class Cause:
     is_warning: bool = False
     is_advice: bool = False
     details: tuple[str, ...] = ()
+    proof: str = ""
+    verify: Step = ""
+    """See `Finding` for both."""
 
 
 def distinct_rows(state: ClusterState) -> tuple[EndpointRow, ...]:
@@ -138,6 +143,17 @@ class Incident:
 
     def exit_error(self, row: EndpointRow) -> str:
         return "" if is_running(row) else self.node(row).exit_error
+
+    def read_log(self, row: EndpointRow) -> Step:
+        """Return the step that shows the end of a member's log."""
+        command = self.node(row).log_command or "journalctl -n 100 -u etcd"
+        return (
+            on_node(row.name, f"run `{command}`") if not command.startswith("kubectl") else f"run `{command}`"
+        )
+
+    def lacked_peers(self, row: EndpointRow) -> bool:
+        """Return whether etcd has exited because it could not reach another machine."""
+        return _NEEDS_PEERS.search(self.exit_error(row)) is not None
 
     def good_start(self, row: EndpointRow) -> Start | None:
         """Return the last start that served clients. A recent start counts only if it is the only one."""

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from http import HTTPStatus
 
@@ -19,6 +20,9 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.text import name_list
 
 _BLOCKED = "etcd runs, so a firewall, a NetworkPolicy or a route blocks it. A restart does not help."
+_UNCOVERED_SOURCE = re.compile(
+    r'certificate is valid for .*, not ([\da-f.:]+)"|"([\da-f.:]+)" does not match any'
+)
 _OPEN_CONNECTIONS = "Open connections still work, so this becomes an outage at the next restart."
 
 
@@ -40,6 +44,20 @@ def peer_causes(
         # The node's curl or OpenSSL may reject a handshake that etcd accepts.
         if not (layer is Layer.TLS and cause.is_warning):
             yield cause
+
+
+def blocked_join(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Cause | None:
+    """Report the failing links of a member that has exited because it reached no peer."""
+    running = {other.name for other in incident.rows if other is not row and is_running(other)}
+    own = [link for link in links if link.source == row.name and link.target in running and link.is_checked]
+    layer = own[0].failed if own and all(link.failed for link in own) else None
+    if not incident.lacked_peers(row) or layer not in (Layer.DNS, Layer.TCP, Layer.MTU):
+        return None
+    group = [link for link in own if link.failed is layer]
+    cause = _cause(
+        incident, "peer", layer, f"{row.name} reaches no peer, so it cannot start", group, [row.name]
+    )
+    return replace(cause, rows=(row,), needs_restart=True)
 
 
 def client_causes(incident: Incident, explained: Collection[str]) -> Iterator[Cause]:
@@ -121,6 +139,8 @@ def _cause(
         text = f"TCP to the {side} port {ports} fails ({error})"
         words = {word for _, address in sources for word in (str(address.port), address.host)}
         reason = _firewall(incident, blamed, words) or _BLOCKED
+        if "cannot assign" in error:
+            reason = "The node has no free local port; see the sysctl net.ipv4.ip_local_port_range."
         steps = [
             f"allow TCP from {names if side == 'peer' else 'its clients'} to {address}"
             for (_, address), names in sources.items()
@@ -128,6 +148,8 @@ def _cause(
         rules = (rule for node in incident.evidence.values() for rule in node.firewall)
         if any(mentions(rule, f"sport {ports}") for rule in rules):
             steps.append(f"allow the replies from port {ports} too")
+    elif layer is Layer.MTU:
+        return _lost_packets(incident, where, links, blamed)
     else:
         text = f"TCP to the {side} port {ports} works, but the {layer} check fails ({error})"
         if logged := frequent_error(incident, rows[min(blamed)]):
@@ -136,11 +158,17 @@ def _cause(
             "The TLS settings differ, or a peer certificate lacks the address that its node connects from."
         )
         steps = [f"compare the peer TLS settings, certificates and addresses of {_join(sorted(blamed))}"]
+        if source := _UNCOVERED_SOURCE.search(logged):
+            reason = f"A peer connects from {source[1] or source[2]}, which its certificate does not cover."
+            steps = [
+                "reissue the peer certificates with the IP addresses that the peers see, or remove the NAT"
+            ]
     affected = tuple(row for name, row in rows.items() if name in blamed and is_running(row))
     # A member can still have a leader although its reads already fail.
     failures = (own for own in incident.problems("members") if own.severity is Severity.CRITICAL)
     failing = {name for own in failures for name in own.members}
     is_latent = all(incident.serves(row) and row.name not in failing for row in affected)
+    is_latent &= not any(incident.lacked_peers(rows[name]) for name in blamed)
     is_latent &= not any(
         are_connected(incident, rows[link.source], rows[link.target]) is False
         for link in links
@@ -155,7 +183,42 @@ def _cause(
         tuple(steps),
         is_warning=is_latent,
         details=tuple(f"{link.source} to {link.url}: {link.detail}" for link in links),
+        proof=f"a probe from {links[0].source} to {links[0].url} fails: {error}",
     )
+
+
+def _lost_packets(incident: Incident, where: str, links: Sequence[Link], blamed: Collection[str]) -> Cause:
+    ends = [row for row in incident.rows if any(row.name in link[:2] for link in links)]
+    sizes = {row.name: incident.node(row).surroundings.mtu for row in ends}
+    listed = [
+        f"{name} has " + ", ".join(f"{size} on {device}" for device, size in _devices(own))
+        for name, own in sizes.items()
+        if own
+    ]
+    mtu = f"MTU: {'; '.join(listed)}." if listed else ""
+    host = address.host if (address := parse_address(links[0].url)) else links[0].target
+    step = (
+        f"lower the MTU of the hosts to that of the path, or repair the path; on {links[0].source}, "
+        f"`ping -M do -s SIZE {host}` finds the largest size that passes"
+    )
+    # Heartbeats are small, so each member may still have a leader.
+    symptoms = incident.problems("quorum", "leader agreement", "members", "elections", "slow requests")
+    return Cause(
+        Code.LARGE_PACKETS_LOST,
+        where,
+        tuple(row for row in ends if row.name in blamed),
+        f"{where} with large packets: small requests pass, so the MTU of the path is too small",
+        f"Large writes and snapshots hang, and a restart does not help. {mtu}".strip(),
+        (step,),
+        explains=tuple(symptoms) * all(map(is_running, incident.rows)),
+        details=tuple(f"{link.source} to {link.url}: {link.detail}" for link in links),
+        proof=f"from {links[0].source} to {links[0].url}, {links[0].detail}",
+    )
+
+
+def _devices(sizes: Mapping[str, int]) -> list[tuple[str, int]]:
+    """Return the first few interfaces. A Kubernetes node has one for each pod."""
+    return [item for item in sizes.items() if item[0] != "lo" or len(sizes) == 1][:3]
 
 
 def _firewall(incident: Incident, blamed: Collection[str], words: Collection[str]) -> str:

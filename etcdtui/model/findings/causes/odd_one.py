@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Hashable, Iterator, Sequence
 
 from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import names, on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
 from etcdtui.model.findings.causes.links import identity_of
@@ -14,6 +15,7 @@ from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
 from etcdtui.model.health import Remedy, Step
 from etcdtui.model.observed.facts import CertificateFact, Defect, Role
+from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import duration
 
@@ -37,6 +39,7 @@ def sides(incident: Incident, value_of: Callable[[EndpointRow], Hashable]) -> tu
         return (
             any(loss and row.node and row.node.name == loss.keeper for row in rows),
             not all(map(incident.started_empty, rows)),
+            any(_has_writes(incident, row) for row in rows),
             len(rows) >= quorum,
             any(map(incident.serves, rows)),
         )
@@ -45,6 +48,11 @@ def sides(incident: Incident, value_of: Callable[[EndpointRow], Hashable]) -> tu
     if not others or rank(best) == rank(others[0]):
         return (), ()
     return best, [row for rows in others for row in rows]
+
+
+def _has_writes(incident: Incident, row: EndpointRow) -> bool:
+    data, status = incident.node(row).data, row.reading.answer
+    return status.revision > 1 if status else data is not None and data.has_writes
 
 
 def other_ca(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -118,8 +126,8 @@ def _is_foreign(incident: Incident, row: EndpointRow, fact: CertificateFact) -> 
 
 
 def cluster_id(incident: Incident, row: EndpointRow) -> str:
-    status = row.reading.answer
-    return f"{status.cluster_id:x}" if status and status.cluster_id else identity_of(incident, row).cluster_id
+    known = row.reading.answer or incident.node(row).data
+    return f"{known.cluster_id:x}" if known and known.cluster_id else identity_of(incident, row).cluster_id
 
 
 def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -139,6 +147,8 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         (replace_manually(row) if has_quorum else keep,),
         remedies=(Remedy("replace-member", row.key),) * has_quorum,
         explains=tuple(incident.problems("cluster ID")),
+        proof=f"the cluster IDs differ, and {names(reference)} "
+        + ("has the data" if any(_has_writes(incident, own) for own in reference) else "has the quorum"),
     )
 
 
@@ -220,6 +230,18 @@ def other_version(incident: Incident, row: EndpointRow) -> Cause | None:
     versions = {status.version for status in incident.state.answers}
     right = min(versions, default=good.settings.get("etcd-version", "") if good else "")
     if not error or not own or not right or len(versions) > 1 or own.split(".")[:2] == right.split(".")[:2]:
+        return None
+    old, new = parse_version(right), parse_version(own)
+    failure = startup.recognize(error)
+    if (
+        old
+        and new
+        and new[:2] == (old[0], old[1] + 1)
+        and failure
+        and failure.repair
+        and failure.check != "settings"
+    ):
+        # One step up is a regular upgrade, so the error says more than the version does.
         return None
     text = f"{row.name} does not start: its binary has version {own}, and the cluster {right}: {error[:240]}"
     step = on_node(row.name, f"install etcd {right}{node.binary and f' as {node.binary}'}")

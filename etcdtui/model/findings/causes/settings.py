@@ -20,8 +20,10 @@ from etcdtui.model.findings.causes.links import covers, own_link
 from etcdtui.model.findings.causes.odd_one import JOIN_ERROR
 from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.startup import REMOVE_ONE
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.evidence import parse_address
+from etcdtui.model.observed.facts import Flaw
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
 from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_member, parse_value
 from etcdtui.model.state.advertised import is_loopback
@@ -56,6 +58,15 @@ def moved_data(incident: Incident, row: EndpointRow) -> Cause | None:
         reason=f"Its WAL is still in {old[1] or old[0]}. Do not replace the member or restore a snapshot.",
         explains=(*cause.explains, *incident.problems("data loss", "restored data", "cluster ID", "data")),
     )
+
+
+def set_twice(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a setting that is both a flag and a variable. Its value is not at fault."""
+    twice = [own.text for own in incident.settings(row).problems if own.flaw is Flaw.SET_TWICE]
+    if not twice or is_running(row):
+        return None
+    text, step = f"{row.name} does not start: {'; '.join(twice)}", on_node(row.name, REMOVE_ONE)
+    return Cause(Code.SETTING_BLOCKS_START, "twice", (row,), text, _REASON, (step,), needs_restart=True)
 
 
 def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -187,16 +198,18 @@ def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     if incident.serves(row) or has_changed is False or not (error or is_running(row)):
         return None
+    is_accepted = incident.node(row).trial == "" and not incident.lacked_peers(row)
     suspects = [
         own
         for own in differences(incident, row).values()
         if not (is_running(row) and _HARMLESS_WHILE_RUNNING.fullmatch(own.name))
         if has_changed or not is_per_member(own.name)
+        if not (is_accepted and not is_per_member(own.name))
     ]
     if not suspects:
         return None
     cause = _cause(incident, row, suspects, _failure(row), error or own_link(incident, row).detail)
-    return replace(cause, reason=_LIKELY)
+    return replace(cause, reason=_LIKELY, verify=incident.read_log(row))
 
 
 def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -234,7 +247,8 @@ def _to_check(incident: Incident, row: EndpointRow, names: Sequence[str], error:
     values = incident.settings(row).values
     suspects = [Difference(name, values[name].value, None, "") for name in names]
     step = on_node(row.name, f"check {' and '.join(names)} in {values[names[0]].where}")
-    return replace(_cause(incident, row, suspects, _failure(row), error), steps=(step,), reason=_LIKELY)
+    cause = _cause(incident, row, suspects, _failure(row), error)
+    return replace(cause, steps=(step,), reason=_LIKELY, verify=incident.read_log(row))
 
 
 def _is_broken(incident: Incident, row: EndpointRow, url: str) -> bool:

@@ -22,7 +22,7 @@ from etcdtui.providers.ssh.host.detect import detection as detect
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.manifest import command_in, read_pod
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process, stopped_manifest
-from etcdtui.providers.ssh.host.detect.shell_command import is_server
+from etcdtui.providers.ssh.host.detect.shell_command import is_server, unwrap_command
 from etcdtui.providers.ssh.host.detect.unit import environment_files, start_of, working_directory
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, parse_pki
@@ -215,6 +215,9 @@ def read_launch(host: Host, probe: ProbeResult, texts: dict[str, str]) -> Launch
         argv, env, _ = command_in(read_pod(service.manifest, read))
         where = stopped_manifest(service.manifest) if probe.manifest == "aside" else service.manifest
         variables = of_environment(env, where)
+    elif service.manager is ServiceManager.PROCESS:
+        argv, added, _ = unwrap_command(argv, {}, lambda _: "")
+        variables += of_environment(added, "start command")
     given, text = (*variables, *of_argv(argv, where)), ""
     if path := resolve(given).get("config-file"):
         path = posixpath.join(cwd or "/", path)

@@ -1,0 +1,116 @@
+"""Marks each cause as confirmed or likely. A likely cause gets no fix that replaces data."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from etcdtui.model.cluster import EndpointRow, EndpointStatus
+from etcdtui.model.findings.base import names, on_node
+from etcdtui.model.findings.causes.exits import port_in_use
+from etcdtui.model.findings.causes.incident import Incident, is_running
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.preconditions import PRECONDITIONS
+from etcdtui.model.health import Finding
+from etcdtui.model.observed.evidence import DataSummary
+from etcdtui.model.text import sanitize
+
+_READ_ON_NODE = {
+    "mounts": "the declared mounts were compared with the real ones",
+    "files": "the file's status was read on the node",
+    "settings": "the settings were read on the node",
+    "certificates": "the certificate was read and verified",
+    "peer URLs": "the node's addresses were compared with the member list",
+    "startup": "etcd has exited with this error at its last start",
+    "clocks": "the clocks were compared",
+    "lost data": "the data directory was read",
+}
+"""The fact behind a finding of these checks, unless it has its own."""
+_COMMANDS = {
+    Code.PORT_IN_USE: "ss -ltnp",
+    Code.DATA_DIR_LOCKED: "pgrep -a etcd",
+    Code.DISK_FULL: "df -h",
+    Code.DISK_FAILING: "dmesg -T",
+    Code.ADDRESS_UNAVAILABLE: "ip address",
+    Code.STATUS_TIMEOUT: "iostat -x 1 5",
+    Code.STALE_RAFT_TERM: "iostat -x 1 5",
+    Code.OOM_KILLED: "dmesg -T",
+    Code.OPEN_FILES_EXHAUSTED: "ss -tnp",
+}
+"""The read-only commands that settle a cause which only a log line or a timeout suggests."""
+_ONLY_LOGGED = (Code.START_FAILED, Code.CRASHED, Code.TLS_EXPIRY_LOGGED, Code.PERMISSION_DENIED)
+_UNEXPLAINED = (Code.MEMBER_DOWN, Code.NOT_SERVING, Code.CLIENT_URL_SILENT, Code.PEERS_UNREACHABLE)
+
+
+def with_certainty(incident: Incident, findings: Sequence[Finding]) -> tuple[Finding, ...]:
+    judged = [_judge(incident, own) if own.is_problem and not own.follows else own for own in findings]
+    # The recovery of a quorum assumes that the data of the other members is gone.
+    doubts = [own for own in judged if own.verify and own.code not in _UNEXPLAINED and not own.follows]
+
+    def gate(finding: Finding) -> Finding:
+        safe = [own for own in finding.remedies if own.action not in PRECONDITIONS]
+        is_doubted = finding.verify or (doubts and finding.check == "quorum")
+        if not is_doubted or len(safe) == len(finding.remedies):
+            return finding
+        keep = "keep all data directories until the cause is confirmed; then diagnose again"
+        return replace(finding.offering(*safe), manual=(keep,))
+
+    return tuple(map(gate, judged))
+
+
+def _judge(incident: Incident, finding: Finding) -> Finding:
+    rows = [row for row in incident.rows if finding.row == row.key or row.name in finding.members]
+    if finding.proof or finding.verify or not rows:
+        return finding
+    row = rows[0]
+    if proof := _proof(incident, finding, row):
+        return replace(finding, proof=sanitize(proof, 400))
+    if finding.code in _COMMANDS:
+        return replace(finding, verify=on_node(row.name, f"run `{_COMMANDS[Code(finding.code)]}`"))
+    if finding.code in (Code.MEMBER_REMOVED, Code.OTHER_CLUSTER) and not row.reading.answered:
+        return replace(finding, verify="run `etcdctl member list -w json` against each member that runs")
+    if finding.code in (*_ONLY_LOGGED, *_UNEXPLAINED):
+        return replace(finding, verify=incident.read_log(row))
+    return replace(finding, proof=_READ_ON_NODE.get(finding.check, ""))
+
+
+def _proof(incident: Incident, finding: Finding, row: EndpointRow) -> str:
+    """Return the fact that confirms a finding from the log."""
+    node, state = incident.node(row), incident.state
+    data, serving = node.data, incident.references(row)
+    leader = state.leader_row.reading.answer if state.leader_row else None
+    if finding.code is Code.MEMBER_DOWN and node.was_shut_down and not is_running(row):
+        return "its log ends with a normal shutdown"
+    if finding.check == "lost data" and data and data.member_id and leader:
+        return (
+            f"its data ends at raft index {data.raft_index} and revision {data.revision}, "
+            f"and the leader is at {leader.raft_index} and {leader.revision}"
+        )
+    if finding.check == "lost data" and not data and node.exit_error:
+        return "etcd has not found the WAL entries that the cluster knows it to have"
+    if finding.check == "damaged data":
+        return "the check of its files has failed, and no limit or disk error explains that"
+    is_listed = row.member and row.member.started and not (data and data.member_id != row.member.id)
+    if finding.code is Code.MEMBER_REMOVED and state.members_known and serving and not is_listed:
+        return f"the member list of {names(serving)} does not have its member"
+    if finding.code is Code.OTHER_CLUSTER and leader and not row.reading.answered:
+        return _proof_of_stranger(data, leader)
+    if (
+        finding.code is Code.PORT_IN_USE
+        and (port := port_in_use(node.exit_error)) in node.surroundings.listeners
+    ):
+        return f"{node.surroundings.listeners[port]} listens on port {port}"
+    if finding.code is Code.DISK_FULL:
+        for disk in node.surroundings.file_systems.values():
+            if disk.free * 10 < disk.size:
+                return f"{disk.point} has {disk.free} of {disk.size} bytes free"
+    return ""
+
+
+def _proof_of_stranger(data: DataSummary | None, leader: EndpointStatus) -> str:
+    """Both sides log a mismatch. If the cluster is empty, a stranger with keys may have the only data."""
+    if data is None or not data.member_id:
+        return "a quorum serves without it, and has the data" if leader.revision > 1 else ""
+    if data.cluster_id == leader.cluster_id or (data.has_writes and leader.revision <= 1):
+        return ""
+    return f"its data has the cluster ID {data.cluster_id:x}, and the leader {leader.cluster_id:x}"

@@ -1,0 +1,93 @@
+"""Compares the file systems of a member with what etcd needs: writable, with free blocks and inodes."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from functools import partial
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.findings.base import on_node
+from etcdtui.model.findings.causes.differences import DATA_SETTINGS
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
+from etcdtui.model.findings.codes import Code
+
+MIN_FREE_INODES = 4
+"""etcd creates a file for each WAL segment and each snapshot."""
+_SANDBOX = ("ReadOnlyPaths", "ReadOnlyDirectories", "ProtectSystem", "ProtectHome", "DynamicUser")
+_DISK_ERROR = re.compile(r"I/O error|-fs error|read-only|XFS")
+_CANNOT_RENAME = re.compile(r"resource busy|cross-device link")
+_PROOF = "the file system's status was read on the node"
+
+
+def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
+    node, error = incident.node(row), incident.exit_error(row)
+    own, quoted = node.surroundings, error and f": {error[:240]}"
+    related = tuple(each for each in incident.problems("disk space") if row.name in each.members)
+    cause = partial(Cause, rows=(row,), needs_restart=not is_running(row), explains=related, proof=_PROOF)
+    binary = own.file_systems.get(node.binary)
+    if binary and "noexec" in binary.options and not is_running(row):
+        text = (
+            f"{row.name} does not start: {binary.point} is mounted noexec, and has the binary {node.binary}"
+        )
+        step = on_node(row.name, f"run `mount -o remount,exec {shlex.quote(binary.point)}`")
+        return cause(Code.BINARY_BROKEN, "noexec", message=text, steps=(step,))
+    for setting in DATA_SETTINGS:
+        if (disk := own.file_systems.get(path := incident.settings(row).get(setting))) is None:
+            continue
+        if disk.point == path.rstrip("/") and _CANNOT_RENAME.search(error) and mentions(error, disk.point):
+            text = f"{row.name} does not start: {setting}={path} is a mount point{quoted}"
+            step = on_node(row.name, f"set {setting} to a directory below {disk.point}")
+            reason = "etcd creates its WAL directory under another name, and then renames it."
+            return cause(Code.SETTING_BREAKS_MEMBER, setting, message=text, reason=reason, steps=(step,))
+        if disk.inodes and disk.free_inodes < MIN_FREE_INODES:
+            numbers = f"{disk.inodes - disk.free_inodes} of {disk.inodes} used"
+            step = on_node(row.name, f"delete files that are not etcd's from {disk.point} (`du --inodes -x`)")
+            return cause(
+                Code.DISK_FULL if error else Code.DISK_SPACE_LOW,
+                "inodes",
+                message=f"{row.name}: the file system {disk.point} has no inodes left ({numbers}){quoted}",
+                reason="etcd cannot create files, even if the disk has free space.",
+                steps=(step,),
+            )
+        is_sandboxed = "ro" not in disk.options and "read-only file system" in error
+        if is_sandboxed and (name := next(filter(own.defined_in.get, _SANDBOX), "")):
+            text = f"{row.name}: {name} in {own.defined_in[name]} makes {path} read-only for etcd{quoted}"
+            step = on_node(
+                row.name, f"add `ReadWritePaths={path}` to the unit, and run `systemctl daemon-reload`"
+            )
+            proof = "the file system is writable outside of the unit"
+            return cause(Code.DISK_FAILING, "sandbox", message=text, steps=(step,), proof=proof)
+        # The data directory of a process that serves may be a path in a container, or hidden by a mount.
+        if "ro" in disk.options and not incident.serves(row):
+            logged = [text for _, text in own.kernel if _DISK_ERROR.search(text)][-1:]
+            remount = f"run `mount -o remount,rw {shlex.quote(disk.point)}`"
+            step = on_node(row.name, f"repair the disk if `dmesg` shows errors, then {remount}")
+            return cause(
+                Code.DISK_FAILING,
+                "read-only",
+                message=f"{row.name}: the file system {disk.point} is mounted read-only{quoted}",
+                reason=f"The kernel has logged: {logged[0][:200]}" if logged else "Its data may be intact.",
+                steps=(step,),
+            )
+    return None
+
+
+def denied_by_policy(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report an access that SELinux or AppArmor has denied at the time of etcd's exit."""
+    node, error = incident.node(row), incident.exit_error(row)
+    kernel = (text for time, text in node.surroundings.kernel if abs(time - node.last_logged) < 30)
+    denials = [text for text in kernel if re.search(r'apparmor="DENIED"|avc: +denied.*permissive=0', text)]
+    if not denials or "permission denied" not in error.lower():
+        return None
+    policy = "AppArmor" if "apparmor" in denials[-1] else "SELinux"
+    return Cause(
+        Code.PERMISSION_DENIED,
+        policy,
+        (row,),
+        f"{row.name}: {policy} denies etcd an access: {error[:240]}",
+        "The owner and the mode of the file are not the cause.",
+        (on_node(row.name, f"allow that access in the {policy} policy, or correct the file's label"),),
+        needs_restart=True,
+        proof=f"the kernel has logged: {denials[-1]}",
+    )

@@ -1,0 +1,111 @@
+"""Judges the error with which etcd has exited: whether the facts confirm it, and whether a start can help."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.findings import startup
+from etcdtui.model.findings.base import on_node
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.codes import DATA_IS_GONE, Code
+from etcdtui.model.health import Remedy
+from etcdtui.model.state.space import low_disks
+
+CLOCK_MARGIN = 3.0
+"""Seconds by which etcd's own last write to a file can be newer than its last log line."""
+_ACKNOWLEDGED = re.compile(r"tocommit\((\d{1,20})\)")
+
+
+def _changed_since_exit(incident: Incident, row: EndpointRow, *, of_data: bool) -> list[str]:
+    """Return the files that are newer than the error. In a restart loop, each start changes some."""
+    node = incident.node(row)
+    if not node.failed_at or row.node is None or row.node.is_restarting:
+        return []
+    return [
+        path
+        for path, file in node.files.items()
+        if file and not file.is_directory and file.changed > node.failed_at + CLOCK_MARGIN
+        if of_data == ("/member/" in path or path.endswith(".wal"))
+    ]
+
+
+def port_in_use(error: str) -> int:
+    match = re.search(r":(\d{1,5}): bind: address already in use", error)
+    return int(match[1]) if match else 0
+
+
+def refuted(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report an error in the log that the member's data, its disk or the member list contradicts."""
+    error, data = incident.exit_error(row), incident.node(row).data
+    failure = startup.recognize(error)
+    if failure is None or not (own := [x for x in incident.with_code(failure.code) if x.row == row.key]):
+        return None
+    fact, has_data = "", data is not None and bool(data.member_id)
+    disks = [(disk.free, disk.size) for disk in incident.node(row).surroundings.file_systems.values()]
+    if failure.code is Code.MEMBER_REMOVED:
+        if data and row.member and row.member.id == data.member_id and incident.references(row):
+            fact = f"its member {row.member.hex_id} is still in the member list"
+    elif acknowledged := _ACKNOWLEDGED.search(error):
+        if data and data.raft_index >= int(acknowledged[1]):
+            fact = f"its WAL now reaches raft index {data.raft_index}"
+    elif failure.check in DATA_IS_GONE:
+        if has_data and (changed := _changed_since_exit(incident, row, of_data=True)):
+            fact = f"{changed[0]} has changed since then"
+    elif (port := port_in_use(error)) and (sockets := incident.node(row).sockets):
+        settings = incident.settings(row).values.values()
+        is_given_twice = sum(x.value.count(f":{port}") for x in settings if x.name.startswith("listen-")) > 1
+        if not is_given_twice and all(socket.port != port for socket in sockets):
+            fact = f"nothing listens on port {port} now"
+    elif "no space left" in error and disks and not any(low_disks(disks)):
+        fact = "its disks have free space and free inodes now"
+    if not fact:
+        return None
+    cause = _exited(incident, row, error, may_start=True)
+    return replace(cause, reason=f"This error may no longer apply: {fact}.", explains=tuple(own), proof="")
+
+
+def exited(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report an error that nothing else explains. A start is advised only if it can end differently."""
+    node, error = incident.node(row), incident.exit_error(row)
+    if not error or row.node is None or not row.node.run_state.has_ended or not incident.is_member(row):
+        return None
+    if any(own.remedies and own.row in (row.key, row.name) for own in incident.problems("drift")):
+        # The StatefulSet's checks also know the errors of a chart's start script.
+        return None
+    if node.trial:
+        proof = f"a trial start with its current settings fails too: {node.trial[:240]}"
+        return replace(_exited(incident, row, error, may_start=False), proof=proof, verify="")
+    failure = startup.recognize(error)
+    is_about_settings = failure is not None and failure.check == "settings"
+    reason = ""
+    if node.has_crashed:
+        reason = "It has served until this error, so a start may succeed."
+    elif is_about_settings and node.trial is not None:
+        reason = "A trial start with its current settings succeeds."
+    elif changed := _changed_since_exit(incident, row, of_data=False):
+        reason = f"{changed[0]} has changed since then, so a start may succeed."
+    elif incident.lacked_peers(row):
+        reason = "It needs its peers to start. A start succeeds once they can be reached."
+    cause = _exited(incident, row, error, may_start=bool(reason))
+    return replace(cause, reason=reason or cause.reason)
+
+
+def _exited(incident: Incident, row: EndpointRow, error: str, *, may_start: bool) -> Cause:
+    failure, has_crashed = startup.recognize(error), incident.node(row).has_crashed
+    stopped = [other for other in incident.rows if incident.is_member(other) and not is_running(other)]
+    starts = (*[Remedy("start-all")] * (len(stopped) > 1), Remedy("start-node", row.key))
+    repair = failure.repair if failure and not may_start else ""
+    return Cause(
+        Code.CRASHED if has_crashed else Code.START_FAILED,
+        f"exit {may_start}",
+        (row,),
+        f"{row.name} {'crashed' if has_crashed else 'failed to start'}: {error[:300]}",
+        "Nothing is known to have changed since, so a start would fail in the same way.",
+        (on_node(row.name, repair or "correct the cause of this error"),),
+        needs_restart=True,
+        remedies=starts if may_start else (),
+        is_warning=True,
+        verify=incident.read_log(row),
+    )

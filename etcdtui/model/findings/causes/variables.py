@@ -1,0 +1,102 @@
+"""Finds the environment variable that breaks a member."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.findings.base import names, on_node
+from etcdtui.model.findings.causes.incident import Cause, Incident, client_urls, is_running, peer_urls
+from etcdtui.model.findings.causes.links import own_link
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.observed.evidence import parse_address
+from etcdtui.model.observed.network import Layer, Link
+from etcdtui.model.observed.surroundings import proxy_variable
+
+_ERROR_OF_PROXY = re.compile(
+    r"proxyconnect|Forbidden|Proxy Authentication|Bad Gateway|Service Unavailable|Gateway Time|"
+    r"Method Not Allowed|unhandled http status|unexpected http status"
+)
+_ERROR_OF_PEERS = re.compile(r"permanently removed|cannot fetch cluster info|retrieve cluster information")
+"""etcd takes the status 403 or 410 for its removal, even if a proxy has sent it."""
+_TUNING = re.compile(r"GO(MEMLIMIT|GC|DEBUG)|LD_PRELOAD")
+
+
+def _proxied(incident: Incident, row: EndpointRow, urls: Sequence[str]) -> dict[str, str]:
+    """Return the variable for each host that the member reaches through a proxy."""
+    variables, addresses = incident.node(row).surroundings.variables, filter(None, map(parse_address, urls))
+    return {own.host: name for own in addresses if (name := proxy_variable(variables, *own))}
+
+
+def proxy(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Cause | None:
+    """Report a proxy on the path to the peers, or from the HTTP API to its own member."""
+    node, error = incident.node(row), incident.exit_error(row)
+    peers = [other for other in incident.rows if other is not row and incident.is_member(other)]
+    hosts = _proxied(incident, row, [url for other in peers for url in peer_urls(other, incident.members)])
+    breaks_gateway = own_link(incident, row).failed is Layer.HTTP_API
+    if breaks_gateway and not hosts:
+        hosts = _proxied(incident, row, [url.replace("http:", "https:") for url in client_urls(row)])
+    if not hosts or not incident.is_member(row):
+        return None
+    direct = [link for link in links if link.source == row.name != link.target]
+    direct = [link for link in direct if link.is_checked and link.failed in (None, Layer.RAFT)]
+    logged = next((match[0] for line in node.log if (match := _ERROR_OF_PROXY.search(line))), "")
+    is_cut_off = not incident.serves(row) or any(link.failed for link in direct)
+    if not (
+        breaks_gateway or (is_cut_off and (direct or logged))
+        if is_running(row)
+        else _ERROR_OF_PEERS.search(error)
+    ):
+        return None
+    name = next(iter(hosts.values()))
+    where, exempt = node.surroundings.defined_in.get(name), ",".join(_all_hosts(incident))
+    text = f"{row.name} connects to {', '.join(hosts)} through the proxy {node.surroundings.variables[name]}"
+    step = f"add {exempt} to NO_PROXY, or remove {name}, in {where or 'the environment of etcd'}"
+    cause = Cause(
+        Code.PROXY_IN_PATH,
+        name,
+        (row,),
+        f"{text}: it has {name}{f' ({where})' if where else ''}, and NO_PROXY does not exempt them",
+        "etcd obeys the proxy variables. Its data is not affected.",
+        (on_node(row.name, step),),
+        needs_restart=True,
+        explains=tuple(own for own in incident.problems("removed member") if own.row == row.key),
+        is_warning=incident.serves(row),
+    )
+    if logged or (is_running(row) and direct):
+        facts = ["a direct connection from the node works"] * bool(direct) + [f'etcd logs "{logged}"'] * bool(
+            logged
+        )
+        return replace(cause, proof=f"the process has the variable; {'; '.join(facts)}")
+    url = next((url for other in peers for url in peer_urls(other, incident.members)), row.endpoint)
+    verify = f"run `curl -i --proxy {node.surroundings.variables[name]} {url}/version`"
+    return replace(cause, verify=on_node(row.name, verify))
+
+
+def _all_hosts(incident: Incident) -> list[str]:
+    urls = (url for row in incident.rows for url in (*peer_urls(row, incident.members), *client_urls(row)))
+    return sorted({address.host for address in map(parse_address, urls) if address})
+
+
+def unusual_variable(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a variable of the runtime that only a failing member has."""
+    own = incident.node(row).surroundings
+    others = [other for other in incident.references(row) if incident.node(other).surroundings.variables]
+    theirs = {item for other in others for item in incident.node(other).surroundings.variables.items()}
+    odd = [item for item in own.variables.items() if _TUNING.fullmatch(item[0]) and item not in theirs]
+    if incident.serves(row) or not is_running(row) or not others or not odd:
+        return None
+    name, value = odd[0]
+    where = own.defined_in.get(name, "its environment")
+    return Cause(
+        Code.SETTING_BREAKS_MEMBER,
+        name,
+        (row,),
+        f"{row.name} does not serve: it has {name}{value and f'={value}'}, unlike {names(others)}",
+        "No rule explains the failure, so this variable is only its likely cause.",
+        (on_node(row.name, f"remove {name} from {where}"),),
+        needs_restart=True,
+        verify=incident.read_log(row),
+    )

@@ -1,0 +1,245 @@
+"""Reads the surroundings of a node's etcd. The script is a part of the one in `node`."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Iterator, Mapping, Sequence
+
+from etcdtui.model.observed.surroundings import (
+    FileSystem,
+    Limit,
+    OomKill,
+    Resource,
+    Surroundings,
+    public_variables,
+)
+from etcdtui.providers.inspection import NodeAccess
+from etcdtui.providers.script import Script
+
+# The values of the variables stay on the node, except for those that `public_variables` keeps.
+SURROUNDINGS = Script(
+    r"""
+of_process() { # PID
+    tr '\0\n' '\n ' < "/proc/$1/environ" | awk -F = '{
+        name = $1; value = substr($0, length(name) + 2); kind = tolower(name)
+        if (kind ~ /^https?_proxy$/) {
+            sub(/.*@/, "", value); sub(/.*:\/\//, "", value); sub(/[\/?# ].*/, "", value)
+        } else if (kind != "no_proxy" && name !~ /^GO(MAXPROCS|MEMLIMIT|GC|DEBUG)$/) value = ""
+        if (NF > 1 && name ~ /^[A-Za-z0-9_]+$/) print "variable " name "=" value
+    }'
+    cat "/proc/$1/limits"
+    while IFS=: read -r _ kinds group; do
+        case $kinds in '' | memory | pids | cpu | cpu,* | *,cpu | freezer | blkio) ;; *) continue;; esac
+        top=/sys/fs/cgroup${kinds:+/$kinds}
+        [ -n "$kinds" ] || [ ! -d "$top/unified" ] || top=$top/unified
+        set -- ; group=${group%/}
+        while :; do
+            for file in memory.max memory.high memory.limit_in_bytes memory.stat pids.max pids.current \
+                cpu.max cpu.cfs_quota_us cpu.cfs_period_us cpu.stat cgroup.freeze freezer.state io.max \
+                blkio.throttle.write_bps_device blkio.throttle.write_iops_device; do
+                [ ! -r "$top$group/$file" ] || set -- "$@" "$top$group/$file"
+            done
+            case $group in */*) group=${group%/*};; *) break;; esac
+        done
+        [ $# = 0 ] || grep -HE '^([^ ]*$|[0-9]|(anon|total_rss|nr_periods|nr_throttled) )' "$@"
+    done < "/proc/$1/cgroup" | sed 's/^/cgroup /'
+}
+of_use() { # PID
+    grep -E '^Vm(Size|Data|RSS):' "/proc/$1/status"
+    echo "open $(ls "/proc/$1/fd" | wc -l)"
+    # The kernel counts all threads of the account against this limit, and exempts root.
+    uid=$(awk '/^Uid:/ { print $2 }' "/proc/$1/status")
+    [ "$uid" = 0 ] || ! grep -qE '^Max processes +[0-9]{1,4} ' "/proc/$1/limits" ||
+        cat /proc/[0-9]*/status | awk -v uid="$uid" '/^Uid:/ { own = $2 == uid }
+            own && /^Threads:/ { sum += $2 } END { print "threads", sum + 0 }'
+}
+of_directory() { # MOUNTINFO ROOT PATH
+    place=$3
+    while [ -n "$place" ] && [ ! -d "$2$place" ]; do place=${place%/*}; done
+    real=$place; [ -n "$2" ] || real=$(cd -P -- "$place/" && pwd -P) || return
+    numbers=$(stat -f -c '%a %b %S %d %c' -- "$2$place/") || return
+    real=$real/ awk '{ at = $5 == "/" ? "" : $5; gsub(/\\040/, " ", at) }
+        index(ENVIRON["real"], at "/") == 1 && length(at) >= best {
+            best = length(at); found = $5 " " $6 "," $NF }
+        END { if (found) printf "filesystem %s ", found }' "$1"
+    printf '%s %s\n' "$numbers" "$3"
+}
+of_host() { # UNIT
+    (cd /proc/sys && grep -H '' fs/file-nr net/netfilter/nf_conntrack_count net/netfilter/nf_conntrack_max)
+    sed 's/^/uptime /' /proc/uptime
+    echo "namespace $(readlink /proc/self/ns/pid)"
+    ip -o link | sed -n 's/^[0-9]*: \([^:@]*\).*[<,]UP[,>].* mtu \([0-9]*\) .*/mtu \1 \2/p'
+    dmesg | grep -E -e 'oom-kill:|Killed process|memory: usage|I/O error|-fs error|XFS.*[Ss]hut' \
+        -e '[Rr]emounting.* read-only|(DENIED|denied).*comm="etcd"' | tail -n 60 | sed 's/^/kernel /'
+    [ -z "$1" ] || systemctl show -p LimitNOFILE -p LimitFSIZE -p LimitNPROC -p LimitAS -p LimitDATA \
+        -p TasksMax -p MemoryMax -p MemoryLimit -p Result -- "$1" | sed 's/^/unit /'
+}
+of_listeners() { ss -ltnp | grep 'users:' | head -n 200 | sed 's/^/listener /'; }
+of_source() { # FILE: prints only names
+    grep -v '^[[:space:]]*[#;]' "$1" | grep -oE -e '[A-Za-z]+_(PROXY|proxy)|GO[A-Z]+=|ETCD_[A-Z_]+=' \
+        -e '(Limit[A-Z]+|TasksMax|Memory(Max|High|Limit)|CPUQuota|IOWrite[A-Za-z]*Max)=' \
+        -e '(ProtectSystem|ProtectHome|ReadOnly[A-Za-z]*|DynamicUser)=' | while read -r name; do
+        printf 'defines %s %s\n' "${name%=}" "$1"
+    done
+}
+""",
+    needs="awk cat grep head ls readlink sed stat tail tr wc",
+    optional="dmesg ip ss systemctl",
+)
+_RLIMITS = {
+    Resource.OPEN_FILES: ("nofile", "n", 1),
+    Resource.FILE_SIZE: ("fsize", "f", 1024),
+    Resource.PROCESSES: ("nproc", "u", 1),
+    Resource.ADDRESS_SPACE: ("as", "v", 1024),
+    Resource.DATA_SIZE: ("data", "d", 1024),
+}
+"""The names of each limit for prlimit and for ulimit, and ulimit's unit."""
+_DIRECTIVES = {
+    **{resource: (f"Limit{names[0].upper()}",) for resource, names in _RLIMITS.items()},
+    Resource.TASKS: ("TasksMax",),
+    Resource.MEMORY: ("MemoryMax", "MemoryLimit", "MemoryHigh"),
+    Resource.CPU: ("CPUQuota",),
+    Resource.DISK_IO: ("IOWriteIOPSMax", "IOWriteBandwidthMax"),
+}
+_NO_LIMIT = 1 << 62
+"""cgroup v1 and old versions of systemd print a huge number instead of a word."""
+_INITIAL_PID_NAMESPACE = "pid:[4026531836]"
+_FLAGS = re.MULTILINE | re.ASCII
+
+
+def parse_surroundings(output: str, access: NodeAccess, now: float) -> Surroundings:
+    """Parse the output of `SURROUNDINGS`. `now` is the time on the node."""
+    own = Surroundings(defined_in=dict(re.findall(r"^defines (\w+) (.+)", output, _FLAGS)))
+    own.variables = public_variables(
+        dict(re.findall(r"^variable (\w+)=(.*)", output, _FLAGS)) or access.variables
+    )
+    for name in own.variables.keys() & {word.partition("=")[0] for word in access.command}:
+        own.defined_in[name] = "its start command"
+    numbers = re.findall(r"^(open|threads|Vm\w+):?\s+(\d{1,15})\b", output, _FLAGS)
+    used = {name: int(value) << 10 * name.startswith("Vm") for name, value in numbers}
+    own.resident = used.get("VmRSS", 0)
+    unit = dict(re.findall(r"^unit (\w+)=(.*)", output, _FLAGS))
+    _add_rlimits(own, output, access, used, unit)
+    groups: dict[str, dict[str, list[str]]] = {}
+    for group, file, line in re.findall(r"^cgroup (/.*?)/(\w+\.[\w.]+):(.*)", output, _FLAGS):
+        groups.setdefault(group, {}).setdefault(file, []).extend(line.split())
+    for group, files in groups.items():
+        own.limits += (_placed(own, limit) for limit in _cgroup_limits(group, files))
+        for file in ("cgroup.freeze", "freezer.state"):
+            if files.get(file) in (["1"], ["FROZEN"], ["FREEZING"]):
+                own.frozen_by = f"{group}/{file}"
+    own.limits += _host_limits(output)
+    pattern = r"^filesystem (\S+) (\S+)" + r" (\d{1,20})" * 5 + " (.+)"
+    for point, options, *texts, path in re.findall(pattern, output, _FLAGS):
+        free, size, block, free_inodes, inodes = map(int, texts)
+        own.file_systems[path] = FileSystem(
+            point, frozenset(options.split(",")), free * block, size * block, free_inodes, inodes
+        )
+    own.mtu = {name: int(size) for name, size in re.findall(r"^mtu (\S+) (\d{1,6})$", output, _FLAGS)}
+    for port, name, pid in re.findall(
+        r'^listener .*?:(\d{1,5}) .*?\(\("(.*?)",(?:pid=)?(\d+)', output, _FLAGS
+    ):
+        own.listeners[int(port)] = f"{name} (pid {pid})"
+    _add_kernel(own, output, access, now)
+    if unit.get("Result") == "oom-kill" and not any(kill.is_own for kill in own.oom_kills):
+        limit = next((limit for limit in own.limits if limit.resource is Resource.MEMORY), None)
+        own.oom_kills.append(OomKill(now, True, 0, limit))
+    return own
+
+
+def _number(text: str) -> int | None:
+    return int(text) if re.fullmatch(r"\d{1,20}", text, re.ASCII) and int(text) < _NO_LIMIT else None
+
+
+def _placed(own: Surroundings, limit: Limit) -> Limit:
+    """Name the unit's directive instead of the cgroup or the process, if a file has one."""
+    for name in _DIRECTIVES[limit.resource]:
+        if name in own.defined_in:
+            return limit._replace(where=f"{name} in {own.defined_in[name]}")
+    return limit
+
+
+def _add_rlimits(
+    own: Surroundings, output: str, access: NodeAccess, used: Mapping[str, int], unit: Mapping[str, str]
+) -> None:
+    actual = dict(re.findall(r"^Max (\w+(?: \w+)*)  +(\w+) ", output, _FLAGS))
+    keys = {"nofile": "open", "nproc": "threads", "as": "VmSize", "data": "VmData"}
+    for resource, directives in _DIRECTIVES.items():
+        text, where, name = unit.get(directives[0], ""), "", _RLIMITS.get(resource, ("",))[0]
+        if text:
+            where = f"systemd's default for {directives[0]}"
+        if name and (declared := _in_command(access.command, resource)):
+            text, where = declared
+        if actual:
+            text = actual.get(resource, "") if name else ""
+        if (value := _number(text)) is not None:
+            own.limits.append(_placed(own, Limit(resource, value, used.get(keys.get(name, "")), where)))
+        elif text:
+            own.unlimited.add(resource)
+
+
+def _in_command(command: Sequence[str], resource: Resource) -> tuple[str, str] | None:
+    """Return the value that prlimit or ulimit sets in a start command, and the place for a message."""
+    text, (name, letter, unit) = " ".join(command), _RLIMITS[resource]
+    if match := re.search(rf"\bprlimit .*?(?:--{name}=|-{letter}=?)(\d+|unlimited)", text, re.ASCII):
+        return match[1], f"prlimit --{name} in its start command"
+    if match := re.search(rf"\bulimit (?:-[SH] )*-[SH]*{letter} (\d{{1,15}})", text, re.ASCII):
+        return str(int(match[1]) * unit), f"ulimit -{letter} in its start command"
+    return None
+
+
+def _cgroup_limits(group: str, files: Mapping[str, Sequence[str]]) -> Iterator[Limit]:
+    def number(file: str, position: int = 0) -> int | None:
+        return _number("".join(files.get(file, ())[position : position + 1]))
+
+    def statistic(file: str, *keys: str) -> int | None:
+        words = files.get(file, ())
+        return next((number(file, words.index(key) + 1) for key in keys if key in words), None)
+
+    for file in ("memory.max", "memory.high", "memory.limit_in_bytes"):
+        if value := number(file):
+            # The page cache counts too, but the kernel reclaims it.
+            used = statistic("memory.stat", "anon", "total_rss")
+            yield Limit(Resource.MEMORY, value, used, f"{group}/{file}")
+    if value := number("pids.max"):
+        yield Limit(Resource.TASKS, value, number("pids.current"), f"{group}/pids.max")
+    file = "cpu.max" if "cpu.max" in files else "cpu.cfs_quota_us"
+    if (quota := number(file)) and (period := number("cpu.max", 1) or number("cpu.cfs_period_us")):
+        periods, throttled = (statistic("cpu.stat", key) or 0 for key in ("nr_periods", "nr_throttled"))
+        share = throttled * 100 // periods if periods >= 10 else None
+        yield Limit(Resource.CPU, max(1, quota * 100 // period), share, f"{group}/{file}")
+    for file in ("io.max", "blkio.throttle.write_iops_device", "blkio.throttle.write_bps_device"):
+        values = (_number(re.sub("^w(io|b)ps=", "", word)) for word in files.get(file, ()))
+        if value := min(filter(None, values), default=0):
+            yield Limit(Resource.DISK_IO, value, None, f"{group}/{file}")
+
+
+def _host_limits(output: str) -> Iterator[Limit]:
+    if files := re.search(r"^fs/file-nr:(\d{1,20})\s+\d+\s+(\d{1,18})$", output, _FLAGS):
+        yield Limit(Resource.HOST_FILES, int(files[2]), int(files[1]), "sysctl fs.file-max")
+    values = dict(re.findall(r"^net/netfilter/nf_conntrack_(\w+):(\d{1,18})$", output, _FLAGS))
+    if limit := int(values.get("max", 0)):
+        where = "sysctl net.netfilter.nf_conntrack_max"
+        yield Limit(Resource.CONNECTIONS, limit, int(values.get("count", 0)), where)
+
+
+def _add_kernel(own: Surroundings, output: str, access: NodeAccess, now: float) -> None:
+    uptime = re.search(r"^uptime (\d{1,11})", output, _FLAGS)
+    # In a container, the kernel logs the PID that the process has outside.
+    can_compare = access.last_pid and f"namespace {_INITIAL_PID_NAMESPACE}" in output
+    limit: Limit | None = None
+    lines = re.findall(r"^kernel (?:<\d+>)?\[ *(\d{1,11}\.\d+)\] ?(.*)", output, _FLAGS)
+    for stamp, text in lines if uptime else ():
+        time = now - int(uptime[1] if uptime else 0) + float(stamp)
+        if usage := re.match(r"memory: usage (\d{1,16})kB, limit (\d{1,16})kB", text):
+            limit = Limit(Resource.MEMORY, int(usage[2]) << 10, int(usage[1]) << 10)
+        elif limit and (group := re.search(r"oom_memcg=([^,]*)", text)):
+            limit = _placed(own, limit._replace(where=f"the cgroup {posixpath.normpath(group[1])}"))
+        elif killed := re.search(r"Killed process (\d+) \((.*?)\).*?anon-rss:(\d{1,16})kB", text):
+            is_own = bool(can_compare) and killed[1] == str(access.last_pid)
+            if is_own or (killed[2] == "etcd" and not (can_compare and access.pid is None)):
+                own.oom_kills.append(OomKill(time, is_own, int(killed[3]) << 10, limit))
+            limit = None
+        elif "oom-kill:" not in text:
+            own.kernel.append((time, text))
