@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import posixpath
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -28,7 +27,7 @@ of_process() { # PID
         } else if (kind != "no_proxy" && name !~ /^GO(MAXPROCS|MEMLIMIT|GC|DEBUG)$/) value = ""
         if (NF > 1 && name ~ /^[A-Za-z0-9_]+$/) print "variable " name "=" value
     }'
-    cat "/proc/$1/limits"
+    cat "/proc/$1/limits"; sed 's/^/group /' "/proc/$1/cgroup"
     while IFS=: read -r _ kinds group; do
         case $kinds in '' | memory | pids | cpu | cpu,* | *,cpu | freezer | blkio) ;; *) continue;; esac
         top=/sys/fs/cgroup${kinds:+/$kinds}
@@ -229,17 +228,20 @@ def _add_kernel(own: Surroundings, output: str, access: NodeAccess, now: float) 
     # In a container, the kernel logs the PID that the process has outside.
     can_compare = access.last_pid and f"namespace {_INITIAL_PID_NAMESPACE}" in output
     limit: Limit | None = None
+    groups, is_in_group = re.findall(r"^group \d+:(?:memory)?:(/.+)", output, _FLAGS), False
     lines = re.findall(r"^kernel (?:<\d+>)?\[ *(\d{1,11}\.\d+)\] ?(.*)", output, _FLAGS)
     for stamp, text in lines if uptime else ():
         time = now - int(uptime[1] if uptime else 0) + float(stamp)
         if usage := re.match(r"memory: usage (\d{1,16})kB, limit (\d{1,16})kB", text):
             limit = Limit(Resource.MEMORY, int(usage[2]) << 10, int(usage[1]) << 10)
         elif limit and (group := re.search(r"oom_memcg=([^,]*)", text)):
-            limit = _placed(own, limit._replace(where=f"the cgroup {posixpath.normpath(group[1])}"))
+            limit = _placed(own, limit._replace(where=f"the cgroup {group[1]}"))
+            is_in_group = group[1] in groups
         elif killed := re.search(r"Killed process (\d+) \((.*?)\).*?anon-rss:(\d{1,16})kB", text):
             is_own = bool(can_compare) and killed[1] == str(access.last_pid)
+            is_own |= is_in_group and killed[2] == "etcd"
             if is_own or (killed[2] == "etcd" and not (can_compare and access.pid is None)):
                 own.oom_kills.append(OomKill(time, is_own, int(killed[3]) << 10, limit))
-            limit = None
+            limit, is_in_group = None, False
         elif "oom-kill:" not in text:
             own.kernel.append((time, text))

@@ -203,3 +203,10 @@ def test_port_in_use_is_compared_with_the_sockets(port, remedy):
     error = "10.0.0.1:2379: bind: address already in use"
     first = diagnosed(output, error=error, sockets=(Address("", "0.0.0.0", port),))[0]
     assert first.remedy == remedy and ("nginx (pid 7)" in certainty_of(first)) == (not remedy)
+
+
+def test_member_that_serves_again_after_a_kill_in_its_cgroup_gets_a_warning():
+    (finding,) = diagnosed(
+        f"{KILL}group 0::/etcd", RUNNING, access={"pid": 80}, readings=[up(1), up(2), up(3)]
+    )
+    assert (finding.code, finding.severity.value, finding.certainty) == ("oom-killed", "warning", "confirmed")

@@ -38,7 +38,13 @@ _COMMANDS = {
     Code.OPEN_FILES_EXHAUSTED: "ss -tnp",
 }
 """The read-only commands that settle a cause which only a log line or a timeout suggests."""
-_ONLY_LOGGED = (Code.START_FAILED, Code.CRASHED, Code.TLS_EXPIRY_LOGGED, Code.PERMISSION_DENIED)
+_ONLY_LOGGED = (
+    Code.PEERS_DISCONNECTED,
+    Code.START_FAILED,
+    Code.CRASHED,
+    Code.TLS_EXPIRY_LOGGED,
+    Code.PERMISSION_DENIED,
+)
 _UNEXPLAINED = (Code.MEMBER_DOWN, Code.NOT_SERVING, Code.CLIENT_URL_SILENT, Code.PEERS_UNREACHABLE)
 
 

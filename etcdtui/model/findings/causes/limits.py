@@ -145,10 +145,14 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     kills, proof = node.surroundings.oom_kills, "the kernel has logged the kill of this process"
     if runs:
-        # A kill just before the current start has probably caused that start.
-        now, started = incident.state.wall_time + (node.clock or (0, 0))[0], node.started
-        kills = [own for own in kills if 0 <= started - own.time + _CLOCK_MARGIN < 60]
-        kills = [own for own in kills if now - own.time < TREND_WINDOW and row.node.restarts]
+        now = incident.state.wall_time + (node.clock or (0, 0))[0]
+        # A kill just before a restart by the service manager has probably caused that restart.
+        kills = [
+            own
+            for own in kills
+            if now - own.time < TREND_WINDOW
+            if own.is_own or (row.node.restarts and -_CLOCK_MARGIN < node.started - own.time < 60)
+        ]
     else:
         kills = [own for own in kills if own.is_own or own.time > node.last_logged - _CLOCK_MARGIN > 0]
     kill = max(kills, key=lambda own: own.is_own, default=None)

@@ -43,7 +43,8 @@ def proxy(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Cause 
     direct = [link for link in links if link.source == row.name != link.target]
     direct = [link for link in direct if link.is_checked and link.failed in (None, Layer.RAFT)]
     logged = next((match[0] for line in node.log if (match := _ERROR_OF_PROXY.search(line))), "")
-    is_cut_off = not incident.serves(row) or any(link.failed for link in direct)
+    symptoms = [own for own in incident.problems("network") if row.name in own.members]
+    is_cut_off = not incident.serves(row) or bool(symptoms) or any(link.failed for link in direct)
     if not (
         breaks_gateway or (is_cut_off and (direct or logged))
         if is_running(row)
@@ -63,7 +64,7 @@ def proxy(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Cause 
         (on_node(row.name, step),),
         needs_restart=True,
         explains=tuple(own for own in incident.problems("removed member") if own.row == row.key),
-        is_warning=incident.serves(row),
+        is_warning=incident.serves(row) and not symptoms,
     )
     if logged or (is_running(row) and direct):
         facts = ["a direct connection from the node works"] * bool(direct) + [f'etcd logs "{logged}"'] * bool(
