@@ -92,8 +92,6 @@ def _is_full(incident: Incident, row: EndpointRow, limit: Limit) -> bool:
     if resource is Resource.MEMORY:
         # The cgroup may have other processes, as a login session does.
         return used > value * MEMORY_SHARE and incident.node(row).surroundings.resident * 2 > used
-    if resource is Resource.FILE_SIZE and not is_running(row) and incident.node(row).was_shut_down:
-        return False
     if resource is Resource.OPEN_FILES and not row.reading.answered and is_running(row):
         return used >= value - RESERVED_FILES
     return used >= value - max(resource is Resource.OPEN_FILES, value // 100)
