@@ -10,10 +10,11 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from etcdtui.errors import EtcdtuiError, OptionNeeded, UsageError
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.notes import Note, Topic, task
+from etcdtui.model.text import sanitize
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 from etcdtui.ui.console import Console
-from etcdtui.ui.rendering.spans import folded
+from etcdtui.ui.rendering.spans import Span, folded
 from etcdtui.ui.threads import post, run
 from etcdtui.ui.widgets.listing import text_of
 
@@ -225,7 +226,13 @@ class ActionFlow:
         self.busy = False
         if error.command is not None:
             self.suggested = (task(error.hint, error.command),)
-        self._app.say(str(error), "warning")
+        if error.steps:
+            from etcdtui.ui.screens.panel import Panel
+
+            lines = [(Span(line),) for line in (sanitize(str(error)), *error.steps)]
+            self._app.push_screen(Panel[None]("Manual procedure", "Y: copy · Esc: close", lines))
+        else:
+            self._app.say(str(error), "warning")
 
     def _show_review(
         self, plan: Plan, verdicts: tuple[Verdict, ...], options: Callable[[], None] | None

@@ -30,8 +30,10 @@ UNDECODED = (
 UNKNOWN_LAYOUT = (
     "not checked at all: they look like Kubernetes objects, but the --etcd-prefix was not detected"
 )
+BOOTSTRAP = "keys with the CAs of k3s or RKE2; with two of them, or an outdated one, servers may not start"
 UNDATED = "namespaces whose deletion is not in the history, so objects deleted earlier come back too"
 ORDER = (
+    BOOTSTRAP,
     NO_VOLUME, JOBS, BINDINGS, ADDRESS_TAKEN, REPLACED, RECREATED, NO_LEASE, NO_OWNER, UNKNOWN_LAYOUT,
     UNDECODED, UNDATED, WEBHOOKS, CRON_JOBS, PODS,
 )  # fmt: skip

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from functools import cache
 
 from etcdtui.etcd.values import KeyValue
+from etcdtui.model.distributions import BOOTSTRAP_PREFIX
 from etcdtui.model.kubernetes.keys import CLAIMS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import Owner, identity, is_binary_object
 from etcdtui.model.text import sanitize
@@ -238,6 +239,8 @@ class Selector:
             candidate.risks.append((risks.NO_LEASE, ""))
         if now is not None and Difference(kv.key, kv, now).is_recreated:
             self._check_replacement(candidate)
+        if kv.key.startswith(BOOTSTRAP_PREFIX):
+            candidate.risks.append((risks.BOOTSTRAP, ""))
         if parts is not None:
             self._resolve_object(candidate, parts)
         elif is_binary_object(kv.value):

@@ -324,3 +324,10 @@ def test_keys_are_described_by_resource_and_name():
     assert describe(WIDGET.encode()) == "example.com/widgets shop/one"
     assert describe(b"/registry/minions/n1") == "minions n1"
     assert describe(b"/app/\x80\n") == "/app/� "
+
+
+def test_bootstrap_key_of_k3s_is_a_risk():
+    store = Store()
+    store.put("/bootstrap/5f3a09c15f3a", b"encrypted")
+    store.delete("/bootstrap/5f3a09c15f3a")
+    assert "servers may not start: /bootstrap/5f3a09c15f3a" in Planned(store).warnings

@@ -177,6 +177,15 @@ async def test_planning_error_is_shown_as_a_notice() -> None:
         await until(pilot, lambda: isinstance(app.screen, Review))
 
 
+async def test_manual_procedure_stays_in_a_panel() -> None:
+    refusal = GuardRefused("k3s manages this etcd")
+    refusal.steps = ("1. On [red]n1[/]: stop the server.", "     systemctl stop k3s")
+    async with console(ScriptedSession(healthy(), refuse=refusal)) as (app, pilot):
+        await pilot.press("s")
+        await shows(app, pilot, "1. On [red]n1[/]: stop the server.")
+        assert not on_main(app)
+
+
 async def test_running_plan_shows_its_step_and_can_be_cancelled() -> None:
     session = ScriptedSession(healthy())
     session.run_gate.clear()
