@@ -230,7 +230,8 @@ def test_signal_is_deferred_inside_held_back() -> None:
 
 SIGNAL_DURING_COMMAND = """
 import signal, sys, threading
-from etcdtui.cli import main, offline
+from etcdtui.cli import main
+from etcdtui.cli.commands import offline
 
 class Hook:
     def {method}(self, *args):

@@ -48,7 +48,7 @@ class Watched:
         self.watchers.append(callback)
         return lambda: self.watchers.remove(callback)
 
-    def note(self, severity: Severity, text: str) -> None:
+    def note(self, severity: Severity, text: str, kind: str) -> None:
         self.notes.append(text)
 
     def read(self, shot: ClusterState, times: int = 1) -> None:
