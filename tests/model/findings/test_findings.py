@@ -17,12 +17,14 @@ from etcdtui.model.cluster import (
     RunState,
     State,
 )
+from etcdtui.model.distributions import Distribution, Server
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import cause_of
 from etcdtui.model.findings.startup import recognize
 from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.topology import join_rows
+from tests.model.build import member, node, snapshot, up
 from tests.model import build
 
 MIB = 1024 * 1024
@@ -280,3 +282,13 @@ def test_errors_from_members_are_sanitized() -> None:
 def test_exit_without_file_descriptors_is_not_taken_for_lost_data():
     error = "failed to purge wal file: open /var/lib/etcd/member/wal: too many open files"
     assert recognize(error).check == "open files"
+
+
+@pytest.mark.parametrize("server", [None, Server.usual(Distribution.K0S)])
+def test_loopback_client_urls_are_intended_with_k0s(server):
+    urls = {"client_urls": ("https://127.0.0.1:2379",)}
+    members = [member(n, peer_urls=(f"https://192.0.2.{n}:2380",), **urls) for n in (1, 2, 3)]
+    state = snapshot(
+        [up(1), up(2), up(3)], members=members, nodes=[node(n, server=server) for n in (1, 2, 3)]
+    )
+    assert any(own.code == "loopback-advertised" for own in findings(state)) == (server is None)

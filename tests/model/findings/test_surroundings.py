@@ -78,7 +78,7 @@ def diagnosed(output="", run_state=FAILED, error="", access=None, readings=None,
     ],
 )  # fmt: skip
 def test_cause_is_confirmed_on_the_node(output, run_state, error, code, text):
-    first, *others = diagnosed(output, run_state, error, {"last_pid": 77})
+    first, *others = diagnosed(output, run_state, error, {"last_pid": 77}, log=["dial: proxyconnect tcp"])
     assert (first.code, first.certainty, first.remedy) == (code, "confirmed", "") and text in first.message
     assert all(other.follows for other in others)
 
@@ -210,3 +210,15 @@ def test_member_that_serves_again_after_a_kill_in_its_cgroup_gets_a_warning():
         f"{KILL}group 0::/etcd", RUNNING, access={"pid": 80}, readings=[up(1), up(2), up(3)]
     )
     assert (finding.code, finding.severity.value, finding.certainty) == ("oom-killed", "warning", "confirmed")
+
+
+@pytest.mark.parametrize(
+    "output",
+    [
+        "variable http_proxy=p:80",
+        f"{GROUP}/cpu.max:50000 100000\n{GROUP}/cpu.stat:nr_periods 50\n{GROUP}/cpu.stat:nr_throttled 20",
+    ],
+)
+def test_suspicion_without_a_sign_of_harm_is_only_likely(output):
+    first = diagnosed(output, RUNNING)[0]
+    assert first.check in ("proxy", "limits") and first.certainty == "likely"

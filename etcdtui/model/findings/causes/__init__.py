@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from functools import partial
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import mounts
@@ -51,6 +52,10 @@ _NOT_OF_SETTINGS = (Code.VERSION_INCOMPATIBLE, Code.DISK_FULL, Code.DISK_FAILING
 """Errors that say more than a guess at a setting."""
 
 
+def _if_confirmed(check: _Check) -> _Check:
+    return lambda incident, row: cause if (cause := check(incident, row)) and not cause.verify else None
+
+
 def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     """Return the incident's findings together with their root causes."""
     causes: list[Cause] = []
@@ -88,7 +93,9 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     run(_SURROUNDINGS)
     run(_PROVEN)
     run([lambda _, row: network.blocked_join(incident, row, links)])
-    run([lambda _, row: variables.proxy(incident, row, links), exits.refuted, limits.throttled])
+    proxy = partial(variables.proxy, links=links)
+    run([_if_confirmed(proxy), _if_confirmed(limits.throttled)], running)
+    run([proxy, exits.refuted], (row for row in incident.rows if row not in running))
     causes += list(network.peer_causes(incident, links, Layer.MTU, explained()))
     causes += odd_one.other_clocks(incident)
     accept(is_vague=False)
@@ -107,6 +114,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
         run([settings.unusual_setting, settings.tls_restriction, variables.unusual_variable], suspects)
         causes += list(network.peer_causes(incident, links, Layer.TLS, explained()))
     if not lacks_quorum(incident, explained()):
+        run([proxy, limits.throttled], running)
         run([lambda _, row: unknown(incident, row, links)])
     run([network.http_api, network.no_http_api])
     return with_certainty(incident, fold(incident, causes, known))

@@ -26,7 +26,7 @@ def _changed_since_exit(incident: Incident, row: EndpointRow, *, of_data: bool) 
     return [
         path
         for path, file in node.files.items()
-        if file and not file.is_directory and file.changed > node.failed_at + CLOCK_MARGIN
+        if file and not file.is_directory and file.changed > node.failed_at + CLOCK_MARGIN * of_data
         if of_data == ("/member/" in path or path.endswith(".wal"))
     ]
 
@@ -84,6 +84,9 @@ def exited(incident: Incident, row: EndpointRow) -> Cause | None:
         reason = "It has served until this error, so a start may succeed."
     elif is_about_settings and node.trial is not None:
         reason = "A trial start with its current settings succeeds."
+    elif failure and failure.is_in_facts and not is_about_settings:
+        # Otherwise the check of the certificates or the addresses would have explained the error.
+        reason = "Its certificates and addresses are valid now, so a start may succeed."
     elif changed := _changed_since_exit(incident, row, of_data=False):
         reason = f"{changed[0]} has changed since then, so a start may succeed."
     elif incident.lacked_peers(row):

@@ -219,8 +219,11 @@ def throttled(incident: Incident, row: EndpointRow) -> Cause | None:
         threshold = THROTTLED_PERCENT_IF_SLOW if has_symptoms else THROTTLED_PERCENT
         if limit.resource is Resource.CPU and (limit.used or 0) >= threshold:
             text = f"its CPU limit of {limit.value} % (set by {limit.where}) in {limit.used} % of all periods"
-            proof = "cpu.stat of its cgroup counts the periods"
-            return replace(cause, message=f"{row.name} is throttled at {text}", proof=proof)
+            cause = replace(cause, message=f"{row.name} is throttled at {text}")
+            if (limit.used or 0) < THROTTLED_PERCENT:
+                # The counters are as old as the cgroup, so the throttling may be over.
+                return replace(cause, verify=on_node(row.name, "run `top -b -n 2`"))
+            return replace(cause, proof="cpu.stat of its cgroup counts the periods")
         if limit.resource is Resource.DISK_IO and any(own.check != "network" for own in slow):
             text = f"{row.name} is slow, and its disk writes are throttled to {limit.value} per second"
             verify = on_node(row.name, "run `iostat -x 1 5`")

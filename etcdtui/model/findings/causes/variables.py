@@ -66,7 +66,7 @@ def proxy(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Cause 
         explains=tuple(own for own in incident.problems("removed member") if own.row == row.key),
         is_warning=incident.serves(row) and not symptoms,
     )
-    if logged or (is_running(row) and direct):
+    if logged or (direct and (symptoms or any(link.failed for link in direct))):
         facts = ["a direct connection from the node works"] * bool(direct) + [f'etcd logs "{logged}"'] * bool(
             logged
         )
