@@ -24,8 +24,8 @@ from etcdtui.model.findings.startup import recognize
 from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.topology import join_rows
-from tests.model.build import member, node, snapshot, up
 from tests.model import build
+from tests.model.build import member, node, snapshot, up
 
 MIB = 1024 * 1024
 
