@@ -76,6 +76,8 @@ class DataSummary(NamedTuple):
     raft_index: int
     revision: int
     has_writes: bool
+    is_ahead: bool = False
+    """Whether the database has applied entries that the WAL lacks. A rollback would affect both files."""
 
 
 @dataclass(slots=True)

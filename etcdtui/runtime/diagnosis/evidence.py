@@ -170,9 +170,8 @@ class _Node:
 
     def _read_data(self, node: str) -> None:
         if data := stored_data(self._session.provider, node):
-            self.evidence.data = DataSummary(
-                data.cluster_id, data.member_id, data.raft_index, data.latest_revision, data.has_writes
-            )
+            numbers = data.cluster_id, data.member_id, data.raft_index, data.latest_revision
+            self.evidence.data = DataSummary(*numbers, data.has_writes, data.ahead)
 
     def _try_settings(self, node: Node) -> None:
         """Ask etcd whether it still rejects its settings. A trial has its own directory and ports."""

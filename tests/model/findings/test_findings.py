@@ -25,7 +25,8 @@ from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.topology import join_rows
 from tests.model import build
-from tests.model.build import member, node, snapshot, up
+from tests.model.build import member, node, up
+from tests.model.build import snapshot as state_of
 
 MIB = 1024 * 1024
 
@@ -288,7 +289,7 @@ def test_exit_without_file_descriptors_is_not_taken_for_lost_data():
 def test_loopback_client_urls_are_intended_with_k0s(server):
     urls = {"client_urls": ("https://127.0.0.1:2379",)}
     members = [member(n, peer_urls=(f"https://192.0.2.{n}:2380",), **urls) for n in (1, 2, 3)]
-    state = snapshot(
+    state = state_of(
         [up(1), up(2), up(3)], members=members, nodes=[node(n, server=server) for n in (1, 2, 3)]
     )
     assert any(own.code == "loopback-advertised" for own in findings(state)) == (server is None)

@@ -131,6 +131,7 @@ def test_start_is_advised_only_if_it_can_end_differently(evidence, remedy, certa
     ("error", "data", "code", "remedy"),
     [
         ("tocommit(36) is out of range", (3, 11, 4, True), "member-data-lost", "replace-member"),
+        ("tocommit(36) is out of range", (3, 11, 4, True, True), "wal-damaged", "replace-member"),
         ("tocommit(36) is out of range", (3, 40, 4, True), "start-failed", "start-node"),
         ("walpb: crc mismatch", None, "wal-damaged", "replace-member"),
         ("permanently removed from the cluster", (9, 9, 4, True), "member-removed", "replace-member"),

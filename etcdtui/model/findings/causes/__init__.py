@@ -95,7 +95,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     run([lambda _, row: network.blocked_join(incident, row, links)])
     proxy = partial(variables.proxy, links=links)
     run([_if_confirmed(proxy), _if_confirmed(limits.throttled)], running)
-    run([proxy, exits.refuted], (row for row in incident.rows if row not in running))
+    run([proxy, exits.refuted, exits.shortened_wal], (row for row in incident.rows if row not in running))
     causes += list(network.peer_causes(incident, links, Layer.MTU, explained()))
     causes += odd_one.other_clocks(incident)
     accept(is_vague=False)

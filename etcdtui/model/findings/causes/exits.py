@@ -10,8 +10,8 @@ from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.codes import DATA_IS_GONE, Code
+from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Remedy
-from etcdtui.model.state.space import low_disks
 
 CLOCK_MARGIN = 3.0
 """Seconds by which etcd's own last write to a file can be newer than its last log line."""
@@ -37,13 +37,12 @@ def port_in_use(error: str) -> int:
 
 
 def refuted(incident: Incident, row: EndpointRow) -> Cause | None:
-    """Report an error in the log that the member's data, its disk or the member list contradicts."""
+    """Report an error in the log that the member's data, the sockets or the member list contradicts."""
     error, data = incident.exit_error(row), incident.node(row).data
     failure = startup.recognize(error)
     if failure is None or not (own := [x for x in incident.with_code(failure.code) if x.row == row.key]):
         return None
     fact, has_data = "", data is not None and bool(data.member_id)
-    disks = [(disk.free, disk.size) for disk in incident.node(row).surroundings.file_systems.values()]
     if failure.code is Code.MEMBER_REMOVED:
         if data and row.member and row.member.id == data.member_id and incident.references(row):
             fact = f"its member {row.member.hex_id} is still in the member list"
@@ -58,12 +57,28 @@ def refuted(incident: Incident, row: EndpointRow) -> Cause | None:
         is_given_twice = sum(x.value.count(f":{port}") for x in settings if x.name.startswith("listen-")) > 1
         if not is_given_twice and all(socket.port != port for socket in sockets):
             fact = f"nothing listens on port {port} now"
-    elif "no space left" in error and disks and not any(low_disks(disks)):
-        fact = "its disks have free space and free inodes now"
     if not fact:
         return None
     cause = _exited(incident, row, error, may_start=True)
     return replace(cause, reason=f"This error may no longer apply: {fact}.", explains=tuple(own), proof="")
+
+
+def shortened_wal(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a WAL that ends before its own database. etcd logs the same error after a rollback."""
+    error, data = incident.exit_error(row), incident.node(row).data
+    own = [finding for finding in incident.with_code(Code.MEMBER_DATA_LOST) if finding.row == row.key]
+    if not own or data is None or not data.is_ahead:
+        return None
+    return Cause(
+        Code.WAL_DAMAGED,
+        row.name,
+        (row,),
+        f"{row.name}: its write-ahead log is damaged ({error[:240]})",
+        steps=own[0].manual,
+        remedies=own[0].remedies,
+        explains=tuple(own),
+        proof=f"its WAL ends at raft index {data.raft_index}, and its database has applied later entries",
+    )
 
 
 def exited(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -84,6 +99,8 @@ def exited(incident: Incident, row: EndpointRow) -> Cause | None:
         reason = "It has served until this error, so a start may succeed."
     elif is_about_settings and node.trial is not None:
         reason = "A trial start with its current settings succeeds."
+    elif failure and failure.check == "lost data" and storage_of(incident.state, row).has_data:
+        reason = "Its data directory has a WAL and a database again, so a start may succeed."
     elif failure and failure.is_in_facts and not is_about_settings:
         # Otherwise the check of the certificates or the addresses would have explained the error.
         reason = "Its certificates and addresses are valid now, so a start may succeed."
