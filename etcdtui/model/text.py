@@ -8,6 +8,10 @@ import unicodedata
 from collections.abc import Iterable, Sequence
 
 _UNITS = ("B", "kB", "MB", "GB", "TB", "PB", "EB")
+_PLAIN_WORD = re.compile(r"[A-Za-z][a-z'-]*[,:;.]?(\s|$)")
+_PRODUCT = re.compile(
+    r"(etcd\w*|kube\w*|systemd|sudo|ssh|Kubernetes|Kubespray|Helm|Bitnami|Patroni|Prometheus)\b"
+)
 
 
 def _harmless(ch: str) -> str:
@@ -91,9 +95,24 @@ def name_list(names: Iterable[str]) -> str:
     return ", ".join(map(sanitize, sorted(names, key=natural_order)))
 
 
+def _starts_with_plain_word(text: str) -> bool:
+    """Return False for an acronym, a product's name, or an identifier such as ``n1`` or ``etcd.conf``."""
+    return bool(_PLAIN_WORD.match(text)) and not _PRODUCT.match(text)
+
+
+def lower_first(text: str) -> str:
+    """Return a text for the middle of a sentence. An acronym or a name keeps its case."""
+    return text[0].lower() + text[1:] if _starts_with_plain_word(text) else text
+
+
+def upper_first(text: str) -> str:
+    """Return a text for the start of a sentence. Unlike `str.capitalize`, it changes no acronym or name."""
+    return text[0].upper() + text[1:] if _starts_with_plain_word(text) else text
+
+
 def as_sentence(text: str) -> str:
     """Capitalize a text and append a period. An empty text stays empty."""
-    return f"{text[0].upper()}{text[1:]}." if text else ""
+    return f"{upper_first(text)}." if text else ""
 
 
 def plural(count: int, noun: str) -> str:

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, Topic, task, warning
 from etcdtui.model.state.quorum import is_responding, is_unknown, quorum_status
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import plural, sanitize, upper_first
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.cancelling import stopped_nodes
@@ -95,7 +95,7 @@ def _describe_cluster(state: ClusterState) -> Iterator[str]:
         yield "All nodes are stopped" if is_stopped else "No member responds"
         return
     if quorum.confirmed or quorum.is_uncertain or not quorum.known:
-        yield quorum.sentence().capitalize()
+        yield upper_first(quorum.sentence())
     elif quorum.responding < quorum.quorum:
         yield f"No quorum: {quorum.responding} of {quorum.voters} voters responding"
     elif not quorum.has_quorum or leader is None or not (is_responding(leader) or is_unknown(leader)):

@@ -1,6 +1,15 @@
 import pytest
 
-from etcdtui.model.text import coarse_rtt, duration, plural, rtt_step, sanitize, si_bytes
+from etcdtui.model.text import (
+    coarse_rtt,
+    duration,
+    lower_first,
+    plural,
+    rtt_step,
+    sanitize,
+    si_bytes,
+    upper_first,
+)
 
 
 @pytest.mark.parametrize(
@@ -59,3 +68,16 @@ def test_rtt_bucket_changes_with_hysteresis() -> None:
     assert rtt_step(0.01, 0.0037) == 0.005
     assert rtt_step(0.1, 0.001) == 0.005
     assert rtt_step(None, 99) == 20
+
+
+@pytest.mark.parametrize("text", ["root's password", "read-only mode", "a key", "undo", "data: keep it"])
+def test_plain_first_word_changes_its_case(text):
+    assert upper_first(text) == text.capitalize()
+    assert lower_first(text.capitalize()) == text
+
+
+@pytest.mark.parametrize(
+    "text", ["CA key", "Kubernetes API", "StatefulSet name", "etcd's log", "gRPC port", "n1 is down", ""]
+)
+def test_acronym_or_name_keeps_its_case(text):
+    assert lower_first(text) == upper_first(text) == text

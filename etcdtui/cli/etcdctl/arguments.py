@@ -11,6 +11,7 @@ from etcdtui.cli.etcdctl.go_text import go_integer
 from etcdtui.cli.etcdctl.lines import GLOBAL, IGNORED, IGNORED_SIZES, IGNORED_SWITCHES, LINES, Flag
 from etcdtui.cli.parsing.arguments import Parser, add_target
 from etcdtui.config.etcdctl_environment import go_duration
+from etcdtui.model.text import upper_first
 
 
 def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
@@ -25,7 +26,7 @@ def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
     command: Parser = commands.add_parser(
         name,
         help=line.help,
-        description=f"{line.help[0].upper()}{line.help[1:]}, as etcdctl does.",
+        description=f"{upper_first(line.help)}, as etcdctl does.",
         usage=f"etcdtui {name} {line.usage}".rstrip() + " [options]",
         read=partial(reading.read_ctl, build) if name == "ctl" else reading.read,
     )

@@ -25,7 +25,7 @@ from etcdtui.model.health import Finding
 from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import flag_name
 from etcdtui.model.settings.values import is_setting
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import lower_first, sanitize
 from etcdtui.ops.engine.action import Action, Field, Kind, Scope, values
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.suggestions import Invocation
@@ -59,7 +59,7 @@ def add_actions(commands: Subparsers) -> None:
 
 
 def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
-    command = add_command(commands, name, _lower_first(action.help))
+    command = add_command(commands, name, lower_first(action.help))
     command.examples = action.examples
     command.set_defaults(action=action.id)
     if action.id.startswith("settings-"):
@@ -91,7 +91,7 @@ def _add_option(group: Any, field: Field) -> None:
     flag, dest = _flag(field), _dest(field)
     if field.kind is Kind.SECRET:
         if field.name != CONFIRMATION_FIELD:
-            text = f"file with {_lower_first(field.label)} in its first line (default: prompt)"
+            text = f"file with {lower_first(field.label)} in its first line (default: prompt)"
             group.add_argument(f"{flag}-file", dest=dest, metavar="FILE", help=text)
     elif field.kind is Kind.BOOL:
         group.add_argument(flag, dest=dest, action=argparse.BooleanOptionalAction, help=_help(field))
@@ -180,7 +180,7 @@ def _read_secret(field: Field, file: str | None, needed: bool) -> str | None:
     if not sys.stdin.isatty():
         raise UsageError(f"{field.label}: no terminal for the prompt", f"use {_flag(field)}-file FILE")
     typed = getpass.getpass(f"{field.label}: ")
-    if typed != getpass.getpass(f"Confirm {_lower_first(field.label)}: "):
+    if typed != getpass.getpass(f"Confirm {lower_first(field.label)}: "):
         raise UsageError(f"{field.label}: entries do not match")
     return typed
 
@@ -200,9 +200,5 @@ def _metavar(field: Field) -> str:
 
 def _help(field: Field) -> str:
     # argparse takes a percent sign for a placeholder of its own.
-    text = _lower_first(field.label) + (f": {field.help}" if field.help else "")
+    text = lower_first(field.label) + (f": {field.help}" if field.help else "")
     return text.replace("%", "%%")
-
-
-def _lower_first(text: str) -> str:
-    return f"{text[0].lower()}{text[1:]}"

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from textual.app import ComposeResult
 from textual.binding import Binding
 
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import sanitize, upper_first
 from etcdtui.ui.keymap import KEYS, NOT_IN_PALETTE, format_key
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.panel import Panel
@@ -135,7 +135,7 @@ def commands(
     for item in KEYS:
         if item.id not in NOT_IN_PALETTE:
             yield Command(
-                item.title.capitalize(),
+                upper_first(item.title),
                 partial(run, "details" if item.id == "details" else item.action),
                 "",
                 format_key(keys[item.id]),

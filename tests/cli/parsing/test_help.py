@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import argparse
+import re
 import shlex
+from collections.abc import Iterator
 
 import pytest
 
@@ -32,6 +34,24 @@ def test_every_command_has_examples_that_are_valid(commands: dict[str, argparse.
             assert f"{line} ".startswith(f"etcdtui {name} ")
             words = shlex.split(line.partition(" > ")[0].partition(" | ")[0])
             assert parser.parse_args(command_first(words[1:])).command is not None, line
+
+
+def help_texts(parser: argparse.ArgumentParser) -> Iterator[str]:
+    yield parser.description or ""
+    for action in parser._actions:
+        yield action.help or ""
+        if isinstance(action, argparse._SubParsersAction):
+            yield from (choice.help or "" for choice in action._choices_actions)
+            for command in action.choices.values():
+                yield from help_texts(command)
+
+
+def test_acronyms_and_names_keep_their_case_in_all_help_texts() -> None:
+    texts = set(help_texts(build_parser()))
+    assert any(text.startswith("CA key") for text in texts)
+    names = "kubernetes|helm|bitnami|patroni|prometheus|Etcd(ctl|utl|tui)?|Kubeadm|Systemd"
+    wrong = re.compile(rf"(?<![\w./-])((?!gRPC)[a-z][A-Z]+|{names})(?![\w./-])")
+    assert not [text for text in texts if wrong.search(text)]
 
 
 def test_overview_fits_one_screen_and_leads_to_all_commands(commands, capsys):

@@ -12,7 +12,7 @@ from textual.events import Key
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.health import Remedy
-from etcdtui.model.text import has_words, natural_order, sanitize
+from etcdtui.model.text import has_words, natural_order, sanitize, upper_first
 from etcdtui.model.views.tables import Cell, ColumnLayout
 from etcdtui.runtime.session import Session
 from etcdtui.ui.keymap import format_key
@@ -328,7 +328,7 @@ class ListScreen(ListSheet[R], Generic[T, R]):
         elif key == "enter":
             self.action_details()
         elif bound and bound[0].changes and self.session.read_only:
-            self.console.say(f"{bound[0].label.capitalize()} is not available in read-only mode", "warning")
+            self.console.say(f"{upper_first(bound[0].label)} is not available in read-only mode", "warning")
         return bool(bound) or key == "enter"
 
     def on_grid_selected(self, event: Grid.Selected) -> None:
