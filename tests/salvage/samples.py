@@ -197,9 +197,9 @@ def restore(version, snapshot, proc, *flags):
 
 
 @contextlib.contextmanager
-def serving(root, version, snapshot):
+def serving(root, version, snapshot, *flags):
     """Yield a real member that was restored from a snapshot."""
-    cluster = make_cluster(root, 1, version, heartbeat_ms=10, election_ms=100)
+    cluster = make_cluster(root, 1, version, extra=flags, heartbeat_ms=10, election_ms=100)
     restore(version, snapshot, cluster.procs[0])
     try:
         cluster.start()

@@ -18,7 +18,8 @@ from tests.salvage.fuzz import no_etcd
 from tests.salvage.samples import Writer, copy_data, pb, serving, wal_ends_at_a_sector_boundary
 from tests.salvage.test_history import member
 from tests.salvage.trial import read_values
-from tests.support.tools import CURRENT
+from tests.support.etcd import running
+from tests.support.tools import CURRENT, OLD
 
 LARGE = random.Random(1).randbytes(3 * PAGE)
 
@@ -215,3 +216,25 @@ def test_seeded_bit_in_the_structure_never_hides_a_loss(copy, kind):
         copy.data = copy.path.read_bytes()
         rescued, is_exact = copy.salvage()
         assert is_exact or rescued.verdict == Verdict.INCOMPLETE, seed
+
+
+def test_wal_repairs_the_first_transaction_after_a_restore(tmp_path):
+    """etcd 3.4 adds the restored member to the database only in that transaction."""
+    snapshot = tmp_path / "first.db"
+    with running(tmp_path / "first", 1, OLD, heartbeat_ms=10, election_ms=100) as cluster:
+        writer = Writer(cluster.urls[0], random.Random(1)).connect()
+        with writer.channel:
+            for number in range(60):
+                put(writer, b"/app/key-%d" % number, b"%0100d" % number)
+        cluster.etcdctl("snapshot", "save", str(snapshot))
+    with serving(tmp_path / "restored", OLD, snapshot, "--backend-batch-interval=1h") as cluster:
+        writer = Writer(cluster.urls[0], random.Random(1)).connect()
+        with writer.channel:
+            put(writer, b"/new/first", b"value")
+            values = writer.read_values()
+        cluster.procs[0].signal(signal.SIGTERM)
+        wait_until(lambda: not cluster.procs[0].alive(), "etcd exits")
+    copy = Copy((cluster.procs[0].data_dir, values), tmp_path)
+    copy.data[REPAIRABLE["branch count"](copy)] ^= 1
+    rescued, is_exact = copy.salvage()
+    assert rescued.damage and is_exact

@@ -204,7 +204,9 @@ class _Rescue:
         if raft_snapshot and wal.reach(raft_snapshot.raft_index) == wal.last >= self.applied:
             # After a restore with etcd 3.4, the database still lists the members of the old cluster.
             current = wal.voters(raft_snapshot.voters, raft_snapshot.raft_index)
-            voters = current if wal.member_id in current & voters else voters
+            # It gets the new member only with the first transaction, which may be the damaged one.
+            is_as_restored = self.damage.is_earlier and self.applied == raft_snapshot.raft_index
+            voters = current if wal.member_id in (current if is_as_restored else current & voters) else voters
         own = f"{wal.member_id:x}".encode()
         is_listed = store.get(b"members", own) or store.get(b"members_removed", own)
         if is_known and wal.member_id and not is_listed and wal.member_id not in voters:
