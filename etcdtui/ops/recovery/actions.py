@@ -7,6 +7,7 @@ started alone, so that node's data is restored on all nodes instead.
 from __future__ import annotations
 
 import contextlib
+import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
@@ -101,7 +102,8 @@ def _leave_to_distribution(request: Request, snapshot: str = "") -> None:
     if not pairs:
         raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
     if snapshot:
-        is_here = is_address(snapshot) or Path(snapshot).expanduser().is_file()
+        # Path.is_file() raises for a path such as /root/FILE, which may be meant for the host.
+        is_here = is_address(snapshot) or os.path.isfile(os.path.expanduser(snapshot))  # noqa: PTH111, PTH113
         if is_here and snapshot.endswith(".db") and not is_address(snapshot):
             snapshots.snapshot_status(Path(snapshot).expanduser())
         backup, survivor = procedures.Backup(snapshot, not is_here), pairs[0][1]
