@@ -31,6 +31,13 @@ def applets(tmp_path):
     return folder
 
 
+def remove(applets, name):
+    """Take a tool away. The shell of BusyBox's static build would still run it, so use this machine's."""
+    (applets / "sh").unlink()
+    (applets / "sh").symlink_to("/bin/sh")
+    (applets / name).rename(applets / f"{name}.away")
+
+
 def host_with(path):
     sent = []
     shell = SimpleNamespace(
@@ -55,7 +62,7 @@ def test_busybox_is_enough_and_is_asked_once(applets):
 def test_only_the_tools_for_the_work_count_and_a_missing_one_is_asked_again(applets):
     files, _ = host_with(applets)
     for name in ("tar", "nsenter"):
-        (applets / name).rename(applets / f"{name}.away")
+        remove(applets, name)
     assert missing_tools(files, [Work.CONTROL, Work.DATA]) == ()
     assert missing_tools(files, [Work.RECOVER, Work.UNPACK]) == ("setpriv", "tar")
     (applets / "tar.away").rename(applets / "tar")
@@ -68,7 +75,7 @@ def test_root_becomes_another_account_or_runs_nothing(applets):
     text = Script(BECOME, 'cd "$1"; PATH=.; become 65534 65533; $as id -u && $as id -G')
     argv = script(text, str(applets))
     assert run(applets, argv).text.split() == ["65534", "65533"]
-    (applets / "nsenter").unlink()
+    remove(applets, "nsenter")
     assert run(applets, argv).text == ""
 
 
@@ -83,6 +90,6 @@ def test_data_directory_is_resolved_like_realpath(applets, tmp_path, name):
 
 
 def test_failed_tool_yields_no_data_directory(applets, tmp_path):
-    (applets / "readlink").unlink()
+    remove(applets, "readlink")
     result = run(applets, script(_LOCATE, str(tmp_path)))
     assert result.code and not result.out
