@@ -153,10 +153,13 @@ class Tree:
             self.fail(f"expected only one of {' and '.join(given)}", name=given[1])
         return given[0] if given else ""
 
-    def _scalar(self, name: str, tags: tuple[str, ...], expected: str) -> str | None:
+    def _scalar(self, name: str, tags: tuple[str, ...], expected: str, quoted: str = "") -> str | None:
+        """Return the text of a value that has one of the tags, or that is a string and matches `quoted`."""
         if not self.has(name):
             return None
         node = self.items[name][1]
+        if quoted and node.tag == _STR and re.fullmatch(quoted, str(node.value).strip(), re.IGNORECASE):
+            return str(node.value).strip()
         if not isinstance(node, yaml.ScalarNode) or node.tag not in tags:
             quote = " (put it in quotes)" if tags == (_STR,) and isinstance(node, yaml.ScalarNode) else ""
             self._raise(node, name, f"expected {expected}, got {kind_of(node)}{quote}")
@@ -186,12 +189,12 @@ class Tree:
 
     def boolean(self, name: str) -> bool:
         """Return a boolean; False by default."""
-        value = self._scalar(name, (_BOOL,), "true or false")
+        value = self._scalar(name, (_BOOL,), "true or false", "true|false|yes|no|on|off")
         return value is not None and value.lower() in ("true", "yes", "on")
 
     def integer(self, name: str, low: int, high: int) -> int | None:
         expected = f"an integer from {low} to {high}"
-        value = self._scalar(name, (_INT,), expected)
+        value = self._scalar(name, (_INT,), expected, "[0-9]{1,20}")
         if value is None:
             return None
         number = int(value) if value.isdecimal() else low - 1

@@ -444,3 +444,13 @@ def test_endpoints() -> None:
 def test_example_configuration_is_printed(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["config", "example"]) == 0
     assert capsys.readouterr().out == EXAMPLE.read_text()
+
+
+def test_numbers_and_booleans_may_be_quoted(tmp_path):
+    file = tmp_path / "config.yaml"
+    text = "profiles: {a: {kind: ssh, hosts: [h], port: %s, read_only: %s}}\n"
+    loaded = []
+    for values in (("2222", "true"), ('"2222"', "'true'"), ("2222", '"no"')):
+        file.write_text(text % values)
+        loaded.append(load(file).profiles["a"])
+    assert loaded[0] == loaded[1] != loaded[2]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -17,6 +18,8 @@ from etcdtui.paths import replace_file
 from etcdtui.user_files import decode_text, read_user_file
 
 CONFIG_KINDS = ("", "Config")
+_SEPARATORS = re.compile(r"^[- \xa0]+|:[ \xa0]+")
+_INDENTED_WITH_TAB = re.compile(r"[- ]*\t")
 
 
 class Word(str):
@@ -160,6 +163,9 @@ def write_content(file: Path, content: Mapping[str, Any]) -> None:
 
 def parse(text: str) -> Any:
     """Parse JSON or YAML text and return the first document. Raises ValueError."""
+    lines = text.split("\n")
+    if "\t" in text or "\N{NO-BREAK SPACE}" in text:
+        text = "\n".join(lines := list(map(_with_plain_spaces, lines)))
     try:
         if text.lstrip().startswith("{"):
             try:
@@ -170,11 +176,21 @@ def parse(text: str) -> Any:
         return next(yaml.load_all(text, _Loader), None)
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line + 1 if error.problem_mark else 1
+        if line <= len(lines) and _INDENTED_WITH_TAB.match(lines[line - 1]):
+            raise ValueError(f"line {line}: it is indented with a tab; use spaces") from None
         raise ValueError(f"line {line}: {error.problem}") from None
     except yaml.YAMLError as error:
         raise ValueError(str(error).replace('in "<unicode string>", ', "")) from None  # text of PyYAML
     except RecursionError:
         raise ValueError("nested too deeply") from None
+
+
+def _with_plain_spaces(line: str) -> str:
+    """Remove the tabs and no-break spaces of pasted text, except in values and where their width matters."""
+    line = line.rstrip()
+    if line.lstrip().startswith("#"):
+        line = line.replace("\t", " ")
+    return _SEPARATORS.sub(lambda found: found[0].replace("\N{NO-BREAK SPACE}", " "), line)
 
 
 def text_of(value: Any) -> str:

@@ -24,6 +24,7 @@ from etcdtui.providers.kube.connection import login
 from etcdtui.providers.kube.connection.access import Access
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
+from etcdtui.providers.kube.connection.stanzas import parse
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from tests.support.https import serving
 from tests.support.pki import make_pki
@@ -483,3 +484,30 @@ def test_expired_oidc_token_is_renewed_and_new_refresh_token_is_saved(
         monkeypatch.setenv("SSL_CERT_FILE", str(ca))
         assert "old" not in opened(tmp_path, file).shown().headers[0][1]
     assert "could not be renewed" in refusal(tmp_path, stale)
+
+
+PASTED = "clusters:\n- name: my\xa0cluster\n  cluster:\n    server: https://a:1\nkind: Config\n"
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [(" ", "\xa0"), ("  ", " \xa0"), (": ", ":\t"), ("\n", "\xa0\r\n"), ("\n", "\t\n\t\n\t# note\n")],
+)
+def test_tabs_and_no_break_spaces_between_values_are_accepted(old, new):
+    assert parse(PASTED.replace(old, new)) == parse(PASTED)
+    assert parse(PASTED)["clusters"][0]["name"] == "my\xa0cluster"
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "line"),
+    [
+        ("  cluster", "\tcluster", 3),
+        ("    s", "\ts", 4),
+        ("    s", "  \ts", 4),
+        ("- ", "-\t", 2),
+        ("kind", "\tkind", 5),
+    ],
+)
+def test_indentation_with_a_tab_is_named(old, new, line):
+    with pytest.raises(ValueError, match=f"^line {line}: it is indented with a tab; use spaces$"):
+        parse(PASTED.replace(old, new))
