@@ -5,7 +5,7 @@ BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 
-.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -126,6 +126,10 @@ lab-kube: $(DEV)
 # Build the hosts and images that tests/labs/kubeadm boots. Needs root on Debian, and micromamba for kubeadm.
 lab-kubeadm: $(DEV) tools lab-hosts
 	$(BIN)/python -m tests.labs.kubeadm build
+
+# Write the manual's tables of commands, keys and exit codes from the code.
+docs: $(DEV)
+	$(BIN)/python -m docs.reference
 
 # Record the README's screenshots on a real cluster.
 pictures: $(DEV)

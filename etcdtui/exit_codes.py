@@ -1,4 +1,4 @@
-"""All exit codes of etcdtui. ``docs/exit-codes.md`` describes them for users.
+"""All exit codes of etcdtui. `make docs` copies their docstrings into ``docs/exit-codes.md``.
 
 `etcdtui.errors` assigns a code to each error, and `etcdtui.cli.entrypoint` exits with it. The
 etcdctl-compatible commands use etcdctl's codes; see `etcdtui.cli.etcdctl.lines`.
@@ -9,26 +9,27 @@ from __future__ import annotations
 import signal
 
 DONE = 0
-"""The cluster is healthy, the action succeeded, or there was nothing to do."""
+"""The cluster is healthy, the command succeeded, or there was nothing to do."""
 FAILED = 1
 """The cluster is unhealthy, or a step failed."""
 INVALID = 2
-"""Invalid usage or configuration, or the action was not confirmed. Nothing was changed."""
+"""Nothing was changed: invalid usage or configuration, an unsupported action, or no confirmation."""
 REFUSED = 3
+"""A guard refused the change, or the plan was made for another cluster."""
 UNKNOWN = 4
-"""A change was sent but no response arrived, so its outcome is unknown."""
+"""A change was sent, but its outcome is unknown. Check `etcdtui status` before you repeat it."""
 NO_QUORUM = 5
-"""The cluster has no quorum, or no endpoint responds."""
+"""The cluster has no quorum (`status`, `health`, `diagnose`), or no endpoint answers."""
 WARNINGS = 6
-"""`diagnose` found only warnings, or a plan has finished but a client of the cluster does not work."""
-CRASHED = 70
-"""Internal error; EX_SOFTWARE of sysexits.h."""
-DEADLINE = 124
-"""The deadline was reached. Same code as timeout(1)."""
+"""`diagnose` found only warnings, or an action is done but its closing check needs attention."""
+CRASHED = 70  # EX_SOFTWARE of sysexits.h
+"""Internal error. The message names the crash report."""
+DEADLINE = 124  # as timeout(1)
+"""The `--deadline` was reached. Nodes that were stopped for a restart are running again."""
 INTERRUPTED = 130
-"""Ctrl+C, or a plan was cancelled between two steps."""
+"""Ctrl+C was pressed, or a plan was cancelled between two steps."""
 BROKEN_PIPE = 141
-"""The process reading our output closed the pipe."""
+"""The output pipe was closed."""
 
 OF_OUTCOME = {
     "done": DONE,

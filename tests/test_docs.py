@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 
+from docs import reference
 from etcdtui.cli.entrypoint import command_first
 from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.config.parse import KINDS, LOCK_KEYS, SNAPSHOTS_KEYS, UI_KEYS, profile_keys
@@ -81,7 +82,7 @@ def commands() -> list[tuple[str, list[str]]]:
 
 def test_links_resolve() -> None:
     broken = []
-    for file in DOCS:
+    for file in (*DOCS, ROOT / "CHANGELOG.md"):
         for link in re.findall(r"\]\(([^)\s]+)\)", file.read_text()):
             path, _, heading = link.partition("#")
             if re.match(r"[a-z]+:", link):
@@ -212,7 +213,6 @@ def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
     copy = tmp_path / "copy"
     # Copy the bytecode too, because recompiling would take most of the test's time.
     shutil.copytree(ROOT / "etcdtui", copy / "etcdtui")
-    shutil.copytree(ROOT / "docs", copy / "docs")
     for block in blocks(ROOT / "docs/architecture.md"):
         if block.language in ("python", "diff"):
             apply(block, copy)
@@ -236,13 +236,17 @@ def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
     assert [row["state"] for row in json.loads(run("status", "servers", "-o", "json"))].count("leader") == 1
 
 
+def test_generated_tables_are_current() -> None:
+    pages = {file.name: file.read_text() for file in reference.PAGES}
+    assert sorted(reference.PLACE.findall("".join(pages.values()))) == sorted(reference.TABLES)
+    stale = [name for name, text in pages.items() if reference.with_current_tables(text) != text]
+    assert not stale, "run `make docs`"
+
+
 def test_every_key_is_documented() -> None:
-    rows = [line for line in (ROOT / "docs/keys.md").read_text().splitlines() if line.startswith("|")]
-    for key in KEYS:
-        assert any(f"`{key.id}`" in row for row in rows), key.id
-    for action in ACTIONS:
-        cell = f"| `{action.key}` |" if action.key else "| |"
-        assert any(row.startswith(cell) and f"`action.{action.id}`" in row for row in rows), action.id
+    text = (ROOT / "docs/keys.md").read_text()
+    ids = [*(key.id for key in KEYS), *(f"action.{action.id}" for action in ACTIONS)]
+    assert not [name for name in ids if f"`{name}`" not in text]
 
 
 def test_every_state_is_in_the_legend() -> None:
