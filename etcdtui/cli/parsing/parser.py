@@ -280,7 +280,7 @@ def _snapshots(commands: Subparsers) -> None:
         type=number(0, 100_000),
         default=0,
         metavar="N",
-        help="with --keep: delete only snapshots older than N days",
+        help="delete snapshots older than N days, except the newest of --keep",
     )
     add_deadline(save, "give up after this time, such as 10m")
     add_output(save, "text", "json")

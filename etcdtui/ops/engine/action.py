@@ -174,7 +174,7 @@ def make_plan(
         consequences: the notes for the review, most important first. A plain string is an effect.
         closing: the change as a sentence for the summary, without a period: ``Stopped n2``.
         rows: rows of the affected members, which must still exist when the plan runs.
-        dangerous: whether the review requires a second confirmation.
+        dangerous: see `Plan.dangerous`.
         size: the bytes of a database that no responding member reports, such as a snapshot.
     """
     return Plan(

@@ -209,7 +209,7 @@ class Plan:
     member_ids: tuple[int, ...] = ()
     """The affected members; each must still be in the member list."""
     dangerous: bool = False
-    """Whether the review requires a second confirmation."""
+    """Whether the plan may block the cluster or discard data. A schedule never runs such a plan."""
     founds: int | None = None
     """ID of the new cluster that the plan creates in place of the old one."""
     origin: str = ""
