@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, run, warning
+from etcdtui.model.findings.base import critical, names, not_checked, ok, on_node, problem, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.health import Finding, Remedy
@@ -31,7 +31,8 @@ def disks(state: ClusterState) -> Iterator[Finding]:
     low = [(node, severity, text) for node in nodes for severity, text in low_disks(node.disks)]
     for node, severity, text in low:
         message = f"{sanitize(node.name)}: {text}; etcd exits when it is full"
-        yield problem(severity, Code.DISK_SPACE_LOW, message, about=[node.name])
+        step = on_node(node.name, "free space or enlarge the disk, but delete none of etcd's files")
+        yield problem(severity, Code.DISK_SPACE_LOW, message, about=[node.name], manual=step)
     if not low and any(node.disks for node in nodes):
         yield ok("disk space", "the data disks have enough free space")
 

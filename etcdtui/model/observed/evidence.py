@@ -89,6 +89,8 @@ class NodeEvidence:
     probes: dict[str, Probe] = field(default_factory=dict)
     """By URL."""
     addresses: tuple[str, ...] = ()
+    loopbacks: tuple[str, ...] = ()
+    """The loopback and link-local addresses, which `addresses` leaves out."""
     sockets: tuple[Address, ...] = ()
     """All listening TCP sockets of the node, without a scheme."""
     account: str = ""
@@ -125,7 +127,7 @@ class NodeEvidence:
     data: DataSummary | None = None
     """It is read only if etcd's error is about its data or its membership."""
     firewall: Sequence[str] = ()
-    """The rules that drop or reject packets. They are read only if a TCP connection has failed."""
+    """The rules and routes that drop or reject packets. They are read only if a TCP connection fails."""
     http_api: tuple[int, str] | None = None
     """The status and the body of a read through the HTTP API."""
     peer_port_answers: bool = False

@@ -84,7 +84,11 @@ class Surroundings:
     """The file of the cgroup that is frozen."""
     file_systems: dict[str, FileSystem] = field(default_factory=dict)
     """By the path that was asked for."""
+    broken_links: dict[str, str] = field(default_factory=dict)
+    """The symlink without a target on the way to such a path, as ``LINK -> TARGET``."""
     oom_kills: list[OomKill] = field(default_factory=list)
+    has_killed: Limit | None = None
+    """The memory limit of a cgroup that has counted an OOM kill."""
     kernel: list[tuple[float, str]] = field(default_factory=list)
     """The kernel's recent errors about disks and denied access, each with its time."""
     listeners: dict[int, str] = field(default_factory=dict)

@@ -60,9 +60,10 @@ _FIREWALL = Script(
     r"""
 PATH=$PATH:/sbin:/usr/sbin
 { nft list ruleset; iptables -S; } 2>/dev/null | grep -iwE 'drop|reject' | head -n 200
+ip route 2>/dev/null | grep -E '^(blackhole|unreachable|prohibit) ' | head -n 50
 """,
     needs="grep head",
-    optional="iptables nft",
+    optional="ip iptables nft",
 )
 _DEFAULTS = ("/etc/systemd/system.conf",)
 """Its ``DefaultEnvironment`` and ``DefaultLimit*`` apply to every unit."""
@@ -103,8 +104,9 @@ def parse_node(output: str, evidence: NodeEvidence, before: float, after: float)
     if "ticks" in numbers:
         evidence.started = evidence.booted + int(numbers["ticks"]) / _TICKS_PER_SECOND
     words = re.split(r"[\s/]", " ".join(re.findall(r"^address (.*)", output, flags)))
-    addresses = filter(None, map(parse_ip, words))
-    evidence.addresses = tuple(str(ip) for ip in addresses if not ip.is_loopback and not ip.is_link_local)
+    addresses = list(filter(None, map(parse_ip, words)))
+    evidence.loopbacks = tuple(str(ip) for ip in addresses if ip.is_loopback or ip.is_link_local)
+    evidence.addresses = tuple(str(ip) for ip in addresses if str(ip) not in evidence.loopbacks)
     sockets = re.findall(r"^socket ([\dA-F]{8}|[\dA-F]{32}):([\dA-F]{4})$", output, flags)
     evidence.sockets = tuple(Address("", _socket_host(host), int(port, 16)) for host, port in sockets)
     if account := re.search(r"^account (\S+) (\d+)", output, flags):
@@ -120,7 +122,7 @@ def parse_node(output: str, evidence: NodeEvidence, before: float, after: float)
 
 
 def read_firewall(access: NodeAccess) -> list[str]:
-    """Return the rules that drop or reject packets. Empty without root."""
+    """Return the rules and the routes that drop or reject packets. The rules need root."""
     return [line.strip() for line in access.run(script(_FIREWALL), TIMEOUT).splitlines()]
 
 

@@ -35,13 +35,14 @@ of_process() { # PID
         set -- ; group=${group%/}
         while :; do
             for file in memory.max memory.high memory.limit_in_bytes memory.stat pids.max pids.current \
+                memory.events memory.oom_control \
                 cpu.max cpu.cfs_quota_us cpu.cfs_period_us cpu.stat cgroup.freeze freezer.state io.max \
                 blkio.throttle.write_bps_device blkio.throttle.write_iops_device; do
                 [ ! -r "$top$group/$file" ] || set -- "$@" "$top$group/$file"
             done
             case $group in */*) group=${group%/*};; *) break;; esac
         done
-        [ $# = 0 ] || grep -HE '^([^ ]*$|[0-9]|(anon|total_rss|nr_periods|nr_throttled) )' "$@"
+        [ $# = 0 ] || grep -HE '^([^ ]*$|[0-9]|(anon|total_rss|nr_periods|nr_throttled|oom_kill) )' "$@"
     done < "/proc/$1/cgroup" | sed 's/^/cgroup /'
 }
 of_use() { # PID
@@ -55,7 +56,13 @@ of_use() { # PID
 }
 of_directory() { # MOUNTINFO ROOT PATH
     place=$3
-    while [ -n "$place" ] && [ ! -d "$2$place" ]; do place=${place%/*}; done
+    while [ -n "$place" ] && [ ! -d "$2$place" ]; do
+        # stat tells a missing target from one that this account may not see.
+        if [ -z "$2" ] && [ -L "$place" ] && LC_ALL=C stat -L -- "$place" 2>&1 | grep -q 'No such file'; then
+            printf 'dangling %s\t%s -> %s\n' "$3" "$place" "$(readlink "$place")"
+        fi
+        place=${place%/*}
+    done
     real=$place; [ -n "$2" ] || real=$(cd -P -- "$place/" && pwd -P) || return
     numbers=$(stat -f -c '%a %b %S %d %c' -- "$2$place/") || return
     real=$real/ awk '{ at = $5 == "/" ? "" : $5; gsub(/\\040/, " ", at) }
@@ -124,7 +131,11 @@ def parse_surroundings(output: str, access: NodeAccess, now: float) -> Surroundi
     for group, file, line in re.findall(r"^cgroup (/.*?)/(\w+\.[\w.]+):(.*)", output, _FLAGS):
         groups.setdefault(group, {}).setdefault(file, []).extend(line.split())
     for group, files in groups.items():
-        own.limits += (_placed(own, limit) for limit in _cgroup_limits(group, files))
+        limits = [_placed(own, limit) for limit in _cgroup_limits(group, files)]
+        own.limits += limits
+        events = " ".join(files.get("memory.events") or files.get("memory.oom_control", ()))
+        if re.search(r"oom_kill [1-9]", events) and not own.has_killed:
+            own.has_killed = next((limit for limit in limits if limit.resource is Resource.MEMORY), None)
         for file in ("cgroup.freeze", "freezer.state"):
             if files.get(file) in (["1"], ["FROZEN"], ["FREEZING"]):
                 own.frozen_by = f"{group}/{file}"
@@ -135,6 +146,7 @@ def parse_surroundings(output: str, access: NodeAccess, now: float) -> Surroundi
         own.file_systems[path] = FileSystem(
             point, frozenset(options.split(",")), free * block, size * block, free_inodes, inodes
         )
+    own.broken_links = dict(re.findall(r"^dangling (.+)\t(.+)", output, _FLAGS))
     own.mtu = {name: int(size) for name, size in re.findall(r"^mtu (\S+) (\d{1,6})$", output, _FLAGS)}
     for port, name, pid in re.findall(
         r'^listener .*?:(\d{1,5}) .*?\(\("(.*?)",(?:pid=)?(\d+)', output, _FLAGS

@@ -163,9 +163,10 @@ class _Node:
             # The data and the binary of a pod that does not run would need a helper pod.
             return
         failure = startup.recognize(error or next((line for line in run[-200:] if _MISMATCH in line), ""))
+        may_be_settings = failure is None or failure.check == "settings" or failure.is_in_facts
         if failure and failure.check in (*DATA_IS_GONE, "removed member", "cluster ID"):
             self._read_data(node.name)
-        elif error and node.run_state.has_ended and (failure is None or failure.check == "settings"):
+        elif error and node.run_state.has_ended and may_be_settings:
             self._try_settings(node)
 
     def _read_data(self, node: str) -> None:

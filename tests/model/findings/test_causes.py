@@ -14,7 +14,7 @@ from etcdtui.model.findings.causes.folding import without_conflicts
 from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.causes.network import shapes
-from etcdtui.model.findings.causes.odd_one import sides
+from etcdtui.model.findings.causes.odd_one import DEFAULT_MEMBER_ID, sides
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.rules import condensed, manual_of, ranked
@@ -210,3 +210,21 @@ def test_fix_of_a_stopped_member_ends_with_the_command_that_starts_it():
     assert manual_of(finding) == "stop that process (`ss -ltnp` shows it), then start the member"
     first = problems(replace(case, findings=[finding]))[0]
     assert manual_of(first, ["p"]) == "stop that process (`ss -ltnp` shows it); then run `etcdtui start n3 p`"
+
+
+@pytest.mark.parametrize("revision", [1, 5])
+def test_member_with_the_default_id_is_replaced_only_if_the_others_have_data(revision):
+    alone = up(DEFAULT_MEMBER_ID, DEFAULT_MEMBER_ID, cluster_id=0xC2)
+    readings = [up(1, revision=revision), up(2, revision=revision), alone]
+    first = problems(incident(settings={"initial-cluster": "n1=a,n2=b,n3=c"}, readings=readings))[0]
+    assert first.message.startswith("n3 is a separate cluster of one member")
+    assert ("member remove" in manual_of(first)) == (revision > 1)
+
+
+def test_quorum_is_not_recovered_if_a_repair_brings_it_back():
+    case = incident(
+        RunState.FAILED, readings=[up(1, 0), down(), down()], binary="/etcd", files={"/etcd": None}
+    )
+    case.findings.append(critical(Code.MEMBER_DATA_LOST, "n2: its data is gone", row=case.rows[1]))
+    (quorum,) = (own for own in problems(case) if own.check == "quorum")
+    assert (quorum.follows, quorum.remedy, quorum.manual) == ("files", "", ())

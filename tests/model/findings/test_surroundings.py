@@ -6,8 +6,10 @@ import pytest
 
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings import startup
+from etcdtui.model.findings.base import warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import certainty_of, manual_of
-from etcdtui.model.observed.evidence import Address, DataSummary, Probe
+from etcdtui.model.observed.evidence import Address, DataSummary, Probe, Start
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import proxy_variable, without_credentials
 from etcdtui.providers.inspection import NodeAccess
@@ -74,6 +76,8 @@ def diagnosed(output="", run_state=FAILED, error="", access=None, readings=None,
          "/data is mounted read-only"),
         ("filesystem /data rw 9 10 4096 0 0 /data\ndefines ProtectSystem /u", FAILED, "read-only file system",
          "disk-failing", "ProtectSystem in /u makes /data read-only"),
+        ("dangling /data\t/data -> /disk/etcd", FAILED, "has already been bootstrapped", "disk-not-mounted",
+         "symlink /data -> /disk/etcd"),
         ("variable http_proxy=p:80", RUNNING, "", "proxy-in-path", "through the proxy p:80"),
     ],
 )  # fmt: skip
@@ -223,3 +227,64 @@ def test_member_that_serves_again_after_a_kill_in_its_cgroup_gets_a_warning():
 def test_suspicion_without_a_sign_of_harm_is_only_likely(output):
     first = diagnosed(output, RUNNING)[0]
     assert first.check in ("proxy", "limits") and first.certainty == "likely"
+
+
+@pytest.mark.parametrize(
+    ("loopbacks", "remedy"), [(("127.0.0.1",), ""), (("127.0.0.1", "::1"), "start-node")]
+)
+def test_start_is_advised_only_once_the_host_has_the_address(loopbacks, remedy):
+    error = "listen tcp [::1]:2379: bind: cannot assign requested address"
+    values = {"listen-metrics-urls": "http://[::1]:2379"}
+    starts = [Start(values, NOW - 7200), Start()]
+    case = incident(FAILED, values, exit_error=error, loopbacks=loopbacks, starts=starts)
+    first = problems(case)[0]
+    assert first.remedy == remedy and (first.code == "address-unavailable") == (not remedy)
+
+
+@pytest.mark.parametrize(
+    ("rule", "is_quoted"),
+    [
+        ("tcp dport 1000-65000 drop", True), ("tcp dport 80-90 drop", False),
+        ("-A INPUT -s 127.0.0.0/8 -j DROP", True), ("ip saddr 10.0.0.0/8 drop", False),
+        ("-A INPUT -s 127.0.0.0/8 -p tcp --dport 25 -j DROP", False),
+        ("-P INPUT DROP", True), ("-P FORWARD DROP", False), ("blackhole 127.0.0.0/24", True),
+    ],
+)  # fmt: skip
+def test_rule_or_route_that_blocks_a_link_is_quoted(rule, is_quoted):
+    probes = {member(n).peer_urls[0]: Probe(Layer.DNS, Layer.TCP, "timeout") for n in (1, 2)}
+    first = problems(incident(probes=probes, firewall=[rule]))[0]
+    assert first.code == "tcp-fails" and (rule in first.cause) == is_quoted
+    assert (rule in manual_of(first)) == rule.startswith("blackhole")
+
+
+@pytest.mark.parametrize(("kills", "restarts", "is_reported"), [(1, 1, True), (0, 1, False), (1, 0, False)])
+def test_kill_counter_of_the_cgroup_suggests_the_cause_of_a_restart(kills, restarts, is_reported):
+    output = f"{GROUP}/memory.max:50000000\n{GROUP}/memory.events:oom_kill {kills}"
+    surroundings = parse_surroundings(output, NodeAccess(None, None), NOW)
+    case = incident(readings=[up(1), up(2), up(3)], surroundings=surroundings, started=NOW - 30)
+    row = replace(case.rows[2], node=replace(case.rows[2].node, restarts=restarts))
+    results = problems(replace(case, state=replace(case.state, rows=(*case.rows[:2], row))))
+    assert [(own.code, own.certainty) for own in results] == [("oom-killed", "likely")] * is_reported
+
+
+def test_file_size_limit_is_not_compared_with_smaller_files():
+    access, files = {"command": ("prlimit", "--fsize=20000000", "etcd")}, {"/data/db": file(1)}
+    first = diagnosed(error="file too large", access=access, files=files)[0]
+    assert "file size (needs more than 20 MB, " in first.message
+
+
+def test_member_that_ended_silently_on_a_full_disk_is_not_started():
+    first, *others = diagnosed("filesystem /data rw 0 1000 4096 0 0 /data")
+    assert first.code == "disk-full" and not any(own.remedy for own in (first, *others))
+
+
+def test_missing_mount_is_critical_if_the_members_have_started_without_data():
+    case = incident(readings=[up(1), up(2), up(3)])
+    for own in case.evidence.values():
+        own.starts, own.files = (
+            [Start({}, NOW - 7200), Start({}, NOW - 60, had_data=False)],
+            {CONFIG: file(1)},
+        )
+    case.findings.append(warning(Code.RUNNING_WITHOUT_MOUNT, "n3: /data is not mounted", row=case.rows[2]))
+    first = problems(case)[0]
+    assert (first.code, first.severity.value) == ("disk-not-mounted", "critical")

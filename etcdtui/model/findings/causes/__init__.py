@@ -31,6 +31,7 @@ _PROVEN: tuple[_Check, ...] = (
     settings.set_twice,
     settings.moved_data,
     files.lost_wal,
+    odd_one.default_identity,
     odd_one.other_member,
     odd_one.not_added,
     settings.wrong_initial_cluster,
@@ -102,7 +103,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     specific = {finding.row for finding in incident.with_code(*_NOT_OF_SETTINGS)}
     run(_AFTER_EXIT, (row for row in incident.rows if row not in running and row.key not in specific))
     accept(is_vague=True)
-    run([exits.exited])
+    run([exits.missing_address, exits.exited])
     run([network.unreachable_peers], running)
     blocked = {row.name for cause in causes if cause.code.check == "network" for row in cause.rows}
     others = [link for link in links if link.source not in blocked]

@@ -22,6 +22,7 @@ _READ_ON_NODE = {
     "certificates": "the certificate was read and verified",
     "peer URLs": "the node's addresses were compared with the member list",
     "startup": "etcd has exited with this error at its last start",
+    "version skew": "the versions were compared",
     "clocks": "the clocks were compared",
     "lost data": "the data directory was read",
 }

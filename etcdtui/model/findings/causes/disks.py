@@ -11,9 +11,12 @@ from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.differences import DATA_SETTINGS
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.text import si_bytes
 
 MIN_FREE_INODES = 4
 """etcd creates a file for each WAL segment and each snapshot."""
+MIN_FREE_BYTES = 1 << 20
+"""On such a disk, etcd's log may end without an error, or with one that looks like damage."""
 _SANDBOX = ("ReadOnlyPaths", "ReadOnlyDirectories", "ProtectSystem", "ProtectHome", "DynamicUser")
 _DISK_ERROR = re.compile(r"I/O error|-fs error|read-only|XFS")
 _CANNOT_RENAME = re.compile(r"resource busy|cross-device link")
@@ -33,7 +36,13 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
         step = on_node(row.name, f"run `mount -o remount,exec {shlex.quote(binary.point)}`")
         return cause(Code.BINARY_BROKEN, "noexec", message=text, steps=(step,))
     for setting in DATA_SETTINGS:
-        if (disk := own.file_systems.get(path := incident.settings(row).get(setting))) is None:
+        path = incident.settings(row).get(setting)
+        if (link := own.broken_links.get(path)) and not is_running(row):
+            text = f"{row.name}: its {setting} is behind the symlink {link}, whose target does not exist"
+            step = on_node(row.name, "mount or restore the target, or correct the symlink")
+            reason = "The data may be intact on a disk that is not mounted, or in a directory that was moved."
+            return cause(Code.DISK_NOT_MOUNTED, "symlink", message=text, reason=reason, steps=(step,))
+        if (disk := own.file_systems.get(path)) is None:
             continue
         if disk.point == path.rstrip("/") and _CANNOT_RENAME.search(error) and mentions(error, disk.point):
             text = f"{row.name} does not start: {setting}={path} is a mount point{quoted}"
@@ -69,6 +78,14 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
                 message=f"{row.name}: the file system {disk.point} is mounted read-only{quoted}",
                 reason=f"The kernel has logged: {logged[0][:200]}" if logged else "Its data may be intact.",
                 steps=(step,),
+            )
+        if disk.size and disk.free < MIN_FREE_BYTES and not is_running(row):
+            numbers = f"{si_bytes(disk.free)} free of {si_bytes(disk.size)}"
+            return cause(
+                Code.DISK_FULL,
+                "space",
+                message=f"{row.name}: its disk is full: {disk.point} has {numbers}{quoted}",
+                steps=(on_node(row.name, f"free space on {disk.point}, but delete none of etcd's files"),),
             )
     return None
 

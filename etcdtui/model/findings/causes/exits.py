@@ -15,6 +15,7 @@ from etcdtui.model.health import Remedy
 
 CLOCK_MARGIN = 3.0
 """Seconds by which etcd's own last write to a file can be newer than its last log line."""
+_CANNOT_BIND = re.compile(r"listen tcp (\[?([\da-f.:]+)\]?):\d+: bind: cannot assign")
 _ACKNOWLEDGED = re.compile(r"tocommit\((\d{1,20})\)")
 
 
@@ -79,6 +80,28 @@ def shortened_wal(incident: Incident, row: EndpointRow) -> Cause | None:
         explains=tuple(own),
         proof=f"its WAL ends at raft index {data.raft_index}, and its database has applied later entries",
     )
+
+
+def missing_address(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report an address that etcd could not bind, if a setting still has it and the host does not."""
+    node, error = incident.node(row), incident.exit_error(row)
+    match = _CANNOT_BIND.search(error)
+    # Without `ip`, the loopback addresses are unknown.
+    if not match or not node.loopbacks or match[2] in (*node.addresses, *node.loopbacks):
+        return None
+    for own in incident.settings(row).values.values():
+        if own.name.startswith("listen-") and f"//{match[1]}:" in own.value:
+            step = f"give the host the address {match[2]} again, or remove it from {own.name} in {own.where}"
+            return Cause(
+                Code.ADDRESS_UNAVAILABLE,
+                own.name,
+                (row,),
+                f"{row.name} does not start: {own.name} has {match[2]}, which its host lacks: {error[:240]}",
+                steps=(on_node(row.name, step),),
+                needs_restart=True,
+                proof=f"the host has only {', '.join((*node.addresses, *node.loopbacks))}",
+            )
+    return None
 
 
 def exited(incident: Incident, row: EndpointRow) -> Cause | None:

@@ -128,6 +128,10 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
     node, members = incident.node(row), list(filter(incident.is_member, incident.rows))
     if not all(map(incident.started_empty, members)) or incident.has_changed(row, *node.sources) is not False:
         return None
+    for own in incident.with_code(Code.RUNNING_WITHOUT_MOUNT):
+        if own.row == row.key:
+            text = f"{own.message}, so it has started without its data"
+            return Cause(Code.DISK_NOT_MOUNTED, "", (row,), text, own.cause, own.manual, explains=(own,))
     data = incident.settings(row).get("data-dir")
     return Cause(
         Code.STARTED_WITHOUT_WAL,

@@ -80,7 +80,7 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
     failing = [row for row in incident.rows if incident.is_member(row) and not incident.serves(row)]
     waits = lacks_quorum(incident, by_name)
     unexplained = [row for row in failing if row.name not in by_name and not (waits and is_running(row))]
-    main = next(iter(ranked(by_name[row.name] for row in failing if row.name in by_name)), None)
+    main = _main_cause(incident, [by_name[row.name] for row in failing if row.name in by_name])
 
     def root_of(finding: Finding) -> Finding | None:
         if finding in listed or not finding.is_problem or finding in known.values():
@@ -111,7 +111,8 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
     results = []
     for finding in incident.findings:
         if root := root_of(finding):
-            results.append(replace(finding.caused_by(root.check), root=root.identity))
+            if finding.message != root.message:
+                results.append(replace(finding.caused_by(root.check), root=root.identity))
             continue
         rows = [row for row in failing if known.get(row.name) == finding]
         if finding.repair and (stopped := [row for row in rows if not is_running(row)]):
@@ -124,6 +125,15 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
         replace(finding, severity=Severity.CRITICAL) if finding.identity in critical else finding
         for finding in (*roots, *results)
     )
+
+
+def _main_cause(incident: Incident, causes: Sequence[Finding]) -> Finding | None:
+    """Choose among the causes, one for each failing member. A repair is preferred to a recovery."""
+    repairable = [own for own in causes if own.check not in _DATA_IS_GONE]
+    voters = len(incident.state.voters if incident.state.members_known else incident.rows)
+    is_enough = voters - len(causes) + len(repairable) >= quorum_of(voters)
+    is_outage = not quorum_status(incident.state).has_quorum
+    return next(iter(ranked(repairable if repairable and is_enough and is_outage else causes)), None)
 
 
 def _rows(incident: Incident, finding: Finding) -> list[EndpointRow]:

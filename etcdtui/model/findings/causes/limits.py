@@ -55,8 +55,11 @@ def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:
     for limit in sorted(_with_use(incident, row), key=lambda own: own.value):
         is_small = limit.value <= _MOST_NEEDED.get(limit.resource, limit.value)
         is_named = limit.resource in suspects and (limit.used is None or not runs) and is_small
-        if is_named or _is_full(incident, row, limit):
+        if _is_full(incident, row, limit):
             return _reached(incident, row, limit, error if limit.resource in suspects else "")
+        if is_named:
+            # The request that has failed, such as the allocation of a WAL file, is not a part of the use.
+            return _reached(incident, row, limit._replace(used=None), error)
     if runs or not suspects or row.node is None:
         return None
     lack = "memory" if suspects[0] is Resource.ADDRESS_SPACE else "threads" if suspects[1:] else suspects[0]
@@ -143,6 +146,9 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     kills, proof = node.surroundings.oom_kills, "the kernel has logged the kill of this process"
     if runs:
+        if not kills and (limit := node.surroundings.has_killed):
+            # Without the kernel's log there is only the cgroup's counter, which has no time.
+            kills = [OomKill(node.started, False, 0, limit._replace(used=None))]
         now = incident.state.wall_time + (node.clock or (0, 0))[0]
         # A kill just before a restart by the service manager has probably caused that restart.
         kills = [

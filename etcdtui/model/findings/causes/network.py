@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import contextlib
+import ipaddress
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -23,6 +25,10 @@ _BLOCKED = "etcd runs, so a firewall, a NetworkPolicy or a route blocks it. A re
 _UNCOVERED_SOURCE = re.compile(
     r'certificate is valid for .*, not ([\da-f.:]+)"|"([\da-f.:]+)" does not match any'
 )
+_DROPS_BY_DEFAULT = re.compile(
+    r"hook (input|output) .*policy drop|^-P (INPUT|OUTPUT) DROP|^-A INPUT -j (DROP|REJECT)|^reject with"
+)
+_ROUTES = ("blackhole ", "unreachable ", "prohibit ")
 _OPEN_CONNECTIONS = "Open connections still work, so this becomes an outage at the next restart."
 
 
@@ -145,6 +151,7 @@ def _cause(
             f"allow TCP from {names if side == 'peer' else 'its clients'} to {address}"
             for (_, address), names in sources.items()
         ]
+        steps = [*_route_removals(incident, words)] or steps
         rules = (rule for node in incident.evidence.values() for rule in node.firewall)
         if any(mentions(rule, f"sport {ports}") for rule in rules):
             steps.append(f"allow the replies from port {ports} too")
@@ -222,15 +229,35 @@ def _devices(sizes: Mapping[str, int]) -> list[tuple[str, int]]:
 
 
 def _firewall(incident: Incident, blamed: Collection[str], words: Collection[str]) -> str:
-    rules: dict[str, list[str]] = {}
-    for name in sorted(incident.evidence, key=lambda name: (name not in blamed, name)):
-        for rule in incident.evidence[name].firewall:
-            if any(mentions(rule, word) for word in words):
+    """Quote a rule or a route that has one of these ports or hosts, or else a default that drops."""
+    for applies in (lambda rule: any(_covers(rule, word) for word in words), _DROPS_BY_DEFAULT.search):
+        rules: dict[str, list[str]] = {}
+        for name in sorted(incident.evidence, key=lambda name: (name not in blamed, name)):
+            for rule in filter(applies, incident.evidence[name].firewall):
                 rules.setdefault(rule, []).append(name)
-    if not rules:
-        return ""
-    rule, names = next(iter(rules.items()))
-    return f"The firewall of {_join(names)} has the rule `{rule[:160]}`. A restart does not help."
+        for rule, names in rules.items():
+            place, kind = ("routing table", "route") if rule.startswith(_ROUTES) else ("firewall", "rule")
+            return f"The {place} of {_join(names)} has the {kind} `{rule[:160]}`. A restart does not help."
+    return ""
+
+
+def _route_removals(incident: Incident, words: Collection[str]) -> Iterator[Step]:
+    for name, node in incident.evidence.items():
+        for rule in node.firewall:
+            if rule.startswith(_ROUTES) and any(_covers(rule, word) for word in words):
+                yield on_node(name, f"remove the route `{rule[:160]}`")
+
+
+def _covers(rule: str, word: str) -> bool:
+    """Return whether a rule has a port or an address, also as a part of a range or a network."""
+    if word.isdecimal():
+        ranges = re.findall(r"[ ,](\d{1,5})[-:](\d{1,5})\b", rule, re.ASCII)
+        return mentions(rule, word) or any(int(low) <= int(word) <= int(high) for low, high in ranges)
+    for network in re.findall(r"(?<!!= )(?<![\w:.])[\da-f:.]+/\d+", rule) if "port" not in rule else ():
+        with contextlib.suppress(ValueError):
+            if ipaddress.ip_address(word) in ipaddress.ip_network(network, strict=False):
+                return True
+    return mentions(rule, word)
 
 
 def _address_of(incident: Incident, row: EndpointRow) -> str:

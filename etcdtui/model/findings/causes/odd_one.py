@@ -13,14 +13,17 @@ from etcdtui.model.findings.causes.links import identity_of
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
-from etcdtui.model.health import Remedy, Step
+from etcdtui.model.health import Manual, Remedy, Step
 from etcdtui.model.observed.facts import CertificateFact, Defect, Role
 from etcdtui.model.releases.versions import parse_version
+from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import duration
 
 _CAS = (Role.PEER_CA, Role.SERVER_CA)
 JOIN_ERROR = "member count is unequal|unmatched member while checking PeerURLs"
+DEFAULT_MEMBER_ID = 0x8E9E05C52164694D
+"""The ID of a member with the peer URL http://localhost:2380 and the default token."""
 Rows = Sequence[EndpointRow]
 
 
@@ -149,6 +152,39 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         explains=tuple(incident.problems("cluster ID")),
         proof=f"the cluster IDs differ, and {names(reference)} "
         + ("has the data" if any(_has_writes(incident, own) for own in reference) else "has the quorum"),
+    )
+
+
+def default_identity(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a node that is set up for a cluster, but whose data was created with etcd's defaults."""
+    status, state = row.reading.answer, incident.state
+    wanted = len(split_urls(incident.settings(row).get("initial-cluster")))
+    splits = incident.problems("membership", "cluster ID")
+    if status is None or status.member_id != DEFAULT_MEMBER_ID or wanted < 2 or not splits:
+        return None
+    if state.is_ours(status) and len(state.members) > 1:
+        # A cluster that has grown from a single member keeps that ID.
+        return None
+    others = [
+        own for own in incident.references(row) if cluster_id(incident, own) != cluster_id(incident, row)
+    ]
+    has_quorum = len(others) >= quorum_of(wanted) and any(_has_writes(incident, own) for own in others)
+    steps: Manual = (
+        "save a snapshot from each node, and decide which has the data to keep",
+        "restore that one on all nodes, each with its own --name and --initial-advertise-peer-urls and the "
+        "same --initial-cluster",
+    )
+    if has_quorum:
+        steps = (f"save a snapshot from {row.name} if clients have written to it", replace_manually(row))
+    return Cause(
+        Code.OTHER_CLUSTER,
+        "defaults",
+        (row,),
+        f"{row.name} is a separate cluster of one member, although its initial-cluster lists {wanted}",
+        "Its data is from a restore or a first start without that setting, so etcd now ignores it.",
+        steps,
+        explains=(*splits, *incident.problems("nodes", "peer URLs")),
+        proof=f"it has the member ID {DEFAULT_MEMBER_ID:x}, which etcd derives from its default settings",
     )
 
 

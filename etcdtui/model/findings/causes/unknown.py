@@ -39,6 +39,9 @@ def unknown(incident: Incident, row: EndpointRow, links: Sequence[Link]) -> Caus
     node, own = incident.node(row), own_link(incident, row)
     if incident.serves(row) or row.state is State.NOT_PERMITTED or not incident.is_member(row):
         return None
+    if (status := row.reading.answer) and not incident.state.is_ours(status):
+        # The check "cluster ID" reports it.
+        return None
     if own.failed is Layer.GRPC and (
         row.reading.hint or (row.node is None and peers_see(incident.state, row))
     ):
