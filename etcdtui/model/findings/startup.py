@@ -60,7 +60,8 @@ FAILURES = (
     Failure(r"cluster ID mismatch", Code.OTHER_CLUSTER,
             "it belongs to another cluster, because it was started with other data or with "
             "--initial-cluster-state new", while_running=True),
-    Failure(r"unmatched member while checking PeerURLs", Code.PEER_URL_MISMATCH,
+    Failure(r"unmatched member while checking PeerURLs|no match found for existing member",
+            Code.PEER_URL_MISMATCH,
             "its --initial-cluster has a peer URL that is not in the member list", _SET_INITIAL_CLUSTER),
     Failure(r"member count is unequal", Code.INITIAL_CLUSTER_WRONG,
             "its --initial-cluster does not list exactly the members", _SET_INITIAL_CLUSTER),

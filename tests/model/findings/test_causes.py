@@ -228,3 +228,50 @@ def test_quorum_is_not_recovered_if_a_repair_brings_it_back():
     case.findings.append(critical(Code.MEMBER_DATA_LOST, "n2: its data is gone", row=case.rows[1]))
     (quorum,) = (own for own in problems(case) if own.check == "quorum")
     assert (quorum.follows, quorum.remedy, quorum.manual) == ("files", "", ())
+
+
+def test_force_new_cluster_is_removed_before_the_members_are_replaced():
+    case = incident(settings={"force-new-cluster": "true"}, readings=[down(), down(), up(3, 3)])
+    removed = critical(Code.MEMBER_REMOVED, "n1 was removed", Remedy("replace-member", "1"))
+    first, *others = problems(
+        replace(case, state=replace(case.state, members=(member(3),)), findings=[removed])
+    )
+    assert first.code == "forced-new-cluster" and others and not any(own.remedy for own in others)
+
+
+@pytest.mark.parametrize(
+    ("error", "code"),
+    [("PeerURLs: no match found for existing member", "member-not-added"), ("novel", "start-failed")],
+)
+def test_node_without_a_member_is_not_started_into_the_same_error(error, code):
+    case = incident(RunState.FAILED, exit_error=error)
+    state = snapshot([up(1), up(2)], nodes=case.state.nodes)
+    first, *others = problems(
+        replace(case, state=state, findings=[startup.unknown_failure(state, state.rows[2], error)])
+    )
+    assert first.code == code and not any(own.remedy == "start-node" for own in (first, *others))
+
+
+@pytest.mark.parametrize("address", ["192.0.2.3", "192.0.2.1"])
+def test_loopback_peer_url_is_a_cause_only_between_machines(address):
+    url = "http://192.0.2.3:2380"
+    case = incident(settings={"initial-advertise-peer-urls": url}, addresses=(address,))
+    case.evidence["n1"].addresses = ("192.0.2.1",)
+    members = (member(1, peer_urls=("http://192.0.2.1:2380",)), member(2), member(3))
+    first = problems(replace(case, state=replace(case.state, members=members)))[0]
+    assert (f"member update 3 --peer-urls={url}" in manual_of(first)) == (address == "192.0.2.3")
+
+
+def test_members_that_all_try_to_join_are_not_just_started():
+    case = incident(
+        RunState.FAILED, {"initial-cluster": "n3=a"}, exit_error="cannot fetch cluster info", starts=[]
+    )
+    state = replace(case.state, rows=case.state.rows[2:])
+    first, *others = problems(replace(case, state=state, findings=[]))
+    assert "initial-cluster-state=new" in manual_of(first) and not any(own.remedy for own in (first, *others))
+
+
+def test_joining_member_is_not_started_while_its_handshakes_fail():
+    probes = {member(n).peer_urls[0]: Probe(Layer.TCP, Layer.TLS, "bad certificate") for n in (1, 2)}
+    results = problems(incident(RunState.FAILED, probes=probes, exit_error="cannot fetch cluster info"))
+    assert "bad certificate" in results[0].cause and not any(own.remedy for own in results)

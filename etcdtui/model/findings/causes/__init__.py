@@ -33,6 +33,7 @@ _PROVEN: tuple[_Check, ...] = (
     files.lost_wal,
     odd_one.default_identity,
     odd_one.other_member,
+    odd_one.loopback_peer_url,
     odd_one.not_added,
     settings.wrong_initial_cluster,
     settings.forced_new_cluster,
@@ -103,7 +104,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     specific = {finding.row for finding in incident.with_code(*_NOT_OF_SETTINGS)}
     run(_AFTER_EXIT, (row for row in incident.rows if row not in running and row.key not in specific))
     accept(is_vague=True)
-    run([exits.missing_address, exits.exited])
+    run([exits.missing_address, exits.nothing_to_join, exits.exited])
     run([network.unreachable_peers], running)
     blocked = {row.name for cause in causes if cause.code.check == "network" for row in cause.rows}
     others = [link for link in links if link.source not in blocked]

@@ -8,14 +8,16 @@ from dataclasses import replace
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import on_node
-from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
 from etcdtui.model.findings.codes import DATA_IS_GONE, Code
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Remedy
+from etcdtui.model.settings.effective import split_urls
 
 CLOCK_MARGIN = 3.0
 """Seconds by which etcd's own last write to a file can be newer than its last log line."""
 _CANNOT_BIND = re.compile(r"listen tcp (\[?([\da-f.:]+)\]?):\d+: bind: cannot assign")
+_NO_CLUSTER = "cannot fetch cluster info"
 _ACKNOWLEDGED = re.compile(r"tocommit\((\d{1,20})\)")
 
 
@@ -104,10 +106,44 @@ def missing_address(incident: Incident, row: EndpointRow) -> Cause | None:
     return None
 
 
+def nothing_to_join(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report members that have all tried to join. etcd asks its peers only if it has no WAL."""
+    members = list(filter(incident.is_member, incident.rows))
+    if row not in members or not all(_NO_CLUSTER in incident.exit_error(own) for own in members):
+        return None
+    listed = split_urls(incident.settings(row).get("initial-cluster"))
+    if len(listed) != len(members) or any(storage_of(incident.state, own).has_data for own in members):
+        return None
+    step = "find or mount the data directories, or restore a snapshot"
+    if not any(map(incident.good_start, members)):
+        step = f"if the cluster has never stored data, set initial-cluster-state=new everywhere; else {step}"
+    return Cause(
+        Code.INITIAL_CLUSTER_WRONG,
+        "existing",
+        (row,),
+        "no member has data, and all have initial-cluster-state=existing, so there is no cluster to join",
+        "Each member waits for the others, so a start would fail in the same way.",
+        (step,),
+        needs_restart=True,
+    )
+
+
+def _failing_probe(incident: Incident, row: EndpointRow) -> str:
+    """Return the error of a probe, if some peers run and the node reaches none of them."""
+    running = (other for other in incident.rows if other is not row and is_running(other))
+    urls = (url for other in running for url in peer_urls(other, incident.members))
+    probes = list(filter(None, map(incident.node(row).probes.get, urls)))
+    return f"{probes[0].failed}: {probes[0].error}" if probes and all(own.failed for own in probes) else ""
+
+
 def exited(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report an error that nothing else explains. A start is advised only if it can end differently."""
     node, error = incident.node(row), incident.exit_error(row)
-    if not error or row.node is None or not row.node.run_state.has_ended or not incident.is_member(row):
+    if not error or row.node is None or not row.node.run_state.has_ended:
+        return None
+    if not incident.is_member(row) and all(
+        own.row != row.key for own in incident.with_code(Code.START_FAILED)
+    ):
         return None
     if any(own.remedies and own.row in (row.key, row.name) for own in incident.problems("drift")):
         # The StatefulSet's checks also know the errors of a chart's start script.
@@ -129,6 +165,9 @@ def exited(incident: Incident, row: EndpointRow) -> Cause | None:
         reason = "Its certificates and addresses are valid now, so a start may succeed."
     elif changed := _changed_since_exit(incident, row, of_data=False):
         reason = f"{changed[0]} has changed since then, so a start may succeed."
+    elif incident.lacked_peers(row) and (probe := _failing_probe(incident, row)):
+        cause = _exited(incident, row, error, may_start=False)
+        return replace(cause, reason=f"Its node still reaches no peer ({probe}).")
     elif incident.lacked_peers(row):
         reason = "It needs its peers to start. A start succeeds once they can be reached."
     cause = _exited(incident, row, error, may_start=bool(reason))

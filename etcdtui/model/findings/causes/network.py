@@ -145,13 +145,14 @@ def _cause(
         text = f"TCP to the {side} port {ports} fails ({error})"
         words = {word for _, address in sources for word in (str(address.port), address.host)}
         reason = _firewall(incident, blamed, words) or _BLOCKED
-        if "cannot assign" in error:
-            reason = "The node has no free local port; see the sysctl net.ipv4.ip_local_port_range."
         steps = [
             f"allow TCP from {names if side == 'peer' else 'its clients'} to {address}"
             for (_, address), names in sources.items()
         ]
         steps = [*_route_removals(incident, words)] or steps
+        if "cannot assign" in error:
+            reason = "The node has no free local port."
+            steps = [on_node(links[0].source, "close connections, or widen net.ipv4.ip_local_port_range")]
         rules = (rule for node in incident.evidence.values() for rule in node.firewall)
         if any(mentions(rule, f"sport {ports}") for rule in rules):
             steps.append(f"allow the replies from port {ports} too")

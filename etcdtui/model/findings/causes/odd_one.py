@@ -14,14 +14,18 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
 from etcdtui.model.health import Manual, Remedy, Step
+from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.facts import CertificateFact, Defect, Role
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import duration
 
 _CAS = (Role.PEER_CA, Role.SERVER_CA)
-JOIN_ERROR = "member count is unequal|unmatched member while checking PeerURLs"
+JOIN_ERROR = (
+    "member count is unequal|unmatched member while checking PeerURLs|no match found for existing member"
+)
 DEFAULT_MEMBER_ID = 0x8E9E05C52164694D
 """The ID of a member with the peer URL http://localhost:2380 and the default token."""
 Rows = Sequence[EndpointRow]
@@ -136,7 +140,7 @@ def cluster_id(incident: Incident, row: EndpointRow) -> str:
 def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a member whose peer port has another cluster ID. Both sides log the mismatch."""
     reference, odd = sides(incident, lambda other: cluster_id(incident, other))
-    if row not in odd or row.reading.answered or not incident.is_member(row):
+    if row not in odd or row.reading.answered or not (incident.is_member(row) or is_running(row)):
         return None
     ids = f"{cluster_id(incident, row)}, and {cluster_id(incident, reference[0])} on {names(reference)}"
     has_quorum = quorum_status(incident.state).has_quorum and all(map(incident.serves, reference))
@@ -245,7 +249,17 @@ def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
     if waiting := [other.member for other in incident.rows if other.member and not other.member.started]:
         text = f"{row.name} has the peer URL {urls[0]}, but was added with {', '.join(waiting[0].peer_urls)}"
         step = f"run `etcdctl member update {waiting[0].hex_id} --peer-urls={','.join(urls)}`"
-        return Cause(Code.PEER_URL_MISMATCH, row.name, (row,), text, steps=(step,), needs_restart=True)
+        related = incident.with_code(Code.PEER_URL_MISMATCH, Code.MEMBER_NEVER_STARTED)
+        return Cause(
+            Code.PEER_URL_MISMATCH,
+            row.name,
+            (row,),
+            text,
+            "`member add` was run with another URL.",
+            (step,),
+            needs_restart=True,
+            explains=tuple(own for own in related if own.row in (row.key, waiting[0].hex_id)),
+        )
     return Cause(
         Code.MEMBER_NOT_ADDED,
         row.name,
@@ -255,6 +269,33 @@ def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
         (replace_manually(row),),
         remedies=(Remedy("replace-member", row.key),),
         explains=tuple(incident.problems("number of voters")),
+    )
+
+
+def loopback_peer_url(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a member that is listed with a loopback address, although its peers are on other machines."""
+    listed, own = peer_urls(row, incident.members), set(incident.node(row).addresses)
+    others = (incident.node(other).addresses for other in incident.rows if other is not row)
+    if row.member is None or not listed or not all(map(is_loopback, listed)):
+        return None
+    is_remote = any(not is_loopback(url) for member in incident.members for url in member.peer_urls)
+    if not is_remote or not own or not any(addresses and own.isdisjoint(addresses) for addresses in others):
+        return None
+    wanted = incident.settings(row).get("initial-advertise-peer-urls")
+    is_set = bool(parse_address(wanted)) and not is_loopback(wanted)
+    steps: list[Step] = [on_node(row.name, "put its own address into its peer URL settings")] * (not is_set)
+    if not quorum_status(incident.state).has_quorum:
+        steps.append("bring back a quorum, with recover-quorum if this member is needed for it")
+    steps.append(f"run `etcdctl member update {row.member.hex_id} --peer-urls={wanted if is_set else 'URL'}`")
+    return Cause(
+        Code.PEER_URL_MISMATCH,
+        row.name,
+        (row,),
+        f"{row.name} has the peer URL {listed[0]} in the member list, which other machines cannot reach",
+        "That is etcd's default at a first start or a restore. Later settings do not change the member list.",
+        tuple(steps),
+        needs_restart=not is_set or not is_running(row),
+        explains=tuple(own for own in incident.problems("peer URLs") if row.name in own.members),
     )
 
 

@@ -137,7 +137,11 @@ def wrong_advertised_url(incident: Incident, row: EndpointRow) -> Cause | None:
 
 def wrong_initial_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a member that was added, and whose initial-cluster differs from the member list."""
-    settings, symptom = incident.settings(row), re.search(JOIN_ERROR, incident.exit_error(row))
+    settings, error = incident.settings(row), incident.exit_error(row)
+    others = {url for own in incident.members if own != row.member for url in own.peer_urls}
+    listed = {entry.partition("=")[2] for entry in split_urls(settings.get("initial-cluster"))}
+    has_no_peer = bool(others) and others.isdisjoint(listed)
+    symptom = re.search(JOIN_ERROR + "|cannot fetch cluster info" * has_no_peer, error)
     if row.member is None or row.member.started or not symptom or not settings.get("name"):
         return None
     if set(split_urls(settings.get("initial-advertise-peer-urls"))) != set(row.member.peer_urls):
@@ -153,16 +157,23 @@ def wrong_initial_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
 def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report nodes that have split from each other. Removing the flag does not undo that."""
     settings, split = incident.settings(row), incident.problems("membership")
-    if not is_enabled(settings, "force-new-cluster") or not split or not is_running(row):
+    removed = incident.problems("removed member") * (len(incident.members) == 1)
+    if not is_enabled(settings, "force-new-cluster") or not (split or removed) or not is_running(row):
         return None
     where = settings.values["force-new-cluster"].where
+    text = f"{row.name} runs with force-new-cluster ({where}), so it has removed all other members"
+    steps = split[0].manual if split else ("keep the data of the other nodes, and diagnose again",)
     return Cause(
         Code.FORCED_NEW_CLUSTER,
         "force-new-cluster",
         (row,),
-        f"split brain: {row.name} runs with force-new-cluster ({where}), so it has removed all other members",
-        steps=(on_node(row.name, f"remove `force-new-cluster` from {where}"), *split[0].manual),
-        explains=tuple(incident.problems("membership", "nodes", "data", "number of voters")),
+        f"split brain: {text}" if split else text,
+        ""
+        if split
+        else "It does that at every start, so members that are added again would be removed again.",
+        (on_node(row.name, f"remove `force-new-cluster` from {where}"), *steps),
+        explains=(*removed, *incident.problems("membership", "nodes", "data", "number of voters")),
+        proof="the setting was read on the node",
     )
 
 
