@@ -258,7 +258,8 @@ def test_loopback_peer_url_is_a_cause_only_between_machines(address):
     case = incident(settings={"initial-advertise-peer-urls": url}, addresses=(address,))
     case.evidence["n1"].addresses = ("192.0.2.1",)
     members = (member(1, peer_urls=("http://192.0.2.1:2380",)), member(2), member(3))
-    first = problems(replace(case, state=replace(case.state, members=members)))[0]
+    rows = (replace(case.rows[0], member=members[0]), *case.rows[1:])
+    first = problems(replace(case, state=replace(case.state, members=members, rows=rows)))[0]
     assert (f"member update 3 --peer-urls={url}" in manual_of(first)) == (address == "192.0.2.3")
 
 
