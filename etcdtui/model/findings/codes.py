@@ -1,4 +1,4 @@
-"""The stable codes of findings. docs/findings.md describes each of them."""
+"""The stable codes of findings. docs/findings.md lists them."""
 
 from __future__ import annotations
 

@@ -44,14 +44,24 @@ def test_most_urgent_finding_comes_first() -> None:
     assert rule_of(items[-1]) is None
 
 
+def documented_checks() -> list[list[str]]:
+    """Return the cells of the table of checks."""
+    page = (ROOT / "docs" / "findings.md").read_text(encoding="utf-8")
+    table = page.partition("| check | reported when | codes |\n")[2].partition("\n\n")[0]
+    return [line.strip("| ").split(" | ") for line in table.splitlines()[1:]]
+
+
 def test_documented_table_matches_the_rules() -> None:
-    table = "".join(f"| [{r.name}]({r.link}) | {r.limit} | {r.cause} |\n" for r in RULES)
-    assert table in (ROOT / "docs" / "findings.md").read_text(encoding="utf-8"), table
+    linked = [(check, limit) for check, limit, _ in documented_checks() if check.startswith("[")]
+    assert linked == [(f"[{rule.name}]({rule.link})", rule.limit) for rule in RULES]
 
 
 def test_documented_codes_match_the_enum() -> None:
-    page = (ROOT / "docs" / "findings.md").read_text(encoding="utf-8")
-    documented = re.findall(r"^\| `([a-z-]+)` \| ([\w ]+) \|", page, re.MULTILINE)
+    documented = [
+        (code, check.lstrip("[").partition("]")[0])
+        for check, _, codes in documented_checks()
+        for code in re.findall(r"`([a-z-]+)`", codes)
+    ]
     assert documented == [(code.value, code.check or "any") for code in Code]
 
 
