@@ -19,7 +19,9 @@ ROOT = Path(__file__).parents[1]
 
 PRIVATE_NAMES = {
     "etcd3:Etcd3Client": "_get_secure_creds",
-    "paramiko:Transport": "_channels _parse_disconnect _parse_newkeys _send_message _send_user_message",
+    "paramiko:Transport": (
+        "_channels _handler_table _parse_disconnect _parse_newkeys _send_message _send_user_message"
+    ),
     "paramiko:Channel": "_set_transport",
     "paramiko.agent:AgentSSH": "_connect",
     "paramiko.auth_handler:AuthHandler": (

@@ -15,11 +15,12 @@ from etcdtui.config.profiles import Config, Profile, UiSettings
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import State
 from etcdtui.model.text import sanitize
-from etcdtui.providers.base import Connectable, Provider
+from etcdtui.providers.base import Connectable, ConnectsInBackground, Provider
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 
 GRPC_PACKAGE = "etcdtui.etcd.rpc"
+POLLER_MODULE = "etcdtui.runtime.polling.poller"
 CONNECT_TIMEOUT = 20.0
 
 
@@ -59,10 +60,13 @@ def running(
     patient: bool = False,
 ) -> Iterator[Session]:
     """Connect a provider and yield a running session for it. See `opened` for the arguments."""
-    # Import before the timeout starts, because on a busy machine the import can exceed the poll timeout.
-    with deferred_signals():
-        import_module(GRPC_PACKAGE)
     with contextlib.closing(Session.of(provider, profile, settings, read_only=read_only)) as session:
+        if isinstance(provider, ConnectsInBackground):
+            provider.start_connecting()
+        # Import before the timeout starts, because on a busy machine the import can exceed the poll timeout.
+        with deferred_signals():
+            import_module(GRPC_PACKAGE)
+            import_module(POLLER_MODULE)
         if isinstance(provider, Connectable):
             with contextlib.suppress(*([ProviderError] if patient else [])):
                 provider.connect(session.state().scaled(CONNECT_TIMEOUT))

@@ -69,6 +69,14 @@ class Connectable(Protocol):
 
 
 @runtime_checkable
+class ConnectsInBackground(Protocol):
+    """A provider whose logins can run while etcdtui is still importing its code."""
+
+    def start_connecting(self) -> None:
+        """Start the logins without waiting for them. `Connectable.connect` reports any error."""
+
+
+@runtime_checkable
 class Reconnectable(Protocol):
     """A provider that reconnects automatically with increasing backoff."""
 

@@ -27,9 +27,11 @@ from etcdtui.cli.target import (
 from etcdtui.config.profiles import Config, LocalProfile, Profile, UiSettings
 from etcdtui.errors import UsageError
 from etcdtui.model.text import plural
+from etcdtui.providers.base import ConnectsInBackground
 from etcdtui.providers.factory import open_for_console, stop_local
 from etcdtui.runtime import console_signals
 from etcdtui.runtime.session import Session
+from etcdtui.shared_threads import spawn
 from etcdtui.ui.app import EtcdtuiApp, run_console
 from etcdtui.ui.prompter import ConsolePrompter
 
@@ -120,6 +122,9 @@ def _open(
         cleanup.finish(cluster.finish)
         session = Session.of(cluster.provider, profile, settings)
         cleanup.close(session.close)
+        if isinstance(cluster.provider, ConnectsInBackground):
+            # A prompt waits until the console runs.
+            spawn(cluster.provider.start_connecting, "connect")
         session.target = shlex.join(_target(args, config, profile))
         launched = session.watch_plans().expect_launch() if cluster.starts else lambda: None
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 
+from etcdtui.deferred_imports import deferred_imports
 from etcdtui.etcd.rpc import generated
 
 # gRPC's C core and its fork handlers log to stderr, which would corrupt the console's screen. Child processes
@@ -16,6 +17,8 @@ os.environ.pop("GRPC_TRACE", None)
 os.environ.update(GRPC_VERBOSITY="NONE", GRPC_ENABLE_FORK_SUPPORT="0", GLOG_minloglevel="3")
 generated.install()
 
-from etcdtui.etcd.rpc.endpoint import Endpoint, dial  # noqa: E402  # imports etcd3, which needs the setup above
+# The asyncio API, protobuf's pure-Python mode and etcd3's locks take a third of the import time.
+with deferred_imports("grpc.aio", "google.protobuf.internal.python_message", "tenacity", "uuid"):
+    from etcdtui.etcd.rpc.endpoint import Endpoint, dial
 
 __all__ = ["Endpoint", "dial"]

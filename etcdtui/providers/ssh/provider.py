@@ -10,6 +10,7 @@ import weakref
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
+from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 from urllib.parse import urlsplit
@@ -136,15 +137,19 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def _open(self, texts: Sequence[str]) -> None:
         # Start `ssh -G` now, so that it runs while paramiko is being imported.
         route = self._route
-        from etcdtui.providers.ssh.connection.shell import Shell
-        from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-
+        import_module("etcdtui.providers.ssh.connection.connection")
         routes = {text: route.hops(text, self._settings(text)) for text in texts}
         if (note := route.config.note) and note not in self.notes:
             self.notes += (note,)
             self.add_event(Severity.WARNING, note)
         if self.profile.this_host:
             routes = self._with_this_host(routes)
+        for hops in routes.values():
+            self._connection(hops).open()
+        # These imports run during the handshakes.
+        from etcdtui.providers.ssh.connection.shell import Shell
+        from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+
         for text, hops in routes.items():
             name = parse_host(text).host
             connection = self._connection(hops)
@@ -158,8 +163,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
                 shared = self.profile.host_tls or HostTls()
                 server_name = own_tls.server_name or shared.server_name
                 self._host_tls[name] = replace(own_tls, ca=own_tls.ca or shared.ca, server_name=server_name)
-        for host in self._hosts.values():
-            host.connection.open()
 
     def _with_this_host(self, routes: Mapping[str, tuple[Hop, ...]]) -> dict[str, tuple[Hop, ...]]:
         """Put this host first, with an empty route, and drop the routes that lead to it over SSH."""
@@ -204,6 +207,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
             self._time_factor = max(1.0, seconds / DEFAULT_TIMEOUT)
             for connection in self._connections.values():
                 connection.time_factor = self._time_factor
+
+    def start_connecting(self) -> None:
+        with contextlib.suppress(ProviderError):
+            self.hosts()
 
     def connect(self, timeout: float) -> str:
         """Connect to all hosts, probe each one, and return a one-line summary.

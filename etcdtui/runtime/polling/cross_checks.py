@@ -9,8 +9,9 @@ from __future__ import annotations
 
 import contextlib
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from itertools import permutations
 
 from etcdtui.errors import EtcdError, EtcdtuiError
@@ -19,6 +20,7 @@ from etcdtui.etcd.errors import is_permission_denied
 from etcdtui.model.cluster import EndpointStatus, RevisionGap
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.runtime.polling.readings import CrossCheckResults, PollerState, is_proxy_list
+from etcdtui.shared_threads import spawn
 
 Connect = Callable[[str], EtcdReader]
 _GAP_ATTEMPTS = 3
@@ -131,11 +133,10 @@ def run(
         began = time.monotonic()
         results = replace(results, quorum_confirmed=_read(known, connect, timeout), quorum_read_at=began)
     gaps = {(gap.behind, gap.ahead): gap for gap in results.gaps}
-    for url in statuses if compare_all else set(_suspected_gaps(known)):
-        for other_url in [other for other in statuses if _comparable(statuses[url], statuses[other])]:
-            with contextlib.suppress(EtcdtuiError):
-                if gap := _confirm_gap(connect(url), connect(other_url), timeout):
-                    gaps.setdefault((gap.behind, gap.ahead), gap)
+    suspects = statuses if compare_all else dict.fromkeys(_suspected_gaps(known))
+    pairs = [(a, b) for a in suspects for b in statuses if _comparable(statuses[a], statuses[b])]
+    for gap in _confirm_gaps(pairs, connect, timeout):
+        gaps.setdefault((gap.behind, gap.ahead), gap)
     results = replace(results, gaps=tuple(gaps.values()))
     for first, second in list(unresolved_twins(known)):
         is_clone = False
@@ -167,6 +168,19 @@ def _read(known: PollerState, connect: Connect, timeout: float) -> bool:
     except EtcdtuiError:
         return False
     return True
+
+
+def _confirm_gaps(pairs: Sequence[tuple[str, str]], connect: Connect, timeout: float) -> list[RevisionGap]:
+    """Compare all pairs of URLs at the same time; see `_confirm_gap`."""
+    gaps: list[RevisionGap | None] = [None] * len(pairs)
+
+    def compare(index: int) -> None:
+        with contextlib.suppress(EtcdtuiError):
+            gaps[index] = _confirm_gap(connect(pairs[index][0]), connect(pairs[index][1]), timeout)
+
+    for thread in [spawn(partial(compare, index), "compare") for index in range(len(pairs))]:
+        thread.join()
+    return [gap for gap in gaps if gap is not None]
 
 
 def _confirm_gap(member: EtcdReader, other: EtcdReader, timeout: float) -> RevisionGap | None:

@@ -55,10 +55,21 @@ def _are_nodes_late(state: ClusterState, known: PollerState) -> bool:
     return bool(state.provider_error) and not known.provider_error
 
 
+def _may_lack_nodes(known: PollerState) -> bool:
+    """Return whether the nodes must be listed again for the current members.
+
+    The first member list needs no second probe of the hosts if each member's node is already known.
+    """
+    if known.listed_for == ():
+        peer_urls = {url for node in known.nodes for url in node.peer_urls}
+        return any(peer_urls.isdisjoint(member.peer_urls) for member in known.members)
+    return known.listed_for != known.members
+
+
 def _unfinished(state: ClusterState, known: PollerState, began: Mapping[str, float]) -> dict[str, str]:
     """Return the missing results in the order of discovery, each with the worker that produces it."""
     work = {}
-    if "nodes" in began and (_are_nodes_late(state, known) or known.listed_for != known.members):
+    if "nodes" in began and (_are_nodes_late(state, known) or _may_lack_nodes(known)):
         work["the list of nodes"] = "nodes"
     if not state.provider_error:
         work |= {f"the probe of {sanitize(node.name)}": "nodes" for node in state.nodes if node.pending}

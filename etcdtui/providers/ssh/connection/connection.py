@@ -13,7 +13,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-import paramiko
+from etcdtui.deferred_imports import deferred_imports
+
+# paramiko needs invoke only for its own ssh_config parser.
+with deferred_imports("invoke"):
+    import paramiko
 from paramiko.ssh_exception import ChannelException as ChannelException
 from paramiko.ssh_exception import IncompatiblePeer, SSHException
 

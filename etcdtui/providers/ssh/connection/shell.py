@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import shlex
+import threading
 import time
 from collections.abc import Callable, Generator, Iterator, Sequence
+from concurrent.futures import Future
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
@@ -19,6 +23,7 @@ from etcdtui.providers.ssh.connection.launcher import Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts, without_wrapper
+from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
     import paramiko
@@ -157,6 +162,13 @@ class HostCommand:
         return checked(self.call(stdin), self.shell.name).text.strip()
 
 
+class _Series(threading.local):
+    """A thread's state within `Shell.series`."""
+
+    is_active = False
+    next_session: Future[paramiko.Channel | None] | None = None
+
+
 class Shell:
     """Runs commands on one host.
 
@@ -170,6 +182,7 @@ class Shell:
         self.connection = connection
         self.tools: frozenset[str] = frozenset()
         """The programs that are known to be installed."""
+        self._series = _Series()
         self._sudo = Sudo(name, connection.hop, secrets, self.run, allowed=may_sudo)
         self.has_passwordless_root = self._sudo.is_passwordless
         self.unlock = self._sudo.unlock
@@ -185,6 +198,44 @@ class Shell:
     def uid(self) -> int:
         """The login user's UID, or -1 until it has been detected."""
         return self._sudo.uid
+
+    @contextlib.contextmanager
+    def series(self) -> Iterator[None]:
+        """Within the block, open each command's session while the previous command runs.
+
+        This halves the round trips. Use it only for reads: for a change, opening the session shows that the
+        connection is alive, and a failure there means that nothing was sent.
+        """
+        series = self._series
+        was_active, series.is_active = series.is_active, True
+        try:
+            yield
+        finally:
+            series.is_active = was_active
+            if not was_active and (unused := series.next_session) is not None:
+                series.next_session = None
+                unused.add_done_callback(lambda done: (channel := done.result()) and channel.close())
+
+    def _session(self, timeout: float) -> paramiko.Channel:
+        """Return the session for a command. Raises ProviderError."""
+        series, connection = self._series, self.connection
+        prepared, series.next_session = series.next_session, None
+        channel = prepared.result() if prepared else None
+        if channel is None or channel.closed:
+            channel = connection.session(timeout, must_finish=True)
+        if series.is_active and not connection.is_local:
+            series.next_session = Future()
+            spawn(partial(self._prepare, series.next_session, timeout), "session")
+        return channel
+
+    def _prepare(self, session: Future[paramiko.Channel | None], timeout: float) -> None:
+        channel = None
+        try:
+            # For example, sshd's MaxSessions is reached. The next command then opens its own session.
+            with contextlib.suppress(ProviderError):
+                channel = self.connection.session(timeout)
+        finally:
+            session.set_result(channel)
 
     # -- as the login user -----------------------------------------------------------------------
 
@@ -204,7 +255,7 @@ class Shell:
 
         timeout *= self.connection.time_factor
         deadline = time.monotonic() + timeout
-        channel = self.connection.session(timeout, must_finish=True)
+        channel = self._session(timeout)
         label = f"{self.name}: `{shown(argv)}`"
         try:
             channel.settimeout(max(0.1, deadline - time.monotonic()))

@@ -6,11 +6,13 @@ import threading
 from typing import Any
 
 import paramiko
-from paramiko.common import MSG_CHANNEL_CLOSE, MSG_CHANNEL_EOF
+from paramiko.common import MSG_CHANNEL_CLOSE, MSG_CHANNEL_EOF, MSG_SERVICE_ACCEPT, MSG_SERVICE_REQUEST
+from paramiko.message import Message
 from paramiko.transport import ChannelMap
 
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.host_keys import CERTIFICATE
+from etcdtui.shared_threads import spawn
 
 
 class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no types
@@ -26,6 +28,8 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
         super().__init__(sock)
         self._channels = _Channels(self)
         self._postponed: list[Any] = []
+        self._has_requested_service = False
+        self._handler_table[MSG_SERVICE_ACCEPT] = lambda _message: None
         self.disconnect_reason = ""
         """The server's disconnect message, if it sent one. Untrusted text, already sanitized."""
 
@@ -72,6 +76,9 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
     def _send_message(self, data: Any) -> None:
         # Channel messages arrive here one at a time, because `_send_user_message` holds a lock.
         sender, kind = getattr(data, "sender", None), data.asbytes()[0]
+        if kind == MSG_SERVICE_REQUEST:
+            self._start_login_attempt(data)
+            return
         if sender is not None and not sender.may_send(kind):
             return
         try:
@@ -80,6 +87,27 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
             # Closing a channel of a broken connection is not an error.
             if kind not in (MSG_CHANNEL_EOF, MSG_CHANNEL_CLOSE):
                 raise
+
+    def _start_login_attempt(self, service_request: Any) -> None:
+        """Request the login service only once, and send the attempt without waiting for the confirmation.
+
+        paramiko requests it before every attempt, which doubles the round trips of a login. A server that
+        refuses the service disconnects (RFC 4253, 10).
+        """
+        if not self._has_requested_service:
+            self._has_requested_service = True
+            super()._send_message(service_request)
+        handler = self.auth_handler
+
+        def send_attempt() -> None:
+            try:
+                handler._parse_service_accept(Message(service_request.asbytes()[1:]))
+            except Exception as error:  # noqa: BLE001  # raised in the thread that waits for the attempt
+                self.saved_exception = error
+                handler.abort()
+
+        # An agent may take long to sign, and the caller's timeout starts only after this method returns.
+        spawn(send_attempt, "login")
 
     def _parse_disconnect(self, message: Any) -> None:
         message.get_int()

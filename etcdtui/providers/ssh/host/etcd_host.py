@@ -181,7 +181,7 @@ class EtcdHost(Host):
                     raise NodeError(error.message, host_tls_hint(self.given_name)) from None
                 return self.shell.read(path)
 
-        with self._client_tls_lock:
+        with self._client_tls_lock, self.shell.series():
             if files not in self._client_tls:
                 self._client_tls[files] = ClientTls(
                     read(files.ca), read(files.cert), read(files.key), files.server_name,

@@ -145,7 +145,7 @@ class Host:
 
     def probe(self, timeout: float = PROBE_TIMEOUT, *, full: bool = False) -> ProbeResult:
         """Probe the host now. Raises ProviderError if it is unreachable."""
-        with self._lock:
+        with self._lock, self.shell.series():
             try:
                 now = time.monotonic()
                 if full or not self.probed or now - self._last_full_probe > self._full_probe_interval():
