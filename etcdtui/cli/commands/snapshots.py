@@ -11,10 +11,9 @@ from contextlib import AbstractContextManager, nullcontext
 from fnmatch import fnmatchcase
 from functools import partial
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import select
-from etcdtui.cli.fleet import Reply, run_on_each
 from etcdtui.cli.output.printing import can_redraw, confirm, table
 from etcdtui.cli.output.results import Output, print_json, print_outcome
 from etcdtui.cli.session import opened
@@ -27,12 +26,13 @@ from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.backups import save_snapshot
 from etcdtui.ops.backups.address import is_address
-from etcdtui.ops.backups.files import locate
 from etcdtui.ops.backups.snapshots import directory_for, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
-from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
+
+if TYPE_CHECKING:
+    from etcdtui.cli.fleet import Reply
 
 
 def save(args: argparse.Namespace) -> int:
@@ -46,6 +46,8 @@ def save(args: argparse.Namespace) -> int:
     elif profiles := choose_several(args, config):
         if args.file:
             raise UsageError("--file cannot be used with several clusters", "use --directory")
+        from etcdtui.cli.fleet import run_on_each
+
         return run_on_each(profiles, args, partial(_reply, args, config))
     with opened(args, config) as session:
         saved = _save(args, config, session, has_bar=can_redraw(sys.stderr))
@@ -119,6 +121,8 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
 
 
 def _reply(args: argparse.Namespace, config: Config, session: Session) -> Reply:
+    from etcdtui.cli.fleet import Reply
+
     saved = _save(args, config, session)
     return Reply(0, "; ".join(filter(None, (saved.text, saved.deleted))), saved.figures)
 
@@ -137,6 +141,10 @@ def _wait_for_quorum(session: Session, *, allow_stale: bool) -> ClusterState:
             f"{sanitize(state.name)}: {quorum.sentence()}; recent writes may be missing",
             "save it anyway with --allow-stale",
         )
+
+    if quorum_status(state := session.settled()).has_quorum:
+        return state
+    from etcdtui.ops.engine.retry import retry_during_transition
 
     return retry_during_transition(require_quorum, session)
 
@@ -192,6 +200,8 @@ def _location(args: argparse.Namespace) -> str:
 
 
 def verify(args: argparse.Namespace) -> int:
+    from etcdtui.ops.backups.files import locate
+
     store, name = locate(args.file)
     if is_address(args.file) or name.endswith(".age"):
         location = store.location(name)
@@ -209,6 +219,8 @@ def verify(args: argparse.Namespace) -> int:
 
 
 def delete(args: argparse.Namespace) -> int:
+    from etcdtui.ops.backups.files import locate
+
     targets = [locate(word) for word in args.files]
     for store, name in targets:
         if store.record(name) is None:

@@ -45,6 +45,10 @@ _OPTIONS: tuple[tuple[str, int], ...] = (
     ("grpc.http2.ping_timeout_ms", 3_000),
     ("grpc.http2.max_pings_without_data", 0),
 )
+if tuple(map(int, grpc.__version__.split(".")[:2])) >= (1, 86):
+    # Receiving a snapshot in the calling thread halves its CPU time. gRPC 1.66 does not answer pings while
+    # that thread waits for a slow disk, so the connection would break.
+    _OPTIONS += (("SingleThreadedUnaryStream", 1),)
 KEEPALIVE_REQUEST_TIMEOUT = 15.0
 """Long enough for the keepalive options above to detect a dead connection."""
 
