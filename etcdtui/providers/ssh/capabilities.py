@@ -250,7 +250,8 @@ class NodeCapabilities:
     def node_config(self, node: str) -> NodeConfig:
         from etcdtui.providers.ssh.host.settings.node_config import read_config
 
-        return read_config(self._host(node))
+        with (host := self._host(node)).shell.series():
+            return read_config(host)
 
     def node_access(self, node: str) -> NodeAccess:
         from etcdtui.providers.ssh.host.detect.access import host_access

@@ -211,6 +211,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def start_connecting(self) -> None:
         with contextlib.suppress(ProviderError):
             self.hosts()
+        import_module("etcdtui.providers.ssh.endpoint")
 
     def connect(self, timeout: float) -> str:
         """Connect to all hosts, probe each one, and return a one-line summary.

@@ -14,13 +14,15 @@ import pytest
 from etcdtui.cli.commands import status
 from etcdtui.cli.output.verdict import problems
 from etcdtui.errors import DeadlineExceeded, NotYet, ProviderError
-from etcdtui.model.cluster import NODES_TIMEOUT, EndpointRow, State
+from etcdtui.model.cluster import NODES_TIMEOUT, EndpointRow, Node, State
 from etcdtui.model.findings import findings
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.base import Remote
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.ssh.provider import SshProvider
+from etcdtui.runtime.polling.pending import Pending
 from etcdtui.runtime.polling.poller import Poller
+from etcdtui.runtime.polling.readings import PollerState
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.cluster import header_lines
 from tests.ops.worlds import simple
@@ -189,3 +191,12 @@ def test_timeouts_grow_with_the_profile(tmp_path, timeout, factor):
             assert host.shell.run(["true"], timeout=77).code == 0
             host.connection.session.assert_any_call(77 * factor, must_finish=True)
             assert session.state().scaled(5) == 5 * factor
+
+
+@pytest.mark.parametrize(("known_nodes", "expected"), [(3, False), (2, True)])
+def test_first_member_list_waits_for_more_nodes_only_if_one_is_missing(known_nodes, expected):
+    members = simple(3).members
+    nodes = tuple(Node(member.name, peer_urls=member.peer_urls) for member in members[:known_nodes])
+    known = PollerState(readings={}, members=members, nodes=nodes, listed_for=())
+    state = Pending().mark(simple(3), known, {"nodes": 0})
+    assert ("the list of nodes" in state.pending) == expected

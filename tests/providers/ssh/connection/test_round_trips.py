@@ -4,10 +4,13 @@ import os
 from contextlib import closing
 
 import pytest
+from paramiko.common import MSG_CHANNEL_OPEN, MSG_SERVICE_REQUEST, MSG_USERAUTH_REQUEST
+from paramiko.packet import Packetizer
 
 from etcdtui.providers.ssh.connection.shell import Shell, Watch
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.provider import SshProvider
+from tests.providers.local.support import wait_until
 from tests.support.sshd import profile_of, sshds
 
 
@@ -44,3 +47,44 @@ def test_watch_never_returns_the_output_of_an_earlier_request(server, tmp_path):
             assert watch.ask(30) == value
             if value == "b":
                 watch.close()
+
+
+@pytest.fixture
+def sent(monkeypatch):
+    """The types of the SSH messages that were sent, in order."""
+    kinds, send = [], Packetizer.send_message
+
+    def record(self, message):
+        kinds.append(message.asbytes()[0])
+        send(self, message)
+
+    monkeypatch.setattr(Packetizer, "send_message", record)
+    return kinds
+
+
+def test_login_requests_its_service_once(server, sent):
+    with closing(SshProvider(profile_of(server, server.root))) as provider:
+        (host,) = provider.hosts().values()
+        host.connection.wait(30)
+    assert (sent.count(MSG_SERVICE_REQUEST), sent.count(MSG_USERAUTH_REQUEST)) == (1, 2)
+
+
+def test_series_opens_the_next_session_early_and_leaves_none_open(server, sent):
+    with closing(SshProvider(profile_of(server, server.root))) as provider:
+        (host,) = provider.hosts().values()
+        with host.shell.series():
+            assert [host.shell.run(["echo", word]).text for word in "abc"] == ["a\n", "b\n", "c\n"]
+            wait_until(lambda: sent.count(MSG_CHANNEL_OPEN) == 4, "a fourth session is open")
+        wait_until(lambda: server.log.count("Close session") == 4, "all sessions are closed")
+        assert host.shell.run(["echo", "d"]).text == "d\n"
+        assert sent.count(MSG_CHANNEL_OPEN) == 5
+
+
+def test_series_works_without_room_for_a_second_session(tmp_path):
+    with (
+        sshds(tmp_path, more="MaxSessions 1") as (server,),
+        closing(SshProvider(profile_of(server, server.root))) as provider,
+    ):
+        (host,) = provider.hosts().values()
+        with host.shell.series():
+            assert [host.shell.run(["echo", word]).text for word in "abc"] == ["a\n", "b\n", "c\n"]

@@ -260,7 +260,8 @@ class DataDir:
         if (staged := self.staged) is not None and files.list() == staged[0]:
             self.staged = None
             return replace(staged[1], path=files.path)
-        return inspect(self.host.name, files)
+        with self.host.shell.series():
+            return inspect(self.host.name, files)
 
     def data_files(self) -> ShellFiles:
         """Return read-only access to the database and the WAL."""
