@@ -25,6 +25,7 @@ from etcdtui.providers.base import HasLogs, Provider, ReadOnlyProvider, Reconnec
 if TYPE_CHECKING:
     from etcdtui.etcd.values import KeyValue
     from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+    from etcdtui.model.observed.evidence import Evidence
     from etcdtui.model.observed.facts import ClusterFacts
     from etcdtui.model.views.charts import Values
     from etcdtui.ops.engine.action import Action, Prompt
@@ -527,32 +528,49 @@ class Session:
         return replace(report, findings=health.add_provider_findings(report.findings, self.provider, state))
 
     def diagnose(
-        self, on_result: Callable[[EndpointHealth], object] = bool, *, compare_data: bool = False
+        self,
+        on_result: Callable[[EndpointHealth], object] = bool,
+        *,
+        compare_data: bool = False,
+        watch_until: float = 0.0,
     ) -> HealthReport:
         """Check the health, read all other sources of facts, and plan the remedies.
 
         Args:
             on_result: see `check_health`.
             compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
+            watch_until: the monotonic time until which the members are polled before they are judged.
         """
         from etcdtui.model.findings.causes.folding import without_conflicts
-        from etcdtui.model.findings.causes.incident import distinct_rows
-        from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT, investigate, with_crashes
+        from etcdtui.runtime.diagnosis.sources import investigate, with_crashes
+        from etcdtui.runtime.diagnosis.watching import outline, read_while_watching
 
         self.settled()
+        early = read_while_watching(self, self._read_facts, watch_until)
+        self.settled()
         self._keep_latest(self._poller.fresh(self._poller.patience, compare_all=True))
-        state = self.check_data(self.settled(), "thorough")
-        facts = self._facts.read(replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT))
+        state = self.settled()
+        if early is not None and early.outline == outline(state):
+            facts, evidence = early.facts, early.evidence
+        else:
+            state = self.check_data(state, "thorough")
+            facts, evidence = self._read_facts(state), None
         state = replace(state, facts=facts.condensed(time.time()))
 
-        def examine(state: ClusterState) -> HealthReport:
+        def examine(state: ClusterState, evidence: Evidence | None = None) -> HealthReport:
             check = partial(self.check_health, state, on_result=on_result)
-            return investigate(self, state, facts, check, with_hashes=compare_data)
+            return investigate(self, state, facts, check, with_hashes=compare_data, evidence=evidence)
 
-        report = examine(state)
+        report = examine(state, evidence)
         if corrected := with_crashes(self, state):
             state, report = corrected, examine(corrected)
         return replace(report, findings=without_conflicts(self.plan_remedies(report.findings, state)))
+
+    def _read_facts(self, state: ClusterState) -> ClusterFacts:
+        from etcdtui.model.findings.causes.incident import distinct_rows
+        from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT
+
+        return self._facts.read(replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT))
 
     def compare_data(self) -> Finding:
         """Compare the data of all voters. This reads their whole databases."""

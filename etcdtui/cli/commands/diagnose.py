@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import argparse
 import time
+from collections.abc import Callable
 from functools import partial
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui import exit_codes
-from etcdtui.cli.fleet import Reply, run_on_each
+from etcdtui.cli.output.printing import progress_line
 from etcdtui.cli.output.results import print_json
 from etcdtui.cli.output.verdict import is_out_of_service
-from etcdtui.cli.parsing.action_arguments import remedy_line
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.model.cluster import ClusterState
@@ -31,9 +31,10 @@ from etcdtui.model.health import Finding
 from etcdtui.model.observed.network import Link, legend, matrix
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import plural, sanitize
-from etcdtui.runtime.diagnosis.sources import find_slow_clients
-from etcdtui.runtime.diagnosis.writers import find_most_written
 from etcdtui.runtime.session import Session
+
+if TYPE_CHECKING:
+    from etcdtui.cli.fleet import Reply
 
 METRICS_INTERVAL = 0.5
 """Seconds between two scrapes of the metrics. Disk latency is computed from their difference."""
@@ -55,9 +56,11 @@ class _Diagnosis(NamedTuple):
 def diagnose(args: argparse.Namespace) -> int:
     config = read_config(args)
     if profiles := choose_several(args, config):
+        from etcdtui.cli.fleet import run_on_each
+
         return run_on_each(profiles, args, partial(_reply, args))
-    with opened(args, config) as session:
-        result = _diagnose(args, session)
+    with opened(args, config) as session, progress_line() as show:
+        result = _diagnose(args, session, show)
     target = target_arguments(args)
     if args.output == "json":
         print_json(_objects(result, target))
@@ -72,15 +75,25 @@ def diagnose(args: argparse.Namespace) -> int:
     return result.exit_code
 
 
-def _diagnose(args: argparse.Namespace, session: Session) -> _Diagnosis:
+def _diagnose(args: argparse.Namespace, session: Session, show: Callable[[str], object] = bool) -> _Diagnosis:
+    show("polling the members")
     session.read_metrics(METRICS_INTERVAL)
     session.settled()
-    time.sleep(args.watch)
-    report = session.diagnose(compare_data=args.data)
+    until = time.monotonic() + args.watch
+    show(f"watching the members for {args.watch:g} s, and checking the nodes")
+    # These imports run during the watch.
+    from etcdtui.runtime.diagnosis.sources import find_slow_clients
+    from etcdtui.runtime.diagnosis.writers import find_most_written
+
+    report = session.diagnose(
+        lambda _: show("checking health and logs"), compare_data=args.data, watch_until=until
+    )
     findings, state = list(report.findings), session.state()
     if args.writes:
+        show("counting writes")
         findings.append(find_most_written(session, args.writes))
     if args.clients:
+        show("reading slow requests")
         findings += find_slow_clients(session)
     links = report.links if args.network else ()
     if args.network and not links:
@@ -97,6 +110,8 @@ def _diagnose(args: argparse.Namespace, session: Session) -> _Diagnosis:
 
 
 def _reply(args: argparse.Namespace, session: Session) -> Reply:
+    from etcdtui.cli.fleet import Reply
+
     result = _diagnose(args, session)
     skipped = unchecked(result.findings)
     shown = [finding for finding in result.findings if finding.is_problem or finding.severity is Severity.OK]
@@ -118,6 +133,8 @@ def _headline(finding: Finding) -> str:
 
 
 def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str]:
+    from etcdtui.cli.parsing.action_arguments import remedy_line
+
     if finding.follows:
         return [f"  therefore {sanitize(finding.check)}: {sanitize(finding.message)}"]
     lines = [_headline(finding)]
@@ -146,6 +163,8 @@ def _objects(result: _Diagnosis, target: list[str]) -> list[dict[str, object]]:
 
 
 def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[str, object]:
+    from etcdtui.cli.parsing.action_arguments import remedy_line
+
     rule, fix = _rule(finding), remedy_line(finding, state, target)
     basis = certainty_of(finding, target)
     return {

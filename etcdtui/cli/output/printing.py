@@ -6,7 +6,7 @@ import contextlib
 import os
 import sys
 import unicodedata
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, TextIO
 
 from etcdtui.errors import UsageError
@@ -53,6 +53,37 @@ def table(titles: Sequence[str], rows: Iterable[Sequence[str]], *, max_padding: 
 def can_redraw(stream: TextIO) -> bool:
     """Return whether a stream is a terminal on which a line can be replaced."""
     return stream.isatty() and os.environ.get("TERM") not in ("dumb", "unknown")
+
+
+@contextlib.contextmanager
+def progress_line() -> Iterator[Callable[[str], None]]:
+    """Yield a function that replaces a line of progress on stderr. Only a terminal shows the line."""
+    is_shown = can_redraw(sys.stderr)
+
+    def show(text: str) -> None:
+        if is_shown:
+            with contextlib.suppress(OSError):
+                # A line that wraps could not be replaced.
+                room = (os.get_terminal_size(sys.stderr.fileno()).columns or 80) - 1
+                print(f"\r\x1b[K{text[:room]}", end="", file=sys.stderr, flush=True)
+
+    @contextlib.contextmanager
+    def hidden() -> Iterator[None]:
+        nonlocal is_shown
+        show("")
+        is_shown = False
+        try:
+            yield
+        finally:
+            is_shown = Prompts.guard is hidden and can_redraw(sys.stderr)
+
+    Prompts.guard = hidden
+    try:
+        yield show
+    finally:
+        Prompts.guard = contextlib.nullcontext
+        show("")
+        is_shown = False
 
 
 def print_error(text: str) -> None:

@@ -30,7 +30,7 @@ from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.logs import LINES, log_findings, slow_requests
 from etcdtui.model.health import Finding, HealthReport
-from etcdtui.model.observed.evidence import NodeEvidence
+from etcdtui.model.observed.evidence import Evidence, NodeEvidence
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.surroundings import without_credentials
 from etcdtui.model.state.dependents import Readiness
@@ -83,14 +83,19 @@ def investigate(
     check_health: Callable[[], HealthReport],
     *,
     with_hashes: bool = False,
+    evidence: Evidence | None = None,
 ) -> HealthReport:
-    """Check the health and probe the nodes at the same time, then find the root causes."""
-    evidence: dict[str, NodeEvidence] = {}
-    probing = spawn(lambda: evidence.update(collect(session, state, facts)), "evidence")
+    """Check the health and probe the nodes at the same time, then find the root causes.
+
+    Args:
+        evidence: the result of the probes, if they have already run.
+    """
+    nodes: dict[str, NodeEvidence] = {}
+    probing = spawn(lambda: nodes.update(evidence or collect(session, state, facts)), "evidence")
     report = check_health()
     findings = complete(session, state, report, with_hashes=with_hashes)
     probing.join()
-    incident = Incident(state, facts, evidence, findings)
+    incident = Incident(state, facts, nodes, findings)
     links = peer_links(incident)
     return replace(report, findings=explain(incident, links), links=links)
 

@@ -1,0 +1,62 @@
+"""Reads the nodes while a diagnosis watches the members, so that the two waits overlap."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from typing import NamedTuple
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.observed.evidence import Evidence
+from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.runtime.diagnosis.evidence import collect
+from etcdtui.runtime.open_cluster import OpenCluster
+from etcdtui.shared_threads import spawn
+
+MAX_LEAD = 5.0
+"""Seconds before the end of a long watch at which the reading starts, so that its results are recent."""
+
+
+class EarlyResults(NamedTuple):
+    """They are valid only for a state with the same `outline`."""
+
+    outline: object
+    facts: ClusterFacts
+    evidence: Evidence
+
+
+def outline(state: ClusterState) -> object:
+    """Return a value that changes when a member restarts, fails, joins or leaves, or another one leads."""
+    rows = [(row.key, row.state, row.node and (row.node.run_state, row.node.pid)) for row in state.rows]
+    return rows, state.members, state.leadership, state.alarms, state.revision_gaps, state.data_loss
+
+
+def read_while_watching(
+    session: OpenCluster,
+    read_facts: Callable[[ClusterState], ClusterFacts],
+    until: float,
+) -> EarlyResults | None:
+    """Wait until a monotonic time, and read the nodes meanwhile.
+
+    Returns None if that time has passed, or if a member does not respond. The logs and ports of a failing
+    member change too quickly to be read early.
+    """
+    if time.monotonic() >= until:
+        return None
+    _sleep_until(until - MAX_LEAD)
+    state, results = session.state(), None
+    if not state.pending and all(row.reading.answered for row in state.rows):
+        # If this finds a loss, the outline changes.
+        checking = spawn(partial(session.check_data, state, "thorough"), "data")
+        facts = read_facts(state)
+        evidence = collect(session, replace(state, facts=facts.condensed(time.time())), facts)
+        checking.join()
+        results = EarlyResults(outline(state), facts, evidence)
+    _sleep_until(until)
+    return results
+
+
+def _sleep_until(when: float) -> None:
+    time.sleep(max(0.0, when - time.monotonic()))
