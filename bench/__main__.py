@@ -1,4 +1,4 @@
-"""`python -m bench` runs the benchmarks. Only a run without arguments updates docs/measurements.md."""
+"""Runs the benchmarks. A run without arguments, or with --save, updates docs/measurements.md."""
 
 from __future__ import annotations
 
@@ -33,12 +33,15 @@ from bench.measure import Row
 PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
     "status": ("Status and single commands", status.run),
     "console": ("Console", console.run),
+    "memory": ("Console", console.run_memory),
     "undelete": ("Undelete and snapshots", undelete.run),
-    "snapshot": ("Undelete and snapshots", snapshot.run),
+    "snapshot-save": ("Undelete and snapshots", snapshot.run_save),
+    "snapshot-read": ("Undelete and snapshots", snapshot.run_read),
     "purge": ("Purge", purge.run),
     "purge-writer": ("Purge", purge_writer.run),
     "scale": ("Membership", scale.run),
     "keys": ("Key browser", keys.run),
+    "bootstrap": ("SSH and Kubernetes", ssh.run_bootstrap),
     "ssh": ("SSH and Kubernetes", ssh.run),
     "kube": ("SSH and Kubernetes", kube.run),
     "undelete-memory": ("Undelete and snapshots", undelete_memory.run),
@@ -52,7 +55,9 @@ def main(argv: Sequence[str]) -> int:
     """Return 0 if every measured goal is met, 1 if one is missed or a part failed, and 2 for bad usage."""
     parser = argparse.ArgumentParser(prog="python -m bench", description=__doc__)
     parser.add_argument("parts", nargs="*", metavar="PART", help=f"{', '.join(PARTS)} (default: all)")
-    parser.add_argument("--quick", action="store_true", help="small sizes, to check that the parts work")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--quick", action="store_true", help="small sizes, to check that the parts work")
+    mode.add_argument("--save", action="store_true", help="replace the saved results of these parts only")
     args = parser.parse_args(argv)
     if unknown := set(args.parts) - PARTS.keys():
         print(f"unknown part: {', '.join(sorted(unknown))} (use {', '.join(PARTS)})", file=sys.stderr)
@@ -60,14 +65,14 @@ def main(argv: Sequence[str]) -> int:
     run, began, has_failed = result.Run(), time.monotonic(), False
     names = args.parts or list(PARTS)
     for name in names:
-        topic, measure = PARTS[name]
+        _, measure = PARTS[name]
         with (
             tempfile.TemporaryDirectory(prefix="etcdtui-bench-") as directory,
             mock.patch.dict(os.environ, _environment(directory), clear=True),
         ):
             try:
                 for row in measure(Path(directory), args.quick):
-                    run.topics.setdefault(topic, []).append(row)
+                    run.parts.setdefault(name, []).append(row)
                     run.loads.append(os.getloadavg()[0])
                     print(f"{time.monotonic() - began:3.0f} s {result.table_line(row)}", flush=True)
             except UNAVAILABLE as reason:
@@ -82,9 +87,10 @@ def main(argv: Sequence[str]) -> int:
                 run.skipped[name] = f"it failed with {type(error).__name__}"
                 print(f"{name}: failed: {type(error).__name__}: {error}", flush=True)
     run.seconds = time.monotonic() - began
-    if not (args.parts or args.quick):
-        result.save(run)
-    return int(has_failed or not all(row.is_met for rows in run.topics.values() for row in rows))
+    if args.save or not (args.parts or args.quick):
+        earlier = result.load() if args.parts else []
+        result.save([*earlier, run], {name: topic for name, (topic, _) in PARTS.items()})
+    return int(has_failed or not all(row.is_met for rows in run.parts.values() for row in rows))
 
 
 def _environment(directory: str) -> dict[str, str]:

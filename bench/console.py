@@ -20,6 +20,7 @@ from tests.support.etcd import EtcdCluster, running
 from tests.support.tools import missing
 
 WATCH = "`watch -n 1 etcdctl endpoint status`"
+SETTLING_TIME = 12
 BARE_APP = """
 from textual.app import App
 from textual.widgets import Static
@@ -55,7 +56,6 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             console.wait_for("3 of 3 voters healthy")
             # Meanwhile the console finishes its start: the charts appear after a few seconds.
             yield _fleet(root, cluster.urls, 10 if quick else 100, 3 if quick else 10)
-            yield _memory(console, cluster.urls)
             yield from _idle(console, watch, 3 if quick else 10)
         yield _crash(cluster, launch, watch_argv, 1 if quick else 3)
 
@@ -91,13 +91,22 @@ def _fleet(root: Path, urls: list[str], count: int, duration: float) -> Row:
     return Row(work, "a loop of Status requests with etcd3", "% of a core", 2, 1, *figures)
 
 
-def _memory(console: Terminal, urls: list[str]) -> Row:
+def run_memory(root: Path, quick: bool) -> Iterator[Row]:
+    """Compare the resident sizes, once the console has finished its start and shows its charts."""
     script = f"{IMPORT_ETCD3}\nfor client in clients: client.status()\n{BARE_APP}"
-    with closing(Terminal([sys.executable, "-c", script, *urls])) as bare:
-        bare.wait_for("BENCH-READY")
-        time.sleep(2)
-        figures = [psutil.Process(side.process.pid).memory_info().rss / 1e6 for side in (console, bare)]
-    return Row("memory", "a bare Textual app with etcd3 connections", "MB", 1.3, 1, *figures)
+    ours, peer = [], []
+    with running(root / "cluster", 3, heartbeat_ms=100, election_ms=1000) as cluster:
+        for _ in range(1 if quick else 5):
+            with (
+                closing(Terminal([*ETCDTUI, "launch", "--endpoints", ",".join(cluster.urls)])) as console,
+                closing(Terminal([sys.executable, "-c", script, *cluster.urls])) as bare,
+            ):
+                console.wait_for("3 of 3 voters healthy")
+                bare.wait_for("BENCH-READY")
+                time.sleep(SETTLING_TIME)
+                for sizes, side in ((ours, console), (peer, bare)):
+                    sizes.append(psutil.Process(side.process.pid).memory_info().rss / 1e6)
+    yield Row("memory", "a bare Textual app with etcd3 connections", "MB", 1.3, *medians(ours, peer))
 
 
 def _idle(console: Terminal, watch: Terminal, duration: float) -> Iterator[Row]:

@@ -1,4 +1,4 @@
-"""Writes the results of one run to bench/results.json and into docs/measurements.md."""
+"""Writes the results to bench/results.json and into docs/measurements.md."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import json
 import os
 import platform
 import statistics
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
@@ -41,28 +42,53 @@ class Run:
     seconds: float = 0
     loads: list[float] = field(default_factory=lambda: [os.getloadavg()[0]])
     """The one-minute load average before the run and after each row."""
-    topics: dict[str, list[Row]] = field(default_factory=dict)
+    parts: dict[str, list[Row]] = field(default_factory=dict)
     skipped: dict[str, str] = field(default_factory=dict)
     """The reason for each part that was not measured, or not completely."""
 
 
-def save(run: Run) -> None:
-    """Replace all earlier results."""
-    RESULTS.write_text(json.dumps(asdict(run), indent=2) + "\n")
+def load() -> list[Run]:
+    """Return the saved runs, oldest first."""
+    runs = json.loads(RESULTS.read_text())["runs"] if RESULTS.exists() else []
+    for run in runs:
+        run["parts"] = {name: [Row(**row) for row in rows] for name, rows in run["parts"].items()}
+    return [Run(**run) for run in runs]
+
+
+def save(runs: Sequence[Run], topics: Mapping[str, str]) -> None:
+    """Replace the saved results. The parts of the last run replace those of the earlier runs.
+
+    Args:
+        topics: the heading of each part, in the order of the page.
+    """
+    *earlier, last = runs
+    for run in earlier:
+        run.parts = {name: rows for name, rows in run.parts.items() if name not in last.parts}
+        run.skipped = {name: why for name, why in run.skipped.items() if name not in last.parts}
+    runs = [*(run for run in earlier if run.parts), last]
+    RESULTS.write_text(json.dumps({"runs": [asdict(run) for run in runs]}, indent=2) + "\n")
     before, _, rest = PAGE.read_text().partition(BEGIN)
-    PAGE.write_text(f"{before}{BEGIN}\n\n{_render(run)}\n\n{END}{rest.partition(END)[2]}")
+    PAGE.write_text(f"{before}{BEGIN}\n\n{_render(runs, topics)}\n\n{END}{rest.partition(END)[2]}")
 
 
-def _render(run: Run) -> str:
-    blocks = [
-        f"- Run: {run.date}, {run.seconds / 60:.1f} minutes.\n- Machine: {run.machine}.\n"
-        f"- Load average: {run.loads[0]:.1f} before the run. During the run, including its own load, "
-        f"the median was {statistics.median(run.loads):.1f} and the maximum {max(run.loads):.1f}."
-        + "".join(f"\n- The part `{name}` is incomplete: {reason}." for name, reason in run.skipped.items())
-    ]
-    for topic, rows in run.topics.items():
+def _render(runs: Sequence[Run], topics: Mapping[str, str]) -> str:
+    tables: dict[str, list[Row]] = {}
+    for name, topic in topics.items():
+        for row in (row for run in runs for row in run.parts.get(name, ())):
+            tables.setdefault(topic, []).append(row)
+    blocks = ["\n".join(_describe(run, is_first=run is runs[0]) for run in runs)]
+    for topic, rows in tables.items():
         blocks += [f"## {topic}", "\n".join([_HEADER, *map(table_line, rows)])]
     return "\n\n".join(blocks)
+
+
+def _describe(run: Run, *, is_first: bool) -> str:
+    subject = "Run" if is_first else f"Later run of {', '.join(f'`{name}`' for name in run.parts)}"
+    return (
+        f"- {subject}: {run.date}, {run.seconds / 60:.1f} minutes, on {run.machine}. Load average: "
+        f"{run.loads[0]:.1f} before, median {statistics.median(run.loads):.1f}, maximum {max(run.loads):.1f}."
+        + "".join(f"\n- The part `{name}` is incomplete: {reason}." for name, reason in run.skipped.items())
+    )
 
 
 def table_line(row: Row) -> str:

@@ -1,7 +1,7 @@
 """Saving a snapshot, and reading one prefix of a large one.
 
 Both sides are whole commands, and both verify the checksum before they read. The file is in the page cache.
-``BENCH_SNAPSHOT`` sets its size in MB.
+``BENCH_SNAPSHOT`` sets the size of the large one in MB. The saved one has a quarter of that.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ import os
 import shutil
 import subprocess
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import closing, contextmanager
 from pathlib import Path
 from statistics import median
 
@@ -37,13 +37,22 @@ POD = b"x" * 4000
 PODS_PER_TRANSACTION = 250
 
 
-def run(root: Path, quick: bool) -> Iterator[Row]:
-    size = 100_000_000 if quick else int(os.environ.get("BENCH_SNAPSHOT", "2000")) * 1_000_000
-    small, large = root / "small.db", root / "large.db"
+def _large_size(quick: bool) -> int:
+    return 100_000_000 if quick else int(os.environ.get("BENCH_SNAPSHOT", "2000")) * 1_000_000
+
+
+@contextmanager
+def _filled(root: Path, size: int) -> Iterator[tuple[EtcdCluster, int]]:
+    """Yield a member whose database has a size in bytes, and its number of pods."""
     with running(root / "cluster", 1, extra=[*QUICK, LARGE_QUOTA]) as cluster:
-        url = cluster.urls[0]
         fill(cluster, ((f"{PREFIX}ns/s-{number}".encode(), b"x" * 200) for number in range(SECRETS)))
-        pods = _grow(cluster, 0, size // 4)
+        yield cluster, _grow(cluster, 0, size)
+
+
+def run_save(root: Path, quick: bool) -> Iterator[Row]:
+    small = root / "small.db"
+    with _filled(root, _large_size(quick) // 4) as (cluster, _):
+        url = cluster.urls[0]
 
         def save(*argv: str) -> float:
             small.unlink(missing_ok=True)
@@ -63,9 +72,15 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
         )
         work = f"save and verify a snapshot of {_size(small)}"
         yield Row(work, "`etcdctl snapshot save`", "s", 1.2, rounds, ours, median(saves))
-        yield Row("the same", "that, then `etcdutl snapshot status`", "s", 1.2, rounds, ours, verified)
+        yield Row("the same", "that, then `etcdutl snapshot status`", "s", 1.1, rounds, ours, verified)
+
+
+def run_read(root: Path, quick: bool) -> Iterator[Row]:
+    small, large, size = root / "small.db", root / "large.db", _large_size(quick)
+    with _filled(root, size // 4) as (cluster, pods):
+        command(*etcdctl(*cluster.urls), "snapshot", "save", small)
         _grow(cluster, pods, size)
-        command(*etcdctl(url), "snapshot", "save", large)
+        command(*etcdctl(*cluster.urls), "snapshot", "save", large)
     shutil.rmtree(root / "cluster")
 
     peaks: list[float] = []

@@ -1,8 +1,11 @@
-"""Creating a cluster over SSH, and reading its status. Three sshd processes on loopback act as the hosts.
+"""Creating a cluster over SSH, and reading its state. Three sshd processes on loopback act as the hosts.
 
 The peer works on all hosts in parallel, as etcdtui does. Both copy the same tarball to every host. etcdtui
-also checks ports, data directories, clocks and disks first. For the last row, a fourth sshd is the jump host,
-and only the link to it is slow.
+also checks ports, data directories, clocks and disks first.
+
+For the other rows, the peer is given the endpoints. etcdtui's profile has only the hosts, and their pid files
+because they share one machine. A first use starts with an empty state directory. A fourth sshd is the jump
+host, and only the link to it is slow.
 """
 
 from __future__ import annotations
@@ -17,11 +20,14 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest import mock
 
 import yaml
 
 from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, seconds
 from bench.slow_link import slow_link
+from bench.terminal import Terminal
+from etcdtui.exit_codes import WARNINGS
 from tests.support.etcd import free_ports
 from tests.support.sshd import USER, keygen, sshds
 from tests.support.tools import etcd as binary
@@ -30,9 +36,13 @@ from tests.support.tools import release
 HOSTS = range(3)
 HEALTH_TIMEOUT = 60
 ROUND_TRIP = 0.05
+WATCH = 2.0
+"""Seconds for which `diagnose` watches the members by default."""
 
 
-def run(root: Path, quick: bool) -> Iterator[Row]:
+@contextlib.contextmanager
+def _hosts(root: Path) -> Iterator[tuple[Path, Path, int]]:
+    """Yield the ssh_config file, the tarball of etcd and the port of the jump host."""
     with sshds(root, len(HOSTS) + 1, home=root) as servers, _stopping_members(root):
         tarball = root / f"etcd-v{release()}-linux-amd64.tar.gz"
         with tarfile.open(tarball, "w:gz", compresslevel=1) as tar:
@@ -46,6 +56,11 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             f"Host *\n HostName 127.0.0.1\n IdentityFile {key}\n UserKnownHostsFile {known}\n User {USER}\n"
             + "".join(f"Host h{n}\n Port {server.port}\n" for n, server in enumerate(servers))
         )
+        yield config, tarball, servers[-1].port
+
+
+def run_bootstrap(root: Path, quick: bool) -> Iterator[Row]:
+    with _hosts(root) as (config, tarball, _):
 
         def bootstrap() -> float:
             with _stopping_members(directory := Path(tempfile.mkdtemp(dir=root))):
@@ -59,29 +74,55 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
         )
         yield Row("bootstrap 3 members over SSH", "`scp` and `ssh`, in parallel", "s", 2, *figures)
 
-        profile, urls = _write_profile(root / "ours", config, tarball)
-        command(*ETCDTUI, "bootstrap", *profile, "--yes")
-        figures = _compare_status(profile, config, urls, quick)
+
+def run(root: Path, quick: bool) -> Iterator[Row]:
+    rounds = 1 if quick else 7
+    with _hosts(root) as (config, tarball, jump_port):
+        new, urls = _write_profile(root / "ours", config, tarball)
+        command(*ETCDTUI, "bootstrap", *new, "--yes")
+        profile = _write_plain_profile(root / "ours", config)
+
+        def status() -> float:
+            return seconds(command, *ETCDTUI, "status", *profile)
+
+        def first_status() -> float:
+            with mock.patch.dict(os.environ, XDG_STATE_HOME=tempfile.mkdtemp(dir=root)):
+                return status()
+
+        def diagnose() -> float:
+            return seconds(command, *ETCDTUI, "diagnose", *profile, exit_codes=(0, WARNINGS)) - WATCH
+
+        def first_grid() -> float:
+            with contextlib.closing(Terminal([*ETCDTUI, "launch", *profile])) as console:
+                return console.wait_for("3 of 3 voters healthy") - console.began
+
+        def with_ssh() -> float:
+            ssh = ("ssh", "-F", config)
+            return seconds(
+                _on_all_hosts, lambda n: command(*ssh, f"h{n}", *etcdctl(urls[n]), "endpoint", "status")
+            )
+
+        figures = interleave(status, with_ssh, rounds, warm_up=True)
         yield Row("`etcdtui status` of 3 SSH hosts", "`ssh HOST etcdctl`, in parallel", "s", 1, *figures)
-        with slow_link(servers[-1].port, ROUND_TRIP) as port:
-            jump = f"Host jump\n Port {port}\n HostKeyAlias [127.0.0.1]:{servers[-1].port}\n"
+        figures = interleave(diagnose, status, rounds, warm_up=not quick)
+        yield Row(f"`diagnose` there, without its {WATCH:g} s of watching", "`status`", "s", 1.5, *figures)
+        with slow_link(jump_port, ROUND_TRIP) as port:
+            jump = f"Host jump\n Port {port}\n HostKeyAlias [127.0.0.1]:{jump_port}\n"
             config.write_text(f"{config.read_text()}{jump}Host h*\n ProxyJump jump\n")
-            figures = _compare_status(profile, config, urls, quick)
-        work = f"the same behind a jump host, with {ROUND_TRIP * 1000:.0f} ms of round-trip time"
-        yield Row(work, "`ssh -J JUMP HOST etcdctl`, in parallel", "s", 1, *figures)
+            work = f"`status` behind a jump host with a round trip of {ROUND_TRIP * 1000:.0f} ms, first use"
+            peer = "`ssh -J JUMP HOST etcdctl`, in parallel"
+            yield Row(work, peer, "s", 1.2, *interleave(first_status, with_ssh, rounds))
+            yield Row("the same, later uses", "the same", "s", 1, *interleave(status, with_ssh, rounds))
+            figures = interleave(first_grid, with_ssh, rounds, warm_up=not quick)
+            yield Row("the console's first full grid there, later uses", "the same", "s", 1, *figures)
 
 
-def _compare_status(
-    profile: tuple[object, ...], config: Path, urls: list[str], quick: bool
-) -> tuple[int, float, float]:
-    def status(n: int) -> None:
-        command("ssh", "-F", config, f"h{n}", *etcdctl(urls[n]), "endpoint", "status")
-
-    return interleave(
-        lambda: seconds(command, *ETCDTUI, "status", *profile),
-        lambda: seconds(_on_all_hosts, status),
-        1 if quick else 5,
-    )
+def _write_plain_profile(root: Path, config: Path) -> tuple[str, ...]:
+    """Return the arguments that select the running cluster as if etcdtui had not created it."""
+    hosts = {f"h{n}": {"pid_file": f"{root}/data/m{n}.pid"} for n in HOSTS}
+    profile = {"kind": "ssh", "hosts": list(hosts), "host_settings": hosts, "ssh_config": str(config)}
+    (root / "plain.yaml").write_text(yaml.safe_dump({"profiles": {"plain": profile | {"sudo": False}}}))
+    return "plain", "--config", str(root / "plain.yaml")
 
 
 def _on_all_hosts(call: Callable[[int], None]) -> None:

@@ -105,7 +105,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             rounds,
             warm_up=True,
         )
-        yield Row("CPU of `etcdtui status`", "a Python script with etcd3", "ms", 1.3, *figures)
+        yield Row("CPU of `etcdtui status`", "a Python script with etcd3", "ms", 1.25, *figures)
 
         cluster.etcdctl("put", "key", "value")
         figures = interleave(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
@@ -48,7 +47,27 @@ def test_full_run_replaces_the_results_and_lists_missing_parts(page: Path) -> No
     assert "`ssh` is incomplete: sshd is missing" in text
     assert "`broken` is incomplete: it failed with TimeoutError" in text
     assert "| slow work | a script | 3 s | 2 s | 1.5 | ≤ 1.2 | **no** | 1 |" in text
-    assert list(json.loads(result.RESULTS.read_text())["topics"]) == ["A", "B"]
+    assert [list(run.parts) for run in result.load()] == [["fast", "slow"]]
+
+
+def test_saved_parts_replace_only_their_own_rows(page: Path) -> None:
+    bench.main([])
+    bench.PARTS["fast"] = ("A", lambda _root, _quick: iter([Row("faster work", "a script", "s", 1, 1, 1, 4)]))
+    for _ in range(2):
+        assert bench.main(["--save", "fast"]) == 0
+    text = page.read_text()
+    assert "| fast work |" not in text
+    assert text.index("| faster work |") < text.index("| slow work |")
+    assert text.count("Later run of `fast`") == 1
+    assert [list(run.parts) for run in result.load()] == [["slow"], ["fast"]]
+
+
+def test_failed_part_keeps_its_earlier_rows(page: Path) -> None:
+    bench.main([])
+    bench.PARTS["fast"] = ("A", broken)
+    assert bench.main(["--save", "fast", "slow"]) == 1
+    assert "| fast work |" in page.read_text()
+    assert "`fast` is incomplete" in page.read_text()
 
 
 @pytest.mark.parametrize(
@@ -68,5 +87,5 @@ def test_growing_load_affects_both_sides_alike() -> None:
 
 def test_page_shows_the_saved_run() -> None:
     text = result.PAGE.read_text()
-    for rows in json.loads(result.RESULTS.read_text())["topics"].values():
-        assert all(result.table_line(Row(**row)) in text for row in rows)
+    for rows in (rows for run in result.load() for rows in run.parts.values()):
+        assert all(result.table_line(row) in text for row in rows)
