@@ -41,7 +41,8 @@ def test_healthy_cluster_under_load_has_no_findings(cli: Cli, tmp_path: Path) ->
 def test_network_matrix_shows_the_stopped_member(demo: Cli) -> None:
     assert demo("stop", "n3", "demo", "--yes").returncode == 0
     lines = demo("diagnose", "demo", "--network", "--watch", "0.6s").stdout.splitlines()
-    assert [line.split() for line in lines[-3:]] == [[f"n{n}", "ok", "ok", "process"] for n in (1, 2, 3)]
+    assert [line.split() for line in lines[-4:-1]] == [[f"n{n}", "ok", "ok", "down"] for n in (1, 2, 3)]
+    assert lines[-1] == "down: etcd is not running, or is frozen"
 
 
 def test_certificates_that_expire_soon_are_reported(cli: Cli, tmp_path: Path) -> None:

@@ -1,0 +1,143 @@
+"""Ranks and prints the findings of `diagnose`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from etcdtui import exit_codes
+from etcdtui.cli.output.results import print_json
+from etcdtui.cli.output.verdict import is_out_of_service
+from etcdtui.cli.parsing.action_arguments import remedy_line
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.findings.causes.links import matrix_summary
+from etcdtui.model.findings.rules import (
+    Rule,
+    advice,
+    cause_of,
+    certainty_of,
+    condensed,
+    manual_of,
+    ranked,
+    rule_of,
+    unchecked,
+)
+from etcdtui.model.health import Finding, HealthReport
+from etcdtui.model.observed.network import Link, legend, matrix
+from etcdtui.model.state.events import Severity
+from etcdtui.model.text import plural, sanitize
+
+
+class Diagnosis(NamedTuple):
+    """The result for one cluster."""
+
+    findings: tuple[Finding, ...]
+    """Problems by urgency, then requested checks that passed, advice, and checks that could not run."""
+    exit_code: int
+    summary: str
+    """The line to print if there is no problem; otherwise empty."""
+    state: ClusterState
+    links: tuple[Link, ...]
+    """The matrix, with ``--network``."""
+
+
+def summarize(
+    report: HealthReport, more: Sequence[Finding], state: ClusterState, *, network: bool
+) -> Diagnosis:
+    """Rank the findings of a report and of the requested checks, and choose the exit code."""
+    findings = [*report.findings, *more]
+    links = report.links if network else ()
+    if network and not links:
+        findings.append(matrix_summary(links))
+    problems, skipped = ranked(findings), unchecked(findings)
+    exit_code = exit_codes.WARNINGS if problems else 0
+    if any(finding.severity is Severity.CRITICAL for finding in problems):
+        exit_code = exit_codes.NO_QUORUM if is_out_of_service(state) else exit_codes.FAILED
+    passed = [f for f in findings if f.severity is Severity.OK and f.check in ("data", "writes", "clients")]
+    checked = plural(sum(endpoint.health is not None for endpoint in report.endpoints), "endpoint")
+    summary = f"nothing is wrong{' in the checks that ran' if skipped else ''}: {checked} checked"
+    listed = (*problems, *passed, *advice(findings), *skipped)
+    return Diagnosis(listed, exit_code, "" if problems or passed else summary, state, links)
+
+
+def print_diagnosis(result: Diagnosis, target: list[str], *, as_json: bool) -> None:
+    if as_json:
+        print_json(objects_of(result, target))
+        return
+    if result.summary:
+        print(result.summary)
+    for finding in condensed(result.findings):
+        print(*_lines(finding, result.state, target), sep="\n")
+    if result.links:
+        rows = ("".join(text for text, _ in row).rstrip() for row in matrix(result.links))
+        print("", *rows, *legend(result.links), sep="\n")
+
+
+def one_line(result: Diagnosis) -> str:
+    """Return the line of a cluster among several."""
+    skipped = unchecked(result.findings)
+    shown = [finding for finding in result.findings if finding.is_problem or finding.severity is Severity.OK]
+    text = _headline(shown[0]) if shown else result.summary
+    if len(shown) > 1:
+        text += f" (and {len(shown) - 1} more)"
+    if skipped:
+        text += f"; not checked: {', '.join(dict.fromkeys(finding.check for finding in skipped))}"
+    return text
+
+
+def _rule(finding: Finding) -> Rule | None:
+    return rule_of(finding) if finding.is_problem or finding.severity is Severity.ADVICE else None
+
+
+def _headline(finding: Finding) -> str:
+    return f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
+
+
+def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str]:
+    if finding.follows:
+        return [f"  therefore {sanitize(finding.check)}: {sanitize(finding.message)}"]
+    lines = [_headline(finding)]
+    if finding.check == "clients":
+        lines += [f"  {sanitize(line)}" for line in finding.details]
+    if rule := _rule(finding):
+        lines.append(f"  {sanitize(cause_of(finding))} {rule.link}")
+    if certainty := certainty_of(finding, target):
+        lines.append(f"  {finding.certainty}: {'to check, ' * bool(finding.verify)}{certainty}")
+    lines += [f"  changed: {sanitize(line)}" for line in finding.changes]
+    if fix := remedy_line(finding, state, target):
+        lines.append(f"  fix: {fix}")
+    elif manual := manual_of(finding, target):
+        lines.append(f"  manual: {manual}")
+    return lines
+
+
+def objects_of(result: Diagnosis, target: list[str]) -> list[dict[str, object]]:
+    objects = [_object(finding, result.state, target) for finding in result.findings]
+    if result.links:
+        keys = "from", "to", "url", "result", "detail"
+        cells = ((link.source, link.target, link.url, link.result, link.detail) for link in result.links)
+        network = [dict(zip(keys, map(sanitize, cell), strict=True)) for cell in cells]
+        objects.append(_object(matrix_summary(result.links), result.state, target) | {"network": network})
+    return objects
+
+
+def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[str, object]:
+    rule, fix = _rule(finding), remedy_line(finding, state, target)
+    basis = certainty_of(finding, target)
+    return {
+        "severity": finding.severity.value,
+        "check": finding.check,
+        "code": finding.code,
+        "message": sanitize(finding.message),
+        "cause": sanitize(cause_of(finding)) or None,
+        "follows": finding.follows or None,
+        "link": rule.link if rule else None,
+        "remedy": finding.remedy or None,
+        "fix": fix or None,
+        "manual": None if fix else manual_of(finding, target) or None,
+        "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
+        "changes": [sanitize(line) for line in finding.changes],
+        "certainty": finding.certainty or None,
+        "confirmed_by": (basis or sanitize(finding.message)) if finding.certainty == "confirmed" else None,
+        "verify": basis if finding.certainty == "likely" else None,
+    }
