@@ -20,7 +20,12 @@ from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 
 GRPC_PACKAGE = "etcdtui.etcd.rpc"
-POLLER_MODULE = "etcdtui.runtime.polling.poller"
+_SESSION_MODULES = (
+    GRPC_PACKAGE,
+    "etcdtui.runtime.polling.poller",
+    "etcdtui.runtime.diagnosis.data_loss",
+)
+"""Every session imports them sooner or later. Here, that overlaps with the logins."""
 CONNECT_TIMEOUT = 20.0
 
 
@@ -65,8 +70,8 @@ def running(
             provider.start_connecting()
         # Import before the timeout starts, because on a busy machine the import can exceed the poll timeout.
         with deferred_signals():
-            import_module(GRPC_PACKAGE)
-            import_module(POLLER_MODULE)
+            for module in _SESSION_MODULES:
+                import_module(module)
         if isinstance(provider, Connectable):
             with contextlib.suppress(*([ProviderError] if patient else [])):
                 provider.connect(session.state().scaled(CONNECT_TIMEOUT))
