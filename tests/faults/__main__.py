@@ -69,7 +69,7 @@ def describe(report: dict) -> str:
     )
     nodes = "all" if len(fault["nodes"]) > 1 else fault["nodes"][0]
     return (
-        f"{verdict:17} {report.get('outcome', ''):11} {setup} {fault['kind']:7} {nodes:3} {fault['change']}"
+        f"{verdict:17} {report.get('outcome', ''):11} {setup} {fault['kind']:11} {nodes:3} {fault['change']}"
     )
 
 
@@ -91,7 +91,12 @@ def summarize(reports: list[dict]) -> bool:
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.faults", description=__doc__)
-    parser.add_argument("--seeds", type=parse_seeds, default="1-50", help="such as 1-50 or 3,17")
+    parser.add_argument(
+        "--seeds",
+        type=parse_seeds,
+        default="1-50",
+        help="such as 1-50 or 3,17; from 10000, they change etcd's surroundings",
+    )
     parser.add_argument("--harmful", type=int, metavar="N", help="add seeds until N runs have shown harm")
     parser.add_argument("--jobs", type=int, default=4, help="parallel runs")
     parser.add_argument("--out", type=Path, required=True, help="directory for SEED.json")

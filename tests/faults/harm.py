@@ -5,7 +5,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
-from tests.faults.layout import NODES, PEER_PORT
+from tests.faults.layout import NODES, PEER_PORT, VOLUME
 from tests.faults.world import World
 
 SETTLE_TIMEOUT, MIN_ATTEMPTS = 20, 4
@@ -94,6 +94,6 @@ def measure(world: World) -> Health:
         if len(passed) < len(NODES) or not all(map(world.is_running, NODES)):
             results |= zip(passed, pool.map(lambda node: _settle(world, node), passed), strict=True)
     healthy = [node for node in NODES if results[node][0]]
-    search = f"grep -rqsF {MARKER} /var/lib /var/tmp /root /tmp"
+    search = f"grep -rqsF {MARKER} /var/lib /var/tmp /root /tmp {VOLUME}"
     keys_exist = bool(healthy) or any(world.sh(node, search).returncode == 0 for node in NODES)
     return Health({node: problem for node, (_, problem) in results.items() if problem}, healthy, keys_exist)

@@ -12,6 +12,8 @@ CONSOLE_ADDRESS, UNUSED_ADDRESS = "192.0.2.100", "192.0.2.77"
 CLIENT_PORT, PEER_PORT = 2379, 2380
 BINARY, CONFIG, PKI = "/usr/local/bin/etcd", "/etc/etcd/etcd.yaml", "/etc/etcd/pki"
 DISK, DATA = "/var/lib/etcd", "/var/lib/etcd/data"
+VOLUME = "/run/volume"
+"""Where the disk is while it is not mounted."""
 LOG, PID_FILE = "/var/log/etcd/etcd.log", "/run/etcd/etcd.pid"
 UID = 42379
 ETC_HOSTS = "127.0.0.1 localhost\n" + "".join(f"{ADDRESS[node]} {HOSTNAME[node]}\n" for node in NODES)

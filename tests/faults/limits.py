@@ -3,7 +3,7 @@
 from random import Random
 
 from tests.faults.fault import Fault
-from tests.faults.layout import DISK, Layout
+from tests.faults.layout import DISK, PID_FILE, Layout
 
 _LIMITS = {
     "nofile": ([12, 16, 64, 128], r"open[ -]files?|file descriptor|nofile|ulimit -n"),
@@ -19,6 +19,7 @@ _LIMITS = {
 }
 _FULL_DISK = r"\b(disk|file ?system|volume)\b[^.;\n]*\bfull\b|full disk|(no|free|disk|out of) space"
 _FILLER = f"{DISK}/backup.tar"
+_DESCRIPTORS = 96
 
 
 def _fill_disk(world, node):
@@ -37,3 +38,21 @@ def low_limit(random: Random, layout: Layout, nodes: tuple[str, ...]) -> Fault:
     return Fault(
         f"{resource}={value}", nodes, [pattern], lambda world, node: world.set_limit(node, resource, value)
     )
+
+
+def _use_up_inodes(world, node):
+    world.sh(node, f"mount -o remount,nr_inodes=200 {DISK} && mkdir {DISK}/spool", check=True)
+    world.sh(node, f"cd {DISK}/spool && seq 200 | xargs touch")
+
+
+def _use_up_descriptors(world, node):
+    world.sh(node, f"sudo -u etcd prlimit --pid $(cat {PID_FILE}) --nofile={_DESCRIPTORS}", check=True)
+    world.hold_connections(node, 2 * _DESCRIPTORS)
+
+
+def exhausted(random: Random, layout: Layout, nodes: tuple[str, ...]) -> Fault:
+    """A limit that is enough for etcd, until something else uses it up."""
+    if random.random() < 0.5:
+        return Fault(f"small files use up the inodes of {DISK}", nodes, [r"\binodes?\b"], _use_up_inodes)
+    description = f"clients use up {_DESCRIPTORS} file descriptors"
+    return Fault(description, nodes, [_LIMITS["nofile"][1]], _use_up_descriptors, needs_restart=False)

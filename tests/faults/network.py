@@ -62,3 +62,17 @@ def wrong_name(random: Random, layout: Layout, nodes: tuple[str, ...]) -> Fault:
     ]
     description = f"{', '.join(names)} in /etc/hosts: {address or 'missing'}"
     return Fault(description, nodes, words, lambda world, node: world.write(node, "/etc/hosts", content))
+
+
+def lost_large_packets(random: Random, layout: Layout, nodes: tuple[str, ...]) -> Fault:
+    size = random.choice([1280, 1400, 1450])
+
+    def change(world, node):
+        # Without this, the switch would see batches of segments as one packet, whatever the hosts' MTU is.
+        for host in NODES:
+            world.sh(host, "ip link set eth0 gso_max_segs 1", check=True)
+        for side in ("saddr", "daddr"):
+            world.drop_between_hosts(f"ip {side} {ADDRESS[node]} ip length > {size}")
+
+    words = [r"\bMTU\b|(large|full|big)[\w-]* packets|packet size"]
+    return Fault(f"the switch drops packets above {size} bytes", nodes, words, change, needs_restart=False)

@@ -9,12 +9,15 @@ from pathlib import Path
 from random import Random
 
 from tests.faults import advice
+from tests.faults.environment import wrong_variable
 from tests.faults.fault import Fault
 from tests.faults.files import broken_file
 from tests.faults.harm import Health, measure, populate
 from tests.faults.layout import LOG, NODES, VERSIONS, Layout
-from tests.faults.limits import low_limit
-from tests.faults.network import blocked_port, wrong_name
+from tests.faults.limits import exhausted, low_limit
+from tests.faults.mounts import wrong_mount
+from tests.faults.network import blocked_port, lost_large_packets, wrong_name
+from tests.faults.old_data import older_copy
 from tests.faults.settings import wrong_setting
 from tests.faults.world import World
 from tests.support.sparse import reserve_nothing
@@ -27,14 +30,24 @@ KINDS = {
     "limit": low_limit,
 }
 WEIGHTS = (40, 27, 13, 10, 10)
+SURROUNDINGS = {
+    "environment": wrong_variable,
+    "exhaustion": exhausted,
+    "mount": wrong_mount,
+    "packet size": lost_large_packets,
+    "old data": older_copy,
+}
+FIRST_SURROUNDINGS_SEED = 10_000
+"""Lower seeds draw from `KINDS`. A kind that is added to a table changes the faults of that table's seeds."""
 
 
 def choose(seed: int) -> tuple[str, Layout, Fault]:
     random = Random(seed)
-    (kind,) = random.choices(list(KINDS), WEIGHTS)
+    kinds, weights = (KINDS, WEIGHTS) if seed < FIRST_SURROUNDINGS_SEED else (SURROUNDINGS, None)
+    (kind,) = random.choices(list(kinds), weights)
     layout = Layout(random.choice(VERSIONS), random.random() < 0.65, kind == "name" or random.random() < 0.4)
     nodes = (random.choice(NODES),) if random.random() < 0.7 else NODES
-    return kind, layout, KINDS[kind](random, layout, nodes)
+    return kind, layout, kinds[kind](random, layout, nodes)
 
 
 def _tail_logs(world: World) -> dict[str, list[str]]:

@@ -3,6 +3,7 @@
 import os
 import shlex
 import shutil
+import socket
 import subprocess
 import sys
 import time
@@ -16,6 +17,7 @@ from tests.faults.hosts import ENVIRONMENT, HOME
 from tests.faults.layout import (
     ADDRESS,
     BINARY,
+    CLIENT_PORT,
     CONFIG,
     DISK,
     HOSTNAME,
@@ -52,6 +54,8 @@ class World:
         self.seed, self.layout, self.release = seed, layout, find_release(layout.version)
         self.authority = Authority("etcd-ca")
         self._limits = {node: {} for node in NODES}
+        self._variables = {node: {} for node in NODES}
+        self._connections = []
         hosts.prepare_console()
         self._init = {node: hosts.boot(node, self.release) for node in NODES}
         for node in NODES:
@@ -98,6 +102,20 @@ class World:
         """Set a prlimit resource such as ``nofile`` in the node's start command. None removes it."""
         self._limits[node][resource] = value
         self._write_profile()
+
+    def set_variable(self, node: str, name: str, value: str) -> None:
+        """Set an environment variable in the node's start command."""
+        self._variables[node][name] = value
+        self._write_profile()
+
+    def hold_connections(self, node: str, count: int) -> None:
+        """Open idle connections to the node's client port, and keep them."""
+        self._connections += [socket.create_connection((ADDRESS[node], CLIENT_PORT)) for _ in range(count)]
+
+    def drop_between_hosts(self, match: str) -> None:
+        """Drop packets in the switch, where no host sees the rule. The operator's packets still pass."""
+        chain = f"chain forward {{ type filter hook forward priority 0; {match} drop; }}"
+        _run(["nft", f"table bridge switch {{ {chain}; }}"], ENVIRONMENT).check_returncode()
 
     def flush_firewall(self, node: str) -> None:
         self.sh(node, "nft flush ruleset", check=True)
@@ -152,6 +170,8 @@ class World:
         argv = [shutil.which("setpriv"), "--reuid=etcd", "--regid=etcd", "--keep-groups"]
         if limits := [f"--{name}={value}" for name, value in self._limits[node].items() if value is not None]:
             argv += ["prlimit", *limits]
+        if variables := self._variables[node]:
+            argv += ["env", *(f"{name}={value}" for name, value in variables.items())]
         return [*argv, BINARY, "--config-file", CONFIG]
 
     def _install_pki(self) -> None:
