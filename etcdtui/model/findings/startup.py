@@ -100,7 +100,7 @@ FAILURES = (
     Failure(r"address already in use", Code.PORT_IN_USE, "another process listens on its port",
             "stop that process (`ss -ltnp` shows it)"),
     Failure(r"file already locked|flocked by another process|another etcd process is using",
-            Code.DATA_DIR_LOCKED, "another etcd uses its data directory", "stop that process",
+            Code.DATA_DIR_LOCKED, "another process has locked its data", "stop that process",
             while_running=True),
     Failure(r"conflicting environment variable", Code.SETTING_BLOCKS_START,
             "a setting is both a flag and a variable", REMOVE_ONE, is_in_facts=True),
@@ -117,7 +117,7 @@ FAILURES = (
     Failure(r"cannot be downgraded|invalid downgrade|version \S+ is not supported|"
             r"incompatible with current running",
             Code.VERSION_INCOMPATIBLE, "its etcd version does not fit its data or the cluster",
-            "install the etcd version that the other members run"),
+            "install the etcd version that it last ran, or that the other members run"),
 )  # fmt: skip
 """The first match counts."""
 

@@ -127,6 +127,29 @@ def test_side_with_the_data_is_the_reference_even_against_a_quorum():
     assert [row.name for row in sides(case, lambda row: 1 + (row.name == "n3"))[1]] == ["n1", "n2"]
 
 
+@pytest.mark.parametrize(
+    ("changed", "failed", "is_blamed"),
+    [(NOW - 60, Layer.TLS, True), (NOW - 9000, Layer.TLS, False), (NOW - 60, None, False)],
+)
+def test_ca_file_newer_than_a_process_that_rejects_itself_needs_a_restart(changed, failed, is_blamed):
+    case = incident(
+        settings={"peer-trusted-ca-file": "/ca.crt"},
+        files={"/ca.crt": file(changed)},
+        started=NOW - 7200,
+        probes={member(3).peer_urls[0]: Probe(Layer.TCP, failed)},
+        log=["x509: certificate signed by unknown authority"],
+    )
+    first = problems(case)[0]
+    assert (first.code is Code.CA_DIFFERS and "etcdtui restart n3" in manual_of(first)) == is_blamed
+
+
+def test_directory_of_the_binary_is_opened_and_keeps_its_owner():
+    files = {"/opt": FileStatus(True, 1, 0o750, "root", "root", 1), "/opt/etcd": file(1)}
+    error = "env: '/opt/etcd': Permission denied"
+    case = incident(RunState.FAILED, files=files, binary="/opt/etcd", account="etcd", exit_error=error)
+    assert "`chmod a+x /opt && chmod a+rx /opt/etcd`" in manual_of(problems(case)[0])
+
+
 def test_only_the_odd_clock_is_reported():
     (finding,) = problems(incident(readings=[up(1), up(2), up(3)], clock=(601, 602)))
     assert finding.message.startswith("the clock of n3 differs from the others by 10m")

@@ -42,6 +42,7 @@ _PROVEN: tuple[_Check, ...] = (
     disks.denied_by_policy,
     odd_one.other_version,
     odd_one.other_ca,
+    odd_one.outdated_ca,
     settings.wrong_advertised_url,
     settings.wrong_listener,
     odd_one.other_cluster,

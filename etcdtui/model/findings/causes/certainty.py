@@ -29,7 +29,7 @@ _READ_ON_NODE = {
 """The fact behind a finding of these checks, unless it has its own."""
 _COMMANDS = {
     Code.PORT_IN_USE: "ss -ltnp",
-    Code.DATA_DIR_LOCKED: "pgrep -a etcd",
+    Code.DATA_DIR_LOCKED: "lslocks",
     Code.DISK_FULL: "df -h",
     Code.DISK_FAILING: "dmesg -T",
     Code.ADDRESS_UNAVAILABLE: "ip address",

@@ -118,8 +118,11 @@ def _grant(incident: Incident, row: EndpointRow, path: str, account: str, needed
         if (model := incident.node(other).files.get(path)) and _allowed(model, account) & needed:
             accounts = shlex.quote(f"{model.owner}:{model.group}")
             return f"chown {accounts} {quoted} && chmod {model.mode:o} {quoted}"
-    if path == incident.node(row).binary:
+    binary = incident.node(row).binary
+    if path == binary:
         return f"chmod a+rx {quoted}"
+    if binary.startswith(f"{path}/"):
+        return f"chmod a+x {quoted} && chmod a+rx {shlex.quote(binary)}"
     return f"chown {owner} {quoted} && chmod u+rX {quoted}"
 
 

@@ -16,6 +16,7 @@ from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
 from etcdtui.model.health import Manual, Remedy, Step
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.facts import CertificateFact, Defect, Role
+from etcdtui.model.observed.network import Layer
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.advertised import is_loopback
@@ -105,6 +106,30 @@ def other_ca(incident: Incident, row: EndpointRow) -> Cause | None:
         (*steps.values(), *[reissue] * bool(foreign)),
         needs_restart=True,
         explains=related,
+    )
+
+
+def outdated_ca(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a process that rejects its own valid certificate. etcd reloads certificates, but no CA."""
+    node, path = incident.node(row), incident.settings(row).get("peer-trusted-ca-file")
+    file, probes = node.files.get(path), map(node.probes.get, peer_urls(row, incident.members))
+    # The start time is derived from the boot time, which is in whole seconds.
+    if not is_running(row) or not file or not node.started or file.changed <= node.started + 1:
+        return None
+    if not any(probe and probe.failed is Layer.TLS for probe in probes):
+        return None
+    is_valid = not any(own.is_fatal for fact in _own(incident, row) for own in fact.problems)
+    if not is_valid or not any("unknown authority" in line for line in node.log):
+        return None
+    return Cause(
+        Code.CA_DIFFERS,
+        "outdated CA",
+        (row,),
+        f"{row.name} still trusts its old CA: {path} has changed since etcd started",
+        "etcd uses a new certificate at once, but reads its CA files only at startup.",
+        ("check that all members and clients have the new CA",),
+        needs_restart=True,
+        proof="the file is newer than the process, which rejects the node's own peer certificate",
     )
 
 
