@@ -76,7 +76,7 @@ def shortened_wal(incident: Incident, row: EndpointRow) -> Cause | None:
         Code.WAL_DAMAGED,
         row.name,
         (row,),
-        f"{row.name}: its write-ahead log is damaged ({error[:240]})",
+        f"{row.name}: its write-ahead log is damaged, or older than its database ({error[:240]})",
         steps=own[0].manual,
         remedies=own[0].remedies,
         explains=tuple(own),
