@@ -3,11 +3,15 @@
 import os
 import shlex
 import shutil
-import socket
+import ssl
 import subprocess
 import sys
 import time
+from contextlib import suppress
+from functools import partial
+from http.client import HTTPConnection, HTTPSConnection
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import yaml
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
@@ -17,7 +21,6 @@ from tests.faults.hosts import ENVIRONMENT, HOME
 from tests.faults.layout import (
     ADDRESS,
     BINARY,
-    CLIENT_PORT,
     CONFIG,
     DISK,
     HOSTNAME,
@@ -109,8 +112,18 @@ class World:
         self._write_profile()
 
     def hold_connections(self, node: str, count: int) -> None:
-        """Open idle connections to the node's client port, and keep them."""
-        self._connections += [socket.create_connection((ADDRESS[node], CLIENT_PORT)) for _ in range(count)]
+        """Open up to `count` client connections, and keep them. etcd closes those without a request."""
+        context = None
+        if self.layout.tls:
+            context = ssl.create_default_context(cafile=HOME / "ca.pem")
+            context.load_cert_chain(HOME / "admin.pem", HOME / "admin-key.pem")
+        connect = partial(HTTPSConnection, context=context) if context else HTTPConnection
+        with suppress(OSError):
+            for _ in range(count):
+                connection = connect(urlsplit(self.layout.url(node)).netloc, timeout=10)
+                self._connections.append(connection)
+                connection.request("GET", "/version")
+                connection.getresponse().read()
 
     def drop_between_hosts(self, match: str) -> None:
         """Drop packets in the switch, where no host sees the rule. The operator's packets still pass."""
