@@ -90,7 +90,15 @@ class Local(Stage):
         assert self("stop", node, "--yes").returncode == 0
 
     def fail_to_start(self, node):
-        assert self("start", node, "--yes", "--deadline=3s").returncode != 0
+        """Run etcd at least once, although the deadline may end the plan before it starts etcd."""
+        log = self.directory / f"{node}.log"
+        before = log.read_bytes() if log.exists() else b""
+
+        def has_run():
+            assert self("start", node, "--yes", "--deadline=3s").returncode != 0
+            return log.exists() and log.read_bytes() != before
+
+        wait_until(has_run, f"{node} has run")
 
 
 @pytest.fixture
@@ -188,7 +196,7 @@ def test_open_session_notices_a_certificate_that_its_connection_never_sees(secur
         wait_until(lambda: "3 certificates valid" in messages(), "the finding is resolved")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_invalid_peer_certificates_while_the_members_stay_connected(local):
     ca = Authority()
     stage = local(ca=ca)
@@ -213,7 +221,7 @@ def test_invalid_peer_certificates_while_the_members_stay_connected(local):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_logged_errors_do_not_count_after_the_renewal(local):
     ca = Authority()
     stage = local(ca=ca)
@@ -292,7 +300,7 @@ def test_quota_of_old_versions_comes_from_the_metrics(cli, tmp_path, version):
         assert "% of its quota" in message and "of 4.0 MB" in message
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_store_that_nothing_compacts(cli, tmp_path):
     """A few keys are updated all the time: github.com/etcd-io/etcd/issues/11352"""
     with running(tmp_path / "c", 1, extra=["--quota-backend-bytes=16000000"]) as cluster:
@@ -377,7 +385,7 @@ def test_member_that_was_started_as_a_new_cluster(local):
     resolve_incident("A new member was started as a new cluster.", *stage.args, message="n3: it belongs to")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_name_that_is_not_in_the_initial_cluster(local):
     """github.com/kelseyhightower/kubernetes-the-hard-way/issues/899"""
     stage = local(2)
@@ -399,7 +407,7 @@ def test_name_that_is_not_in_the_initial_cluster(local):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_address_that_the_host_no_longer_has(local):
     stage = local()
     stage.stop("n3")
@@ -418,7 +426,7 @@ def test_address_that_the_host_no_longer_has(local):
     )
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_cipher_suites_in_quotes(local):
     """No shell removes the quotes in a pod's arguments: github.com/kubernetes/kubernetes/issues/85392"""
     stage = local(ca=Authority())

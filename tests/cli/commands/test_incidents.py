@@ -131,7 +131,7 @@ def test_majority_is_down_on_plain_endpoints(cli, tmp_path):
     assert "fix:" not in done.stdout
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_second_member_never_started(cli, tmp_path):
 
     provider = open_demo(cli.demo, nodes=1, binary=etcd())
@@ -146,7 +146,7 @@ def test_second_member_never_started(cli, tmp_path):
         provider.shutdown(everything=True)
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_member_is_down_and_an_added_one_never_started(demo):
     """https://github.com/etcd-io/etcd/issues/6103: two of four voters are no quorum."""
     add_member(demo)
@@ -158,7 +158,7 @@ def test_member_is_down_and_an_added_one_never_started(demo):
     resolve_incident("A voter was added and never started.", demo, "demo", message="never started")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_learner_never_started(demo):
     add_member(demo, "--learner")
     target = "--endpoints", demo.rows()[0]["endpoint"]
@@ -172,7 +172,7 @@ def test_removed_member(demo):
     resolve_incident("A node runs a member that was removed.", demo, "demo", message=follower["name"])
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_changed_peer_address(demo):
     succeed(demo, "stop", "n2", "demo")
     file = demo.demo / "cluster.json"
@@ -234,7 +234,7 @@ def test_link_between_followers(cli, tmp_path):
         )  # fmt: skip
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_link_to_the_leader(cli, tmp_path):
     with linked(tmp_path / "c") as links:
         cut_link(cli, links, leading=True)
@@ -303,7 +303,7 @@ def test_full_database(cli, tmp_path):
         resolve_incident("The database reaches its quota.", cli, *endpoints(cluster), message="NOSPACE")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_database_near_its_quota(cli, tmp_path):
     with running(tmp_path / "c", extra=["--quota-backend-bytes=4000000", FLUSH_EVERY_WRITE]) as cluster:
 
@@ -316,7 +316,7 @@ def test_database_near_its_quota(cli, tmp_path):
         resolve_incident("Old revisions fill most of the quota.", cli, *endpoints(cluster))
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_alarm_outlives_its_member(demo):
     """https://github.com/etcd-io/etcd/issues/14379"""
     url = demo.rows()[0]["endpoint"]

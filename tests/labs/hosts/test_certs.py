@@ -56,6 +56,7 @@ def client_of_new_ca(lab):
     return lab["n1"].run("sh", "-ec", script).split("%")
 
 
+@pytest.mark.long
 def test_kubespray_renewal_fails_no_write_and_refuses_early(hosts, tmp_path):
     with cluster_of(hosts, tmp_path, ["kubespray"] * 3, "3.5") as (cluster, certs):
         before = state_of(hosts)

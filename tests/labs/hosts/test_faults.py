@@ -15,6 +15,7 @@ FAULTS = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.timeout(600)
 def test_faults_are_named_and_repaired(lab, tmp_path):
     assert {seed: choose(seed)[2].description for seed in FAULTS} == FAULTS

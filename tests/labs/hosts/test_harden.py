@@ -51,6 +51,7 @@ def test_starts_and_restarts_change_no_files(hosts: Lab, tmp_path: Path) -> None
     assert on_all(hosts, checksums) == before
 
 
+@pytest.mark.long
 def test_harden_resolves_the_advice_and_can_be_undone(hosts: Lab, tmp_path: Path) -> None:
     LabCluster(hosts, KINDS).up()
     run, before, pids = command(hosts, tmp_path), files(hosts), on_all(hosts, "pgrep -x etcd")

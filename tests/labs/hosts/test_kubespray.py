@@ -56,6 +56,7 @@ def test_new_and_reinstalled_hosts_get_the_layout_of_their_siblings(hosts, kubes
         assert kubespray.etcdctl(hosts[name], "get", "app/0")
 
 
+@pytest.mark.long
 def test_refused_or_failed_addition_leaves_no_learner(hosts, kubespray, etcdtui, tmp_path):
     spare, before, key = hosts.spare, members(kubespray), tmp_path / "ca.key"
     for machine in hosts.nodes:

@@ -50,6 +50,7 @@ def colors(seen: Seen) -> set[str]:
     return out
 
 
+@pytest.mark.long
 def test_snapshot_becomes_a_new_cluster(hosts: Lab, tmp_path: Path) -> None:
     """One host uses a login account whose sudo needs a password. The password is requested only once."""
     LabCluster(hosts, KINDS).up()

@@ -26,7 +26,8 @@ STAGES = {
 
 
 @pytest.mark.timeout(900)
-@pytest.mark.parametrize("every_action", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.long
+@pytest.mark.parametrize("every_action", [False, True])
 def test_delay_changes_no_plan_and_no_finding(lab, cluster, tmp_path, monkeypatch, every_action):
     if not every_action:
         # Most other actions read files on every host while they are planned.

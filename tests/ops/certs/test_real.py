@@ -173,6 +173,7 @@ def test_renewal_replaces_all_certificates_without_a_restart(cluster):
     assert cluster.pids() == pids and cluster.etcdctl("endpoint", "health")
 
 
+@pytest.mark.long
 def test_one_renewed_node_is_seen_through_plain_endpoints(cluster):
     cluster.certs("renew", "--yes", "--only=n2")
     listed = json.loads(run(cluster.cli, "certs", "plain", "-o", "json", code=1).rpartition("]")[0] + "]")
@@ -258,6 +259,7 @@ def test_rotation_waits_for_the_operator_before_rounds_two_and_three(tmp_path):
         assert f"signed with n1:{tmp_path}/n1/ca-key.pem" in cluster.certs("renew", "--dry-run")
 
 
+@pytest.mark.long
 def test_renewal_repairs_missing_names_and_usages(cluster):
     write_pair(cluster.root / "n1/server", cluster.ca.issue("n1", ["localhost"], 90 * DAY, ["server"]))
     write_pair(cluster.root / "n2/peer", cluster.ca.issue("n2", ["old"], 90 * DAY, ["client"]))
@@ -271,6 +273,7 @@ def test_renewal_repairs_missing_names_and_usages(cluster):
     wait_until(cluster.has_http_api, "the JSON gateway")
 
 
+@pytest.mark.long
 def test_review_warns_about_a_certificate_that_outlives_its_ca(cluster, tmp_path):
     assert "outlives" not in cluster.certs("renew", "--dry-run")
     review = cluster.certs("renew", "--dry-run", "--days=4000")
@@ -280,6 +283,7 @@ def test_review_warns_about_a_certificate_that_outlives_its_ca(cluster, tmp_path
     assert "n2-peer.pem outlives the CA" in cluster.certs("renew", "--dry-run", f"--from={tmp_path}")
 
 
+@pytest.mark.long
 def test_rotation_repairs_the_gateway_certificate_and_keeps_the_lifetime_of_the_ca(tmp_path):
     if release().startswith("3.4"):
         pytest.skip("etcd 3.4 has no client-cert-file")
