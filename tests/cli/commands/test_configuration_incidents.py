@@ -90,15 +90,7 @@ class Local(Stage):
         assert self("stop", node, "--yes").returncode == 0
 
     def fail_to_start(self, node):
-        """Run etcd at least once, although the deadline may end the plan before it starts etcd."""
-        log = self.directory / f"{node}.log"
-        before = log.read_bytes() if log.exists() else b""
-
-        def has_run():
-            assert self("start", node, "--yes", "--deadline=3s").returncode != 0
-            return log.exists() and log.read_bytes() != before
-
-        wait_until(has_run, f"{node} has run")
+        assert self("start", node, "--yes", "--deadline=3s").returncode != 0
 
 
 @pytest.fixture
@@ -375,7 +367,9 @@ def add_third_member(stage, name_in_initial_cluster="n3"):
         initial = f"{first['initial_cluster']},{name_in_initial_cluster}={peer}"
         own = {"name": "n3", "client_url": client, "peer_url": peer, "data_dir": "n3", "log_file": "n3.log"}
         spec["nodes"].append(first | own | {"initial_cluster": initial, "initial_state": "new"})
-    stage.fail_to_start("n3")
+    # On a slow machine, the deadline can end the plan before it has started etcd.
+    log = stage.directory / "n3.log"
+    wait_until(lambda: stage.fail_to_start("n3") or (log.exists() and log.stat().st_size), "n3 has run")
 
 
 @pytest.mark.slow
