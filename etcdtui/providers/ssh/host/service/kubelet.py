@@ -29,6 +29,7 @@ from etcdtui.providers.ssh.host.host import Host
 from etcdtui.suggestions import Command
 
 POLL = 0.25
+_RESTART = ("systemctl", "restart", "kubelet")
 REACTION_TIMEOUT = 3.0
 """Seconds within which a kubelet starts a container, unless it is blocked or backs off."""
 STARTUP_TIME = 8.0
@@ -165,7 +166,12 @@ def _last_error(host: Host, pattern: str, seconds: float = 60) -> str:
 
 
 def restart_command(host: Host) -> HostCommand:
-    return HostCommand(host.shell, ["systemctl", "restart", "kubelet"], timeout=100)
+    return HostCommand(host.shell, _RESTART, timeout=100)
+
+
+def restart_if(condition: str) -> str:
+    """Describe a restart that may not be needed. A review lists only the commands that run in any case."""
+    return f"run `{' '.join(_RESTART)}` if the kubelet {condition}"
 
 
 def restart_kubelet(host: Host) -> bool:
@@ -289,7 +295,7 @@ def plan_restart_pods(host: Host, programs: Sequence[str]) -> Operation:
     """Restart the containers of static pods. They may have exited again when the operation ends."""
     summary = (
         f"send SIGTERM to {', '.join(programs)}, and SIGKILL after {GRACE_PERIOD:g} s; "
-        "restart the kubelet if it delays the start"
+        f"{restart_if('delays the start')}"
     )
     return host.shell.operation(summary, partial(_restart_pods, host, programs))
 

@@ -74,7 +74,7 @@ done
     needs="sed",
 )
 _STOPPING = "send SIGTERM to etcd and close its client connections"
-_UNBLOCKING = f"kill {API_SERVER} if it blocks the kubelet; restart the kubelet if it delays the start"
+_UNBLOCKING = f"kill {API_SERVER} if it blocks the kubelet; {kubelet.restart_if('delays the start')}"
 
 
 def socket_filters(listen_urls: str) -> list[str]:
@@ -108,7 +108,7 @@ class StaticPod:
 
     def plan_stop(self, perform: Callable[[], str]) -> Operation:
         summary = (
-            f"move {self._manifest} to {self._aside}; {_STOPPING}; restart the kubelet if it keeps the pod"
+            f"move {self._manifest} to {self._aside}; {_STOPPING}; {kubelet.restart_if('keeps the pod')}"
         )
         return self._host.shell.operation(summary, perform, self._move_out)
 
