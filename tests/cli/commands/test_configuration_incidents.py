@@ -372,7 +372,7 @@ def add_third_member(stage, name_in_initial_cluster="n3"):
     wait_until(lambda: stage.fail_to_start("n3") or (log.exists() and log.stat().st_size), "n3 has run")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_member_that_was_started_as_a_new_cluster(local):
     stage = local(2)
     add_third_member(stage)

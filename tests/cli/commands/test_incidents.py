@@ -183,7 +183,7 @@ def test_changed_peer_address(demo):
     resolve_incident("The address of a member has changed.", demo, "demo", message=f"n2 has moved to {new}")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_client_uses_up_all_file_descriptors(demo):
     """https://github.com/etcd-io/etcd/issues/2928"""
     _, follower, _ = leader_and_followers(demo)

@@ -167,6 +167,7 @@ systemctl daemon-reload
 """Script that makes the unit start etcd through a shell, as some distributions do."""
 
 
+@pytest.mark.long
 def test_quorum_is_recovered_where_a_shell_starts_etcd(hosts: Lab, tmp_path: Path) -> None:
     cluster = LabCluster(hosts)
     cluster.up(BY_A_SHELL)

@@ -331,6 +331,7 @@ def test_missing_port_forward_permission_is_reported_as_the_reason(three: Place,
     assert "critical: rights: may not create pods/portforward" in doctor.stdout
 
 
+@pytest.mark.long
 def test_etcdctl_in_the_pod_is_used_if_only_exec_is_permitted(three: Place, tmp_path: Path) -> None:
     rules: list[dict[str, object]] = [
         {"apiGroups": ["apps"], "resources": ["statefulsets"], "verbs": ["get"]},

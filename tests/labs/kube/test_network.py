@@ -23,12 +23,13 @@ def block_and_repair(place, cli, target, pod, hook, verdict):
     assert_found_and_repaired(cli, target, pod, pid, addresses, hook, verdict)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("has_shell", "hook", "verdict"),
     [
         (False, "input", "drop"),
-        pytest.param(False, "output", "reject", marks=pytest.mark.long),
-        pytest.param(True, "output", "drop", marks=pytest.mark.long),
+        (False, "output", "reject"),
+        (True, "output", "drop"),
     ],
 )
 def test_blocked_peer_port(in_the_lab, place, tmp_path, has_shell, hook, verdict):

@@ -74,6 +74,7 @@ def rights(kube: Kube, tmp_path: Path) -> Iterator[Path]:
     kube.run("-n", SYSTEM, "delete", "role,rolebinding,serviceaccount", "etcdtui-read-only")
 
 
+@pytest.mark.long
 def test_static_pods_support_status_and_maintenance_but_not_restart(
     kube: Kube, static_pod: str, rights: Path, tmp_path: Path
 ) -> None:

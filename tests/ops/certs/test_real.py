@@ -200,6 +200,7 @@ def test_renewal_works_after_expiry_with_a_given_key(cluster, tmp_path):
     assert "the nodes are locked until the plan ends" in cluster.cli.audit.read_text()
 
 
+@pytest.mark.long
 def test_supplied_files_are_checked_before_the_first_step(cluster, tmp_path):
     before, issue = cluster.files(), cluster.ca.issue
     for pair, message in (
