@@ -236,6 +236,10 @@ class Host:
     def _probe_fully(self, timeout: float) -> ProbeResult:
         timeout, asked = max(timeout, FULL_PROBE_TIMEOUT), self.etcd.unit or self.configured.unit
         probe = self._run_probe(self.etcd, timeout, full=True)
+        if self.available and self.probed and asked and (probe.processes or probe.strangers):
+            # Someone has set up this spare host, and perhaps not with the unused unit that it had.
+            self.etcd, asked = DetectedService(), self.configured.unit
+            probe = self._run_probe(self.etcd, timeout, full=True)
         detected = detect.detect(probe, self.configured, self.etcd, functools.cache(self._read))
         if detected.manager is ServiceManager.SYSTEMD:
             if detected.unit != asked:
