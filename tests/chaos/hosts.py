@@ -106,11 +106,14 @@ class HostStaging:
         for machine in lab.machines.values():
             machine.power(True)
         lab.wait_ssh()
-        kinds = self._kinds or self._random.choice(KINDS)
+        # Only etcd 3.4 is upgraded, and the version of a static pod cannot be changed.
+        kinds = self._kinds or self._random.choice(KINDS[:1] if version == "3.4" else KINDS)
         cluster = LabCluster(lab, kinds, options=options)
         if PEER_TLS in options:
             cluster = TlsCluster(lab, kinds, Authority(), clients=False)
         cluster.up(before=OLDER if version == "3.4" else "")
+        if version == "3.4":
+            lab.spare.run("sh", "-ec", OLDER)
         if "static" in cluster.kinds.values():
             cluster.give_kubelet(lab.spare)
         way = f"hosts: [{', '.join(HOSTS)}], ssh_config: {lab.ssh_config}"
