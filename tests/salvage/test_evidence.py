@@ -21,6 +21,8 @@ from tests.salvage.trial import read_values
 from tests.support.etcd import running
 from tests.support.tools import CURRENT, OLD
 
+AT_EXIT = "--backend-batch-interval=1h"
+"""Puts the writes into the last transaction, so that the previous one has other pages."""
 LARGE = random.Random(1).randbytes(3 * PAGE)
 
 
@@ -28,7 +30,7 @@ def put(writer, key, value):
     writer.put(pb.PutRequest(key=key, value=value))
 
 
-def make_store(root):
+def make_store(root, flush=AT_EXIT):
     """Return a restored member's directory and its values. Only the writes to /new/ are in its WAL."""
     with member(root) as (cluster, writer, _):
         for number in range(100, 160):
@@ -39,7 +41,7 @@ def make_store(root):
         put(writer, b"/app/key-105", b"updated")
         cluster.etcdctl("del", "/app/key-106")
         cluster.etcdctl("snapshot", "save", str(root / "first.db"))
-    with serving(root / "restored", CURRENT, root / "first.db") as cluster:
+    with serving(root / "restored", CURRENT, root / "first.db", flush) as cluster:
         writer = Writer(cluster.urls[0], random.Random(1)).connect()
         with writer.channel:
             for name in (b"first", b"second", b"third"):
@@ -50,7 +52,9 @@ def make_store(root):
         cluster.procs[0].signal(signal.SIGTERM)
         wait_until(lambda: not cluster.procs[0].alive(), "etcd exits")
     data_dir = cluster.procs[0].data_dir
-    return make_store(root / "again") if wal_ends_at_a_sector_boundary(data_dir) else (data_dir, values)
+    return (
+        make_store(root / "again", flush) if wal_ends_at_a_sector_boundary(data_dir) else (data_dir, values)
+    )
 
 
 @pytest.fixture(scope="module")
@@ -156,6 +160,13 @@ def test_bucket_that_refers_to_one_of_its_leaves_is_found(copy):
     assert rescued.damage and is_exact
 
 
+def test_wrong_leaf_is_reported_also_if_both_transactions_refer_to_it(tmp_path):
+    copy = Copy(make_store(tmp_path / "store", "--backend-batch-limit=1"), tmp_path)
+    struct.pack_into("<Q", copy.data, copy.key_root, copy.page_of(b"/app/key-101") // PAGE)
+    rescued, is_exact = copy.salvage()
+    assert rescued.damage and (is_exact or rescued.holes)
+
+
 @pytest.mark.parametrize("entries", [1, 4])
 def test_wrong_consistent_index_is_reported(copy, entries):
     copy.data[copy.find(b"consistent_index") + 16 + 7] -= entries
@@ -227,7 +238,7 @@ def test_wal_repairs_the_first_transaction_after_a_restore(tmp_path):
             for number in range(60):
                 put(writer, b"/app/key-%d" % number, b"%0100d" % number)
         cluster.etcdctl("snapshot", "save", str(snapshot))
-    with serving(tmp_path / "restored", OLD, snapshot, "--backend-batch-interval=1h") as cluster:
+    with serving(tmp_path / "restored", OLD, snapshot, AT_EXIT) as cluster:
         writer = Writer(cluster.urls[0], random.Random(1)).connect()
         with writer.channel:
             put(writer, b"/new/first", b"value")

@@ -48,9 +48,8 @@ def has_wrong_end(store: Store, wal: Wal) -> bool:
     Then that index is wrong, or the last records are lost or damaged.
     """
     query = "SELECT key, deleted, data FROM records WHERE main = ? LIMIT 1"
-    if not (last := store.sql(query, (store.revision,)).fetchone()):
-        return False
-    key, deleted, data = last
+    # If the revision is that of a compaction and has no record, no write may have followed the compaction.
+    key, deleted, data = store.sql(query, (store.revision,)).fetchone() or (b"", False, b"")
     value = decode(data).get(5)
     if value and not wal.damaged and wal.find_write(key, value) > store.applied:
         return True
