@@ -137,6 +137,8 @@ def describe_error(error: BaseException) -> str:
     return text or type(error).__name__
 
 
+SESSION_BACKOFF = (0.01, 0.05, 0.2, 0.5)
+"""Pauses after a refused session. A closed session counts toward sshd's MaxSessions for a moment longer."""
 RECONNECT_BACKOFF = (0.3, 0.5, 1.0, 2.0, 4.0, 8.0)
 """Seconds to wait before each reconnection attempt. The last value repeats."""
 REFUSED_RETRY_DELAY = 60.0
@@ -267,6 +269,10 @@ class Connection:
         del must_finish
         transport = self.transport(timeout)
         try:
+            for pause in SESSION_BACKOFF:
+                with contextlib.suppress(ChannelException):
+                    return transport.open_session(timeout=timeout)
+                time.sleep(pause)
             return transport.open_session(timeout=timeout)
         except (SSHException, EOFError, OSError) as error:
             raise ProviderError(f"{self.hop.label}: no session: {describe_error(error)}") from None
