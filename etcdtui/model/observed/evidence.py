@@ -121,7 +121,8 @@ class NodeEvidence:
     failed_at: float = 0.0
     """The time of `exit_error`; 0 if it has no timestamp."""
     log_command: str = ""
-    """A command that prints the end of the log on the node."""
+    """A command that prints the end of the log. It runs on the node, unless `is_pod`."""
+    is_pod: bool = False
     trial: str | None = None
     """etcd's error in a trial start with the current settings. Empty if it started, None without a trial."""
     data: DataSummary | None = None

@@ -129,7 +129,8 @@ class _Node:
     def _read_node(self, access: NodeAccess) -> None:
         evidence, lines = self.evidence, list[str]()
         evidence.account, evidence.binary, evidence.sources = access.account, access.binary, access.sources
-        evidence.log_command, evidence.surroundings.variables = access.log_command, dict(access.variables)
+        evidence.log_command, evidence.is_pod = access.log_command, access.is_pod
+        evidence.surroundings.variables = dict(access.variables)
         with contextlib.suppress(EtcdtuiError):
             lines += access.read_log(LINES if is_serving(self._state, self.row) else SEARCHED_LINES)
         evidence.starts = read_starts(lines)

@@ -146,10 +146,9 @@ class Incident:
 
     def read_log(self, row: EndpointRow) -> Step:
         """Return the step that shows the end of a member's log."""
-        command = self.node(row).log_command or "journalctl -n 100 -u etcd"
-        return (
-            on_node(row.name, f"run `{command}`") if not command.startswith("kubectl") else f"run `{command}`"
-        )
+        node = self.node(row)
+        step = f"run `{node.log_command or 'journalctl -n 100 -u etcd'}`"
+        return step if node.is_pod else on_node(row.name, step)
 
     def lacked_peers(self, row: EndpointRow) -> bool:
         """Return whether etcd has exited because it could not reach another machine."""
