@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import functools
 import json
 import threading
 import time
@@ -240,7 +239,7 @@ class Host:
             # Someone has set up this spare host, and perhaps not with the unused unit that it had.
             self.etcd, asked = DetectedService(), self.configured.unit
             probe = self._run_probe(self.etcd, timeout, full=True)
-        detected = detect.detect(probe, self.configured, self.etcd, functools.cache(self._read))
+        detected = detect.detect(probe, self.configured, self.etcd, self._read)
         if detected.manager is ServiceManager.SYSTEMD:
             if detected.unit != asked:
                 probe = self._run_probe(detected, timeout, full=True)
