@@ -62,7 +62,7 @@ class Server:
     log_file: str = ""
     """The output file of an OpenRC service."""
     options: tuple[str, ...] = ()
-    """The options for running it manually: those of the service, without secrets and the join URL."""
+    """The service's options for a manual run, without secrets and the join URL."""
     environment_files: tuple[str, ...] = ()
     join_sources: tuple[str, ...] = ()
     """The places that name a server to join. For k0s, its ``--token-file``."""

@@ -48,7 +48,7 @@ def has_wrong_end(store: Store, wal: Wal) -> bool:
     Then that index is wrong, or the last records are lost or damaged.
     """
     query = "SELECT key, deleted, data FROM records WHERE main = ? LIMIT 1"
-    # If the revision is that of a compaction and has no record, no write may have followed the compaction.
+    # If a compaction has set the revision and left no record, the WAL must have no later write.
     key, deleted, data = store.sql(query, (store.revision,)).fetchone() or (b"", False, b"")
     value = decode(data).get(5)
     if value and not wal.damaged and wal.find_write(key, value) > store.applied:

@@ -163,7 +163,7 @@ def v2_warning(api: EtcdReader, row: EndpointRow) -> str:
 
 
 def restore_needs(api: EtcdReader, state: ClusterState) -> str:
-    """Return what a restore of k3s, RKE2 or k0s needs besides the snapshot, or an empty string."""
+    """Return a note on the other files that a restore of k3s, RKE2 or k0s needs, or an empty string."""
     server, name, token = state.server, "k3s or RKE2", "server/token in its data directory"
     if server is not None and not server.distribution.is_rancher:
         backup = server.command("backup", "--save-path=DIRECTORY")

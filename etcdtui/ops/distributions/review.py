@@ -1,4 +1,4 @@
-"""Adds to any plan what the servers of k3s, RKE2 and k0s do in response to its steps."""
+"""Adds notes and guards to a plan for the side effects of its steps on k3s, RKE2 and k0s."""
 
 from __future__ import annotations
 

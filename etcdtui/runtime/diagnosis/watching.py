@@ -16,7 +16,7 @@ from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import spawn
 
 MAX_LEAD = 5.0
-"""Seconds before the end of a long watch at which the reading starts, so that its results are recent."""
+"""Seconds before the end of a long watch at which the probes start, so that their results are recent."""
 
 
 class EarlyResults(NamedTuple):

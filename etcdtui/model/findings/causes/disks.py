@@ -1,4 +1,4 @@
-"""Compares the file systems of a member with what etcd needs: writable, with free blocks and inodes."""
+"""Checks that the file systems of a member are writable, and have free blocks and inodes."""
 
 from __future__ import annotations
 

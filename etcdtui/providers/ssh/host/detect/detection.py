@@ -276,7 +276,7 @@ def _served(
         settings = read_settings(process.argv, process.env, read)
         server = server_of_etcd(name, settings.get("data-dir", ""), server)
     else:
-        # k0s passes its settings only as flags, so those of its last run are the most complete.
+        # k0s passes its settings only as flags, so the flags of its last run are the most complete.
         earlier = known.settings if known.data_dir == server.etcd_dir else {}
         settings = {**earlier, **etcd_settings(server, probe.host, read)}
     if name is Distribution.RKE2:

@@ -222,7 +222,7 @@ class ControlPlane:
         return server and replace(server, was_denied=server.is_static_pod and bool(_DENIAL.search(log)))
 
     def _built_in(self) -> Iterator[_ApiServer]:
-        """Yield the API server inside k3s's process, or that of a k0s that is not running it."""
+        """Yield the API server inside k3s's process, or a stopped API server for k0s."""
         host, server = self._host, self._host.etcd.server
         flags = {"etcd-servers": "".join(host.etcd.client_urls[:1])}
         if server is not None and server.distribution is Distribution.K0S:
