@@ -93,6 +93,19 @@ def plans_dir() -> Path:
     return state_dir() / "plans"
 
 
+def snapshot_cache_dir() -> Path:
+    """Return the directory for downloaded and decrypted copies of snapshots. It may not exist."""
+    return cache_dir() / "snapshots"
+
+
+def may_contain(directory: Path, ending: str = "") -> bool:
+    """Return whether a directory has an entry whose name has this ending, or cannot be read."""
+    try:
+        return any(path.name.endswith(ending) for path in directory.iterdir())
+    except OSError as error:
+        return not isinstance(error, FileNotFoundError)
+
+
 def install_command(packages: str) -> str:
     """Return a hint with the command that installs packages into etcdtui's Python environment."""
     if find_spec("pip"):

@@ -123,3 +123,33 @@ def test_only_the_findings_package_makes_verdicts() -> None:
         if constructors or re.search(r"\bFinding\(|findings import .*\b(base|_ok|_warning)\b", text):
             strangers.append(str(file.relative_to(ROOT)))
     assert not strangers
+
+
+def test_every_action_with_a_key_has_its_shortcut() -> None:
+    from etcdtui.ops.shortcuts import SHORTCUTS
+
+    assert [action.id for action in ACTIONS if action.key] == [entry.id for entry in SHORTCUTS]
+
+
+def test_console_of_a_healthy_cluster_imports_no_planner(tmp_path: Path) -> None:
+    from tests.support.etcd import running
+
+    with running(tmp_path / "cluster", 3) as cluster:
+        body = f"""
+import asyncio
+from etcdtui.providers.endpoints import EndpointsProvider
+from etcdtui.runtime.session import Session
+from etcdtui.ui.app import EtcdtuiApp
+
+async def main():
+    session = Session(EndpointsProvider("c", {cluster.urls!r}), profile="c")
+    async with (app := EtcdtuiApp(session)).run_test(size=(160, 45)) as pilot:
+        while app._interrupted_checked_at is None:
+            await pilot.pause(0.02)
+        assert app.bound["compact"] == "C" and "etcdtui.ops.engine" not in sys.modules
+        assert app.offers("compact") and "etcdtui.ops.engine" in sys.modules
+    session.close()
+
+asyncio.run(main())
+"""
+        assert "textual" in loaded(tmp_path, body)

@@ -15,8 +15,9 @@ from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
-from etcdtui.ui.prompter import ConsolePrompter, HostKeyPanel
+from etcdtui.ui.prompter import ConsolePrompter
 from etcdtui.ui.screens.log import LogView
+from etcdtui.ui.screens.prompts import HostKeyPanel
 from tests.labs.hosts.clusters import MIXED, LabCluster
 from tests.labs.hosts.lab import Lab, ready
 from tests.ui.pilot import screen_text, shows, until

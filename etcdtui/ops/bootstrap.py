@@ -32,6 +32,7 @@ from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, evaluate, guard
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
+from etcdtui.ops.shortcuts import can_bootstrap, shortcut
 from etcdtui.providers.base import Authenticated, Provider
 from etcdtui.providers.setup.bootstrap import Bootstrappable, BootstrapStep
 from etcdtui.suggestions import Command
@@ -177,11 +178,6 @@ def _reasons(nodes: Sequence[Node]) -> str:
     )
 
 
-def can_bootstrap(provider: Provider) -> bool:
-    """Return whether the profile has a `bootstrap` section."""
-    return isinstance(provider, Bootstrappable)
-
-
 def plan_bootstrap(request: Request) -> Plan:
     """Plan the provider's bootstrap steps. They are idempotent: each skips work that is already done."""
     provider = bootstrappable(request.provider)
@@ -213,13 +209,10 @@ def _users(request: Request) -> tuple[Step, ...]:
 
 
 BOOTSTRAP = Action(
-    id="bootstrap",
-    title="Bootstrap",
-    key="B",
+    **shortcut("bootstrap"),
     help="Bootstrap the cluster that the profile's `bootstrap` section describes",
     examples=("bootstrap", "bootstrap prod --dry-run"),
     scope=Scope.CLUSTER,
-    offered=can_bootstrap,
     plan=plan_bootstrap,
     group="bootstrap",
     resumable=True,

@@ -22,6 +22,7 @@ from etcdtui.ops.recovery import salvage
 from etcdtui.ops.rolling import actions as rolling_actions
 from etcdtui.ops.settings import addresses, harden
 from etcdtui.ops.settings import set_unset as settings
+from etcdtui.ops.shortcuts import is_available
 from etcdtui.ops.undelete import plan as undelete
 from etcdtui.providers.base import Provider
 
@@ -72,7 +73,7 @@ ACTIONS: tuple[Action, ...] = (
 
 def actions_for(provider: Provider, read_only: bool) -> tuple[Action, ...]:
     """Return the actions that a provider supports. With `read_only`, omit actions that make changes."""
-    return tuple(a for a in ACTIONS if a.offered(provider) and not (read_only and a.mutating))
+    return tuple(a for a in ACTIONS if is_available(a, provider, read_only))
 
 
 def follow_up(plan: Plan) -> Remedy | None:

@@ -38,7 +38,8 @@ if TYPE_CHECKING:
     from etcdtui.runtime.actions import ActionService
     from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher, Depth
     from etcdtui.runtime.diagnosis.facts import FactsWatcher
-    from etcdtui.runtime.diagnosis.remedies import RemedyPlanner, RemedyWatcher
+    from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+    from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
     from etcdtui.runtime.monitoring.alerts import Alerts
     from etcdtui.runtime.monitoring.backups import Backups
     from etcdtui.runtime.monitoring.history import History
@@ -454,7 +455,7 @@ class Session:
             remember(state)
 
     def _report_interrupted(self) -> None:
-        if self.read_only:
+        if not self._may_have_interrupted():
             return
         for plan in self.changes.interrupted():
             text = f"interrupted: {plan.title}: {plan.why}; resume or undo it"
@@ -594,7 +595,7 @@ class Session:
         def update(state: ClusterState) -> None:
             if self._remedies is None:
                 # Imported here, in the poller's thread, so that the first frame does not wait for it.
-                from etcdtui.runtime.diagnosis.remedies import RemedyWatcher
+                from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
 
                 self._remedies = RemedyWatcher(self._remedy_planner, publish)
             self._remedies.update(state)
@@ -637,7 +638,14 @@ class Session:
 
     def interrupted(self) -> tuple[InterruptedPlan, ...]:
         """Return the interrupted plans of this cluster, oldest first; none in a read-only session."""
-        return () if self.read_only else self.changes.interrupted()
+        return self.changes.interrupted() if self._may_have_interrupted() else ()
+
+    def _may_have_interrupted(self) -> bool:
+        """Return whether plans, or the snapshot copies of plans, may be left. This imports no planner."""
+        if self.read_only:
+            return False
+        plans = self._store.directory if self._store else paths.plans_dir()
+        return paths.may_contain(plans, ".json") or paths.may_contain(paths.snapshot_cache_dir())
 
     def resume(self, plan: InterruptedPlan) -> Plan:
         return self.changes.resume(plan)

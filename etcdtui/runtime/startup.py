@@ -4,9 +4,6 @@ from __future__ import annotations
 
 from etcdtui import paths
 from etcdtui.model.cluster import ClusterState
-from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.engine.resume import interrupted_plans
 from etcdtui.providers.base import HasClusterIdentity, Provider
 from etcdtui.providers.factory import OpenCluster
 
@@ -26,6 +23,10 @@ def prepare(opened: OpenCluster) -> str:
 
 def _half_replaced(provider: Provider) -> str:
     """Return the title of the cluster's interrupted restore or recovery, or an empty string."""
+    from etcdtui.ops.arguments.base import Trait
+    from etcdtui.ops.engine.records.store import PlanStore
+    from etcdtui.ops.engine.resume import interrupted_plans
+
     place = provider.place() if isinstance(provider, HasClusterIdentity) else ""
     for plan in interrupted_plans(PlanStore(paths.plans_dir()), ClusterState(provider.name, place=place)):
         # Some nodes may have the old cluster's data, and others the new cluster's.

@@ -35,6 +35,7 @@ from etcdtui.ui.widgets.column_store import remembered
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.resume import InterruptedPlan
+    from etcdtui.ops.shortcuts import Shortcut
     from etcdtui.runtime.fleet import Fleet
     from etcdtui.ui.screens.charts import ChartStrip
 
@@ -88,7 +89,9 @@ class EtcdtuiApp(AppActions):
         self.from_list = from_list
         self.opened = []
         self.last_cluster = ""
-        self.actions: tuple[Action, ...] = ()
+        self.load_actions = tuple
+        self._shortcuts: Sequence[Shortcut | Action] = ()
+        """The available actions that have a key."""
         self.bound = {}
         self._prepare = prepare
         self._prompter = prompter
@@ -120,19 +123,31 @@ class EtcdtuiApp(AppActions):
         self._strip: ChartStrip | None = None
         self._unsubscribe: list[Callable[[], None]] = []
 
-    def _key_of(self, action: Action) -> str:
+    def _key_of(self, action: Shortcut | Action) -> str:
         return self.settings.keymap.get(f"action.{action.id}", action.key)
 
-    def _load_actions(self) -> None:
-        self.actions = tuple(self.session.actions())
-        self.bound = {action.id: self._key_of(action) for action in self.actions}
+    def _keyed_actions(self) -> Sequence[Shortcut | Action]:
+        """Return the actions that may have a key. Only a keymap can give one to the others."""
+        if self.settings.keymap:
+            from etcdtui.ops.registry import ACTIONS
+
+            return ACTIONS
+        from etcdtui.ops.shortcuts import SHORTCUTS
+
+        return SHORTCUTS
+
+    def _offer_actions(self) -> None:
+        from etcdtui.ops.shortcuts import is_available
+
+        provider, read_only = self.session.provider, self.session.read_only
+        self.load_actions = cache(self.session.actions)
+        self._shortcuts = [a for a in self._keyed_actions() if is_available(a, provider, read_only)]
+        self.bound = {action.id: self._key_of(action) for action in self._shortcuts}
         self.main.show_keys()
 
     def _bind_actions(self) -> None:
         """Bind the keys of all actions. For an unavailable action, `action_perform` shows the reason."""
-        from etcdtui.ops.registry import ACTIONS
-
-        for action in ACTIONS:
+        for action in self._keyed_actions():
             if key := self._key_of(action):
                 self.bind(key, f"perform('{action.id}')", description=action.title, show=False)
         for number, own in enumerate(self.settings.commands):
@@ -147,7 +162,7 @@ class EtcdtuiApp(AppActions):
             if self.flow.preparing:
                 return (Span(" esc", "key"), Span(f" cancel  Preparing: {sanitize(self.flow.preparing)}"))
             back = (Span(" esc", "key", "app.clusters"), Span(" clusters ")) if self.from_list else ()
-            actions = self.actions if self.past.at is None else ()
+            actions = self._shortcuts if self.past.at is None else ()
             useful, room = useful_keys(main.state, main.selected), width - width_of(back)
             if self.fleet is None or self.from_list:
                 useful.remove("clusters")
@@ -209,7 +224,7 @@ class EtcdtuiApp(AppActions):
             session.subscribe(lambda state: self._forward(StateReady(session, state))),
             session.subscribe_events(lambda event: post(self, lambda: self._show_event(session, event))),
         ]
-        self._load_actions()
+        self._offer_actions()
         self._early = session.events()
         self.main.timeline.add(self._early)
         self.main.show(session.state())
@@ -288,7 +303,8 @@ class EtcdtuiApp(AppActions):
             visible = [f for f in findings(main.state) if not self._demo or f.check != "known issues"]
             width, height = main.size.width, main.room_for_findings
             key = format_key(self.keys["health"])
-            main.show_findings(first_lines(visible, self.remedies(), width, height, self.session.target, key))
+            remedies = self.remedies() if any(finding.remedies for finding in visible) else {}
+            main.show_findings(first_lines(visible, remedies, width, height, self.session.target, key))
 
     def _check_interrupted(self) -> None:
         """Check for interrupted operations. This repeats, because another console may exit during a plan."""

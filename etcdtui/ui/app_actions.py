@@ -63,13 +63,18 @@ class AppActions(Console):
     past: Past
     keys: dict[str, str]
     """The current key bindings by binding ID."""
-    actions: tuple[Action, ...]
+    load_actions: Callable[[], tuple[Action, ...]]
     bound: dict[str, str]
     """The key bindings by action ID."""
     theme_names: list[str]
     settings: UiSettings
     child: asyncio.Task[None] | None = None
     """The task of the custom command that is running in the terminal, or ran last."""
+
+    @property
+    def actions(self) -> tuple[Action, ...]:
+        """The available actions. The first use imports all planners."""
+        return self.load_actions()
 
     def clear_notifications(self) -> None:
         """Also remove their holders. Textual leaves those behind, and each hides a line of the next one."""
@@ -207,7 +212,7 @@ class AppActions(Console):
         return next((dict(r.options) for r in offered if r.action == action_id and r.row in targets), {})
 
     def on_row(self, key: str, row: str) -> Callable[[], object] | None:
-        keys = {f"perform('{action.id}')": self.bound.get(action.id, "") for action in self.actions}
+        keys = {f"perform('{action_id}')": bound for action_id, bound in self.bound.items()}
         keys |= {f"own({number})": own.key for number, own in enumerate(self.settings.commands)}
         keys |= {view: self.keys[view] for view in ("details", "log", "metrics")}
         name = next((name for name, bound in keys.items() if key in bound.split(",")), None)

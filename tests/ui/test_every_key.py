@@ -36,10 +36,10 @@ from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.fleet import Fleet
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
-from etcdtui.ui.prompter import ChoicePanel, HostKeyPanel, SecretPanel
 from etcdtui.ui.screens.action import DismissPanel, InterruptedScreen, QuitPanel
 from etcdtui.ui.screens.key_editor import ConflictPanel
 from etcdtui.ui.screens.lists.base import ListScreen
+from etcdtui.ui.screens.prompts import ChoicePanel, HostKeyPanel, SecretPanel
 from etcdtui.ui.screens.quit import LeavePanel
 from tests.model.views.test_stored_values import POD
 from tests.support.timeouts import scaled_timeout

@@ -14,7 +14,7 @@ from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ui import prompter, threads
+from etcdtui.ui import threads
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens import (
@@ -25,6 +25,7 @@ from etcdtui.ui.screens import (
     help,
     key_editor,
     main,
+    prompts,
     quit,
     reports,
 )
@@ -46,9 +47,9 @@ def nothing() -> None:
 
 Late = Callable[[Any], object]
 LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
-    prompter.SecretPanel: (lambda: prompter.SecretPanel("Password"), lambda _: None),
-    prompter.HostKeyPanel: (lambda: prompter.HostKeyPanel("n1", "SHA256:x"), lambda _: None),
-    prompter.ChoicePanel: (lambda: prompter.ChoicePanel("Which", [("a", "b")]), lambda _: None),
+    prompts.SecretPanel: (lambda: prompts.SecretPanel("Password"), lambda _: None),
+    prompts.HostKeyPanel: (lambda: prompts.HostKeyPanel("n1", "SHA256:x"), lambda _: None),
+    prompts.ChoicePanel: (lambda: prompts.ChoicePanel("Which", [("a", "b")]), lambda _: None),
     help.HelpScreen: (lambda: help.HelpScreen([]), lambda _: None),
     audit.ChangeScreen: (lambda: audit.ChangeScreen(audit.Change("p", [{"time": "1"}])), lambda _: None),
     commands.CommandScreen: (lambda: commands.CommandScreen([], {}), lambda _: None),

@@ -29,14 +29,16 @@ from etcdtui.errors import UsageError
 from etcdtui.model.text import plural
 from etcdtui.providers.base import ConnectsInBackground
 from etcdtui.providers.factory import open_for_console, stop_local
-from etcdtui.runtime import console_signals
+from etcdtui.runtime import console_signals, startup
 from etcdtui.runtime.session import Session
 from etcdtui.shared_threads import spawn
-from etcdtui.ui.app import EtcdtuiApp, run_console
 from etcdtui.ui.prompter import ConsolePrompter
 
 if TYPE_CHECKING:
     from etcdtui.runtime.fleet import Fleet
+
+HEAD_START = 0.3
+"""Maximum seconds that the first frame waits for the connections to be started."""
 
 
 def launch(args: argparse.Namespace) -> int:
@@ -123,15 +125,14 @@ def _open(
         session = Session.of(cluster.provider, profile, settings)
         cleanup.close(session.close)
         if isinstance(cluster.provider, ConnectsInBackground):
-            # A prompt waits until the console runs.
-            spawn(cluster.provider.start_connecting, "connect")
+            # The logins then proceed while Textual is imported. A prompt waits until the console runs.
+            spawn(cluster.provider.start_connecting, "connect").join(HEAD_START)
+        from etcdtui.ui.app import EtcdtuiApp, run_console
+
         session.target = shlex.join(_target(args, config, profile))
         launched = session.watch_plans().expect_launch() if cluster.starts else lambda: None
 
         def prepare() -> str:
-            # Imported here, after the first frame, to keep startup fast.
-            from etcdtui.runtime import startup
-
             try:
                 return startup.prepare(cluster)
             finally:
@@ -169,6 +170,7 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
     """Open a console with a list of clusters; return its exit code."""
     from etcdtui.providers.discovery import search, with_this_host
     from etcdtui.runtime.fleet import NoCluster
+    from etcdtui.ui.app import EtcdtuiApp, run_console
 
     prompter = ConsolePrompter()
     with _Cleanup() as cleanup:

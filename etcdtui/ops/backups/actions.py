@@ -11,6 +11,7 @@ from etcdtui.ops.backups.save_snapshot import describe_lag, revisions_behind, st
 from etcdtui.ops.backups.snapshots import directory_for
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.shortcuts import shortcut
 
 
 def plan_save(request: Request) -> Plan:
@@ -60,12 +61,9 @@ def _describe_retention(location: str, keep: int, days: int) -> str:
 
 
 SNAPSHOT_SAVE = Action(
-    id="snapshot-save",
-    title="Save a snapshot",
-    key="T",
+    **shortcut("snapshot-save"),
     help="Save the database of a healthy follower to a file on this machine, and verify it",
     scope=Scope.CLUSTER,
-    mutating=False,
     plan=plan_save,
     fields=(
         Field(

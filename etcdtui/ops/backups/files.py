@@ -31,10 +31,6 @@ _locks: dict[Path, int] = {}
 """For each copy that this process uses, the locked descriptor of the cache directory."""
 
 
-def _cache() -> Path:
-    return paths.cache_dir() / "snapshots"
-
-
 def locate(location: str) -> tuple[SnapshotStore, str]:
     """Return the store of a snapshot and its name in that store. Raises UsageError."""
     if is_address(location):
@@ -58,7 +54,7 @@ def local_file(location: str, identity: Path | None = None) -> Path:
     if not is_address(location) and not _is_encrypted(path := Path(location).expanduser().absolute()):
         return path
     store, name = locate(location)
-    copy, origin = _cache() / name.removesuffix(encryption.SUFFIX), store.record(name)
+    copy, origin = paths.snapshot_cache_dir() / name.removesuffix(encryption.SUFFIX), store.record(name)
     _lock(copy)
     cached = snapshots.origin_of(copy)
     if cached is not None and origin is not None and cached.sha256 == origin.sha256:
@@ -133,12 +129,12 @@ def _release(copy: Path, plans: Path) -> None:
 def release_copies(plan: Plan, plans: PlanStore) -> None:
     """Delete the copy of a plan that has ended, unless the plan can still be resumed."""
     for name in _copy_names(plan):
-        _release(_cache() / name, plans.directory)
+        _release(paths.snapshot_cache_dir() / name, plans.directory)
 
 
 def delete_unused_copies(plans: PlanStore) -> None:
     """Delete the cached copies that no process uses and no unfinished plan needs."""
-    _delete_unused(_cache(), PlanStore(plans.directory))
+    _delete_unused(paths.snapshot_cache_dir(), PlanStore(plans.directory))
 
 
 def _delete_unused(cache: Path, plans: PlanStore) -> None:
@@ -172,7 +168,7 @@ def _copy_names(plan: Plan) -> list[str]:
 
 def forget_steps(path: Path) -> tuple[Step, ...]:
     """Return the step that deletes a cached copy; no step for the operator's own file."""
-    if path.parent != _cache():
+    if path.parent != paths.snapshot_cache_dir():
         return ()
     title = f"delete the copy of {path.name} on this machine"
     return (Step.of(DeleteCachedSnapshot(path.name), title, f"delete {path}"),)
@@ -180,7 +176,7 @@ def forget_steps(path: Path) -> tuple[Step, ...]:
 
 @executor(DeleteCachedSnapshot)
 def _delete_copy(args: DeleteCachedSnapshot, _context: Context) -> str:
-    copy = _cache() / Path(args.name).name
+    copy = paths.snapshot_cache_dir() / Path(args.name).name
     for path in (copy, snapshots.origin_file(copy)):
         with contextlib.suppress(OSError):
             path.unlink()

@@ -30,6 +30,7 @@ from etcdtui.ops.engine.safety.disk_space import copy_checks
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.maintenance.history import DiscardedHistory, measure
+from etcdtui.ops.shortcuts import shortcut
 from etcdtui.providers.settings.node_config import HasNodeConfig
 from etcdtui.suggestions import Command
 
@@ -138,9 +139,7 @@ def _revision_before(state: ClusterState, span: float) -> int:
 
 
 COMPACT = Action(
-    id="compact",
-    title="Compact",
-    key="C",
+    **shortcut("compact"),
     help="Delete the history before a revision; keys keep their values",
     examples=("compact prod --keep 1000",),
     scope=Scope.CLUSTER,
@@ -218,9 +217,7 @@ def _defrag_rule(request: Request) -> DefragRule:
 
 
 DEFRAG = Action(
-    id="defrag",
-    title="Defragment all",
-    key="F",
+    **shortcut("defrag"),
     help="Defragment the members' databases, one at a time, the leader last",
     examples=("defrag prod",),
     scope=Scope.CLUSTER,
@@ -260,9 +257,7 @@ def plan_defrag_member(request: Request) -> Plan:
 
 
 DEFRAG_MEMBER = Action(
-    id="defrag-member",
-    title="Defragment",
-    key="d",
+    **shortcut("defrag-member"),
     help="Defragment the database of one member; it is unavailable during that time",
     examples=("defrag-member n2 prod",),
     scope=Scope.NODE,
@@ -318,9 +313,7 @@ _NOSPACE = (
 )
 
 DISARM_ALARM = Action(
-    id="disarm-alarm",
-    title="Disarm alarms",
-    key="M",
+    **shortcut("disarm-alarm"),
     help="Disarm alarms whose cause is resolved",
     examples=("disarm-alarm prod",),
     scope=Scope.CLUSTER,
@@ -411,9 +404,7 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
 
 
 FREE_SPACE = Action(
-    id="free-space",
-    title="Free space (NOSPACE)",
-    key="N",
+    **shortcut("free-space"),
     help="Resolve a NOSPACE alarm: compact, defragment all members, disarm the alarm, verify writes",
     examples=("free-space prod",),
     scope=Scope.CLUSTER,

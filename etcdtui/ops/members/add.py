@@ -15,6 +15,7 @@ from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.checks import refusal
 from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
+from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset.members import DisruptionBudget, require_reachable_peers
 from etcdtui.providers.capabilities import HasHosts, NewNode, has_hosts, is_managed, managed
 from etcdtui.providers.traits import traits
@@ -139,9 +140,7 @@ def _undo_sentence(learner: bool) -> str:
 
 
 ADD_MEMBER = Action(
-    id="add-member",
-    title="Add a member",
-    key="a",
+    **shortcut("add-member"),
     help="Add a member on a new node as a learner and promote it once it is in sync",
     examples=("add-member prod", "add-member prod --node etcd-e --name m5"),
     scope=Scope.CLUSTER,
@@ -208,9 +207,7 @@ def plan_promote(request: Request) -> Plan:
 
 
 PROMOTE = Action(
-    id="promote",
-    title="Promote",
-    key="P",
+    **shortcut("promote"),
     help="Make a learner a voter once it is in sync with the leader",
     examples=("promote m5 prod",),
     scope=Scope.NODE,

@@ -11,6 +11,7 @@ from etcdtui.ops.arguments.members import EtcdAllows, HasPeerUrls, OfMember, Quo
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.members import steps as members_steps
+from etcdtui.ops.shortcuts import shortcut
 
 
 def plan_update_peer_urls(request: Request) -> Plan:
@@ -66,9 +67,7 @@ def _consequences(row: EndpointRow, urls: tuple[str, ...]) -> tuple[str, ...]:
 
 
 UPDATE_PEER_URLS = Action(
-    id="update-peer-urls",
-    title="Peer URLs",
-    key="E",
+    **shortcut("update-peer-urls"),
     help="Change the URLs at which the other members reach a member",
     examples=("update-peer-urls n3 https://10.0.0.3:2380 prod",),
     scope=Scope.NODE,

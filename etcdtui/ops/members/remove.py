@@ -22,6 +22,7 @@ from etcdtui.ops.maintenance.steps import disarm_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
 from etcdtui.ops.rolling.checks import is_healthy
+from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset import members as pods
 from etcdtui.ops.statefulset.membership_plans import replacement_steps
 from etcdtui.providers.base import Provider
@@ -135,9 +136,7 @@ def _removal_sentences(
 
 
 REMOVE_MEMBER = Action(
-    id="remove-member",
-    title="Remove",
-    key="D",
+    **shortcut("remove-member"),
     help="Remove a member, stop its node and archive its data",
     examples=("remove-member n3 prod",),
     scope=Scope.NODE,
@@ -302,13 +301,10 @@ def _replace_with_volume(request: Request, row: EndpointRow, new_node: NewNode) 
 
 
 REPLACE_MEMBER = Action(
-    id="replace-member",
-    title="Replace",
-    key="R",
+    **shortcut("replace-member"),
     help="Replace a failed member with a new one on the same node; the old data is archived",
     examples=("replace-member n3 prod",),
     scope=Scope.NODE,
-    offered=is_managed,
     plan=plan_replace_member,
     fields=(
         Field(

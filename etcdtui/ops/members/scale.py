@@ -25,8 +25,9 @@ from etcdtui.ops.members.checks import find
 from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
 from etcdtui.ops.members.steps import Scaling, join_names
 from etcdtui.ops.rolling.checks import is_healthy
+from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset import membership_plans
-from etcdtui.providers.capabilities import is_managed, managed
+from etcdtui.providers.capabilities import managed
 from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 
@@ -148,13 +149,10 @@ def _reason(state: ClusterState, row: EndpointRow) -> str:
 
 
 SCALE = Action(
-    id="scale",
-    title="Scale",
-    key="S",
+    **shortcut("scale"),
     help="Add or remove members, one at a time, until the cluster has this number of voters",
     examples=("scale 5 prod",),
     scope=Scope.CLUSTER,
-    offered=is_managed,
     plan=plan_scale,
     fields=(
         Field(

@@ -23,12 +23,12 @@ from etcdtui.ops.engine.safety.data_checks import (
 )
 from etcdtui.ops.nodes.start_stop import (
     START_TIMEOUT,
-    can_start,
     start_all_step,
     start_sentence,
     start_step,
     with_data,
 )
+from etcdtui.ops.shortcuts import shortcut
 from etcdtui.providers.capabilities import MayNeedKubelet
 from etcdtui.providers.offline.data_dir import Gap, StoredData, find_gap, largest, newest
 from etcdtui.providers.orchestrated import RECOVER_HINT, orchestrated
@@ -180,12 +180,9 @@ def _with_data_loss_guard(step: Step, gap: Gap) -> Step:
 
 
 START_ALL = Action(
-    id="start-all",
-    title="Start all",
-    key="A",
+    **shortcut("start-all"),
     help="Start all stopped nodes and wait until the cluster is healthy",
     examples=("start-all prod",),
     scope=Scope.CLUSTER,
-    offered=can_start,
     plan=plan_start_all,
 )

@@ -37,8 +37,9 @@ from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_de
 from etcdtui.ops.engine.plan import AnyCheck, Check, Plan, Step, checks
 from etcdtui.ops.engine.safety.data_checks import StartCheck, awaits_kubelet, check_start, check_votes
 from etcdtui.ops.nodes.restart_check import check_restart
+from etcdtui.ops.shortcuts import can_start, shortcut
 from etcdtui.ops.statefulset import nodes as pods
-from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Killable, Provider, RestartsInPlace, StartStop
+from etcdtui.providers.base import STOP_TIMEOUT, Provider, RestartsInPlace
 from etcdtui.providers.offline.data_dir import largest
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import orchestrated
@@ -57,10 +58,6 @@ RENEW_TIMEOUT = 180.0
 """Timeout in seconds for an orchestrated node to become healthy. A pod may have to be rescheduled first."""
 START_TIMEOUT = 60.0
 """Timeout in seconds for a started member to become healthy. It may have to catch up first."""
-
-
-def can_start(provider: Provider) -> bool:
-    return isinstance(provider, StartStop) and isinstance(provider, HasNodes)
 
 
 def member_of(row: EndpointRow | None) -> int | None:
@@ -296,13 +293,10 @@ def plan_start_node(request: Request) -> Plan:
 
 
 START_NODE = Action(
-    id="start-node",
-    title="Start",
-    key="s",
+    **shortcut("start-node"),
     help="Start etcd on a node and wait until its member is healthy",
     examples=("start n2 prod",),
     scope=Scope.NODE,
-    offered=can_start,
     plan=plan_start_node,
 )
 
@@ -334,13 +328,10 @@ def plan_stop_node(request: Request) -> Plan:
 
 
 STOP_NODE = Action(
-    id="stop-node",
-    title="Stop",
-    key="x",
+    **shortcut("stop-node"),
     help="Stop etcd on a node gracefully (SIGTERM)",
     examples=("stop n2 prod --dry-run", "stop n2 prod"),
     scope=Scope.NODE,
-    offered=can_start,
     plan=plan_stop_node,
 )
 
@@ -375,13 +366,10 @@ def plan_restart_node(request: Request) -> Plan:
 
 
 RESTART_NODE = Action(
-    id="restart-node",
-    title="Restart",
-    key="r",
+    **shortcut("restart-node"),
     help="Stop etcd on a node gracefully, then start it and wait until its member is healthy",
     examples=("restart n2 prod --yes",),
     scope=Scope.NODE,
-    offered=can_start,
     plan=plan_restart_node,
 )
 
@@ -428,13 +416,10 @@ def plan_kill_node(request: Request) -> Plan:
 
 
 KILL_NODE = Action(
-    id="kill-node",
-    title="Kill -9",
-    key="K",
+    **shortcut("kill-node"),
     help="Kill etcd on a node (SIGKILL)",
     examples=("kill n2 prod",),
     scope=Scope.NODE,
-    offered=lambda provider: isinstance(provider, Killable) and isinstance(provider, HasNodes),
     plan=plan_kill_node,
 )
 
@@ -488,12 +473,9 @@ def plan_stop_all(request: Request) -> Plan:
 
 
 STOP_ALL = Action(
-    id="stop-all",
-    title="Stop all",
-    key="X",
+    **shortcut("stop-all"),
     help="Stop all nodes gracefully, the leader last; requires the cluster name",
     examples=("stop-all prod --override prod",),
     scope=Scope.CLUSTER,
-    offered=can_start,
     plan=plan_stop_all,
 )

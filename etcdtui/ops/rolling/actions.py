@@ -38,7 +38,6 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
 from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
-from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.nodes.start_all import plan_start_all
 from etcdtui.ops.rolling import steps as rolling_steps
@@ -50,9 +49,10 @@ from etcdtui.ops.rolling.installations import (
     with_installations,
 )
 from etcdtui.ops.rolling.steps import cancel_notes, cancel_steps, enable_steps, stale_downgrade
+from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset.nodes import owner_remarks
 from etcdtui.ops.statefulset.rolling import IMAGE_FIELD, can_fetch, given_image, pull_steps
-from etcdtui.providers.capabilities import HasHosts, HasOfflineTools, has_hosts, is_managed, managed, on_hosts
+from etcdtui.providers.capabilities import HasHosts, HasOfflineTools, has_hosts, managed, on_hosts
 from etcdtui.providers.traits import traits
 
 _NEWEST_MINOR = (3, 7)
@@ -142,13 +142,10 @@ def plan_rolling_restart(request: Request) -> Plan:
 
 
 ROLLING_RESTART = Action(
-    id="rolling-restart",
-    title="Rolling restart",
-    key="O",
+    **shortcut("rolling-restart"),
     help="Restart every node, one at a time, the leader last, with a healthy cluster in between",
     examples=("rolling-restart prod",),
     scope=Scope.CLUSTER,
-    offered=nodes.can_start,
     plan=plan_rolling_restart,
     fields=(rolling_steps.PAUSE_FIELD,),
     group="rolling",
@@ -354,9 +351,7 @@ def plan_upgrade(request: Request) -> Plan:
 
 
 UPGRADE = Action(
-    id="upgrade",
-    title="Upgrade",
-    key="U",
+    **shortcut("upgrade"),
     help="Upgrade every node to a newer etcd, one at a time, the leader last",
     examples=(
         "upgrade 3.6.17 prod --dry-run",
@@ -364,7 +359,6 @@ UPGRADE = Action(
         "upgrade 3.6.17 prod --install-command 'dnf install -y etcd-3.6.17'",
     ),
     scope=Scope.CLUSTER,
-    offered=is_managed,
     plan=plan_upgrade,
     fields=_version_fields(upgrade_choices, "one minor version at a time", _recommended_upgrade),
     group="rolling",
@@ -438,13 +432,10 @@ def _downgrade_sentences(state: ClusterState, target: Version) -> tuple[str, ...
 
 
 DOWNGRADE = Action(
-    id="downgrade",
-    title="Downgrade",
-    key="V",
+    **shortcut("downgrade"),
     help="Downgrade all nodes to an older etcd, one at a time, if etcd supports it",
     examples=("downgrade 3.5.32 prod",),
     scope=Scope.CLUSTER,
-    offered=is_managed,
     plan=plan_downgrade,
     fields=_version_fields(downgrade_choices, "the version that the members ran before"),
     group="rolling",
@@ -473,9 +464,7 @@ def plan_move_leader(request: Request) -> Plan:
 
 
 MOVE_LEADER = Action(
-    id="move-leader",
-    title="Move leader here",
-    key="L",
+    **shortcut("move-leader"),
     help="Transfer leadership to a member",
     examples=("move-leader n2 prod",),
     scope=Scope.NODE,

@@ -384,6 +384,8 @@ class TunneledEndpoint:
                 raise Unreachable(why) from None
             raise Unreachable(f"{label} cannot connect to {name}:{port}: no route or no answer") from None
         self._refusal = None
+        if self.target.url in host.own_urls():
+            host.hints.host, host.hints.port = name, port
         return channel
 
 

@@ -9,7 +9,7 @@ import time
 import weakref
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
@@ -32,8 +32,11 @@ from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.setup.host_setup import HostSetup
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
+from etcdtui.providers.ssh.connection.background import in_background
+from etcdtui.providers.ssh.connection.hints import HintFile
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
+from etcdtui.providers.ssh.connection.tcp import dial
 
 if TYPE_CHECKING:
     from etcdtui.providers.certs.kubeadm import Kubeadm
@@ -47,6 +50,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.node_lock import NodeLock
 
 CLIENT_PORT = 2379
+_CONNECTION_MODULE = "etcdtui.providers.ssh.connection.connection"
 _NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
 PROBE_WAIT = 1.3
 """Maximum seconds that `nodes` waits for the slowest host's probe."""
@@ -87,6 +91,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._peer_seeds: tuple[str, ...] = ()
         """The other members' likely client URLs, while this host's etcd cannot list the members."""
         self._connections: dict[tuple[Hop, ...], Connection] = {}
+        self._hints = HintFile(profile.name)
         self._lock = threading.RLock()
         self._closed = False
         # The caller of `dial` closes its endpoint. `close` closes any that remain.
@@ -135,15 +140,24 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return keys | ({"host_settings": inherited} if inherited else {})
 
     def _open(self, texts: Sequence[str]) -> None:
-        # Start `ssh -G` now, so that it runs while paramiko is being imported.
         route = self._route
-        import_module("etcdtui.providers.ssh.connection.connection")
-        routes = {text: route.hops(text, self._settings(text)) for text in texts}
+        # `ssh -G` and the TCP handshakes run while paramiko is being imported.
+        importing = in_background(partial(import_module, _CONNECTION_MODULE), "import")
+        try:
+            routes = {text: route.hops(text, self._settings(text)) for text in texts}
+            if self.profile.this_host:
+                routes = self._with_this_host(routes)
+            firsts = {hops[0] for hops in routes.values() if hops and hops[:1] not in self._connections}
+            dialed = {
+                hop: in_background(partial(dial, hop), "dial") for hop in firsts if not hop.proxy_command
+            }
+        finally:
+            importing.result()
         if (note := route.config.note) and note not in self.notes:
             self.notes += (note,)
             self.add_event(Severity.WARNING, note)
-        if self.profile.this_host:
-            routes = self._with_this_host(routes)
+        for hop, sock in dialed.items():
+            self._connection((hop,)).dialed = sock
         for hops in routes.values():
             self._connection(hops).open()
         # These imports run during the handshakes.
@@ -156,6 +170,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             configured = self._service_settings(name, settings := self._settings(text))
             shell = Shell(name, connection, self._secrets, may_sudo=self.profile.sudo)
             host = self._hosts.setdefault(name, EtcdHost(name, connection, shell, configured))
+            host.hints = connection.hints
             if connection.is_local:
                 self._local = host
             host.address = settings.address if settings.like or text in self._discovered_hosts else ""
@@ -200,6 +215,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
                 else LocalConnection(this_host_name(), self._secrets)
             )
             self._connections[hops].time_factor = self._time_factor
+            if hops:
+                self._connections[hops].hints = self._hints.of(hops[-1])
         return self._connections[hops]
 
     def use_timeout(self, seconds: float) -> None:
@@ -221,6 +238,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
         Raises ProviderError, with the first host's error, if no host is reachable.
         """
         hosts = self.hosts()
+        # This import runs during the logins.
+        import_module("etcdtui.etcd.rpc")
         deadline = time.monotonic() + timeout
         for host in hosts.values():
             with contextlib.suppress(ProviderError):
@@ -337,6 +356,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             endpoint.close()
         for connection in reversed(connections):
             connection.close()
+        self._hints.save()
         if self._directory is not None:
             delete_directory(self._directory)
 

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import copy
-import time
-from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import EtcdtuiError, GuardRefused, ManagedElsewhere, NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.text import sanitize
@@ -24,13 +22,10 @@ from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import actions_for
 from etcdtui.providers.base import Provider, reach_hint
 from etcdtui.providers.traits import traits
-from etcdtui.runtime.worker import Worker
 from etcdtui.shared_threads import run_all
 
 PLANNING_TIMEOUT = 30.0
 """Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""
-RETRY_INTERVAL = 10.0
-"""Seconds until a console plans a refused remedy again although the cluster looks the same."""
 _DATA_GUARDS = (DataIsNewer, DataIsOlder, KeepsData, OnlyCopy)
 
 
@@ -138,49 +133,3 @@ def _without_helper_pods(provider: Provider) -> Provider:
     limited = copy.copy(provider)
     vars(limited)["inspect_data"] = refuse
     return limited
-
-
-class RemedyWatcher:
-    """Plans the remedies of an open console in the background, whenever its problems change.
-
-    Args:
-        planner: returns the planner for a state.
-        publish: receives the `Remedy.key` of all remedies that were refused.
-    """
-
-    def __init__(
-        self, planner: Callable[[ClusterState], RemedyPlanner], publish: Callable[[frozenset[str]], None]
-    ) -> None:
-        self._planner, self._publish = planner, publish
-        self._planned_for: Hashable = None
-        self._planned_at = 0.0
-        self._state = ClusterState("")
-        self._worker = Worker(self._plan, lambda _error: None)
-
-    def close(self) -> None:
-        self._worker.close()
-
-    def update(self, state: ClusterState) -> None:
-        """Take note of a new state; does not block. A healthy cluster causes no planning."""
-        candidates = tuple(_candidates(state))
-        if not candidates and not state.refused_remedies:
-            self._planned_for = None
-            return
-        rows = tuple((row.key, row.state, row.node and row.node.run_state) for row in state.rows)
-        retry = state.refused_remedies and time.monotonic() - self._planned_at > RETRY_INTERVAL
-        if (candidates, rows) != self._planned_for or retry:
-            self._planned_for, self._state, self._planned_at = (candidates, rows), state, time.monotonic()
-            self._worker.wake(again=True)
-
-    def _plan(self) -> None:
-        state, reasons = self._state, dict[Remedy, Exception]()
-        planner = self._planner(state)
-        for candidates in _candidates(state):
-            planner.first_possible(candidates, reasons)
-        refused = {remedy.key for remedy in reasons}
-        if refused != state.refused_remedies or state is not self._state:
-            self._publish(frozenset(refused))
-
-
-def _candidates(state: ClusterState) -> Iterator[tuple[Remedy, ...]]:
-    return (finding.remedies for finding in polled_findings(state) if finding.remedies)

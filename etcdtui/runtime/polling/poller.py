@@ -555,6 +555,8 @@ class Poller:
             self._known.members_unasked = isinstance(error, _NobodyToAsk)
             self._known.members_denied = isinstance(error, NotPermitted)
             if members is not None:
+                if not self._known.members_known:
+                    self._due(time.monotonic())
                 self._known.members, self._known.members_known = members, True
                 self._known.members_by_name = members_in_order(members)
                 self._match_workers()

@@ -14,6 +14,7 @@ from etcdtui.ui.rendering.spans import Line, Span, width_of
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
+    from etcdtui.ops.shortcuts import Shortcut
 
 PINNED_KEYS = ("help", "palette", "quit")
 """IDs of the keys that are always shown, at the right end."""
@@ -52,7 +53,7 @@ def useful_keys(state: ClusterState, row: EndpointRow | None) -> list[str]:
 
 def footer_line(
     keys: Mapping[str, str],
-    actions: Sequence[Action],
+    actions: Sequence[Shortcut | Action],
     bound: Mapping[str, str],
     useful: Sequence[str],
     width: int,

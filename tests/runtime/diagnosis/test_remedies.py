@@ -8,7 +8,8 @@ from dataclasses import replace
 from etcdtui.config.profiles import Snapshots
 from etcdtui.model.cluster import Alarm
 from etcdtui.model.findings import findings
-from etcdtui.runtime.diagnosis.remedies import RemedyPlanner, RemedyWatcher
+from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
 from etcdtui.ui.rendering.finding_lines import finding_lines
 from etcdtui.ui.rendering.headline import headline
 from tests.ops.test_remedies import Endpoints

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import contextlib
 import errno
-import ipaddress
 import logging
 import socket
 import threading
 import time
 from collections.abc import Callable
+from concurrent.futures import Future
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -23,86 +24,17 @@ from paramiko.ssh_exception import IncompatiblePeer, SSHException
 
 from etcdtui.errors import NodeError, NotYet, ProviderError
 from etcdtui.model.text import sanitize
+from etcdtui.providers.ssh.connection.background import discard, in_background
+from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.connection.hop import Hop, Status
 from etcdtui.providers.ssh.connection.host_keys import known_kinds, verify
 from etcdtui.providers.ssh.connection.login import login
+from etcdtui.providers.ssh.connection.public_keys import KeyHintWrong
 from etcdtui.providers.ssh.connection.secrets import Secrets
+from etcdtui.providers.ssh.connection.tcp import dial, is_loopback
 from etcdtui.providers.ssh.connection.transport import Transport, no_algorithm
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
-
-_FAMILIES = {"inet": socket.AF_INET, "inet6": socket.AF_INET6}
-
-
-class _QuickAckSocket(socket.socket):
-    """A jump host's sshd uses Nagle's algorithm, so each delayed ACK would hold its next packet for 40 ms."""
-
-    def recv(self, size: int, flags: int = 0, /) -> bytes:
-        # The option exists only on Linux, and the kernel clears it again.
-        with contextlib.suppress(AttributeError, OSError):
-            self.setsockopt(socket.IPPROTO_TCP, socket.TCP_QUICKACK, 1)
-        return super().recv(size, flags)
-
-
-def dial(hop: Hop) -> socket.socket:
-    """Connect to the first reachable address of a host. Raises OSError."""
-    problem = OSError(errno.EADDRNOTAVAIL, "no address")
-    family = _FAMILIES.get(hop.family, socket.AF_UNSPEC)
-    try:
-        addresses = socket.getaddrinfo(hop.host, hop.port, family, socket.SOCK_STREAM)
-    except socket.gaierror:
-        if family:
-            raise OSError(errno.EADDRNOTAVAIL, f"no address for AddressFamily {hop.family}") from None
-        raise
-    for kind, _, _, _, address in addresses:
-        sock = _QuickAckSocket(kind, socket.SOCK_STREAM)
-        try:
-            sock.settimeout(hop.connect_timeout)
-            if hop.bind_address or hop.bind_interface:
-                sock.bind((_source_address(hop, kind), 0))
-            sock.connect(address)
-        except OSError as error:
-            problem = error
-            sock.close()
-            continue
-        # Disable Nagle's algorithm: through two servers, a request then takes 2 ms instead of 44 ms.
-        sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        return sock
-    raise problem
-
-
-def is_loopback(sock: object) -> bool:
-    """Return whether a socket is connected to a loopback address."""
-    if not isinstance(sock, socket.socket) or sock.family not in _FAMILIES.values():
-        return False
-    return ipaddress.ip_address(sock.getpeername()[0].partition("%")[0]).is_loopback
-
-
-def _source_address(hop: Hop, kind: int) -> str:
-    """Return the local address to bind to. Raises OSError if there is none in this address family."""
-    if hop.bind_address:
-        try:
-            addresses = socket.getaddrinfo(hop.bind_address, None, kind, socket.SOCK_STREAM)
-        except socket.gaierror:
-            addresses = []
-        usable = [str(address[0]) for _, _, _, _, address in addresses]
-    else:
-        import psutil
-
-        interface = psutil.net_if_addrs().get(hop.bind_interface, [])
-        usable = [entry.address for entry in interface if entry.family == kind]
-        usable.sort(key=_is_local)
-    if not usable:
-        option = (
-            f"BindAddress {hop.bind_address}" if hop.bind_address else f"BindInterface {hop.bind_interface}"
-        )
-        raise OSError(errno.EADDRNOTAVAIL, f"no address for {option}")
-    return usable[0]
-
-
-def _is_local(address: str) -> bool:
-    plain = ipaddress.ip_address(address.partition("%")[0])
-    return plain.is_loopback or plain.is_link_local
-
+from etcdtui.shared_threads import SHARED
 
 NO_BANNER_MESSAGE = "connected, but no SSH greeting: not an SSH server, or overloaded"
 
@@ -145,6 +77,8 @@ REFUSED_RETRY_DELAY = 60.0
 """Seconds before retrying a server that refused the login or whose host key was not accepted."""
 CHANNEL_TIMEOUT = 5.0
 """Timeout in seconds for opening a channel, which includes the server's own TCP connect."""
+EARLY_TUNNEL_LIFETIME = 3.0
+"""Seconds after which a channel that was opened on a hint is closed unless it is used."""
 
 # Otherwise paramiko writes errors to stderr, which is the console's terminal.
 logging.getLogger("paramiko").setLevel(logging.CRITICAL + 1)
@@ -175,6 +109,11 @@ class Connection:
         self.reason = f"connecting to {hop.label}"
         self.time_factor = 1.0
         """Extends the timeouts of commands and tunnels on a slow host."""
+        self.hints = Hints()
+        self.dialed: Future[socket.socket] | None = None
+        """The TCP connection for the first attempt, if the caller has already started it."""
+        self._early_tunnel: dict[tuple[str, int], Future[paramiko.Channel]] = {}
+        """The channel to etcd's last known address, which is opened while the host is being probed."""
         self._times_up = 0
         self._secrets = secrets
         self._changed = changed
@@ -250,6 +189,25 @@ class Connection:
             ProviderError: if the SSH connection is down or the server does not respond.
             ChannelException: if the server refuses. Code 1 means forbidden, code 2 that the connect failed.
         """
+        if early := self._early_tunnel.pop((host, port), None):
+            with contextlib.suppress(TimeoutError, ProviderError, ChannelException):
+                if not ((channel := early.result(timeout)).closed or channel.eof_received):
+                    return channel
+            discard(early)
+        return self._open_channel(host, port, timeout)
+
+    def _open_early_tunnel(self) -> None:
+        address = self.hints.host, self.hints.port
+        early = in_background(partial(self._open_channel, *address, CHANNEL_TIMEOUT), "tunnel")
+        self._early_tunnel[address] = early
+
+        def expire() -> None:
+            if self._early_tunnel.pop(address, None):
+                discard(early)
+
+        SHARED.run_at(time.monotonic() + EARLY_TUNNEL_LIFETIME, expire)
+
+    def _open_channel(self, host: str, port: int, timeout: float) -> paramiko.Channel:
         transport = self.transport(timeout)
         try:
             return transport.open_channel("direct-tcpip", (host, port), ("127.0.0.1", 0), timeout=timeout)
@@ -365,6 +323,8 @@ class Connection:
         """Monitor the connection with keepalive requests until it is lost."""
         self._last_received = time.monotonic()
         self._set(Status.UP, "", transport)
+        if self.hints.port and not self.reconnects:
+            self._open_early_tunnel()
         missed = 0
         reason = ""
         while transport.is_active() and self.status is not Status.CLOSED:
@@ -438,9 +398,14 @@ class Connection:
             try:
                 if not (hop.trusts_loopback and is_loopback(sock)):
                     verify(hop, transport.get_remote_server_key(), self._secrets)
-                login(transport, hop, self._secrets)
+                login(transport, hop, self._secrets, self.hints)
             except ProviderError as error:
                 raise _Refused(error.message, "; ".join(filter(None, (error.hint, hop.hint)))) from None
+        except KeyHintWrong:
+            # The attempt counts toward the server's MaxAuthTries.
+            _close_quietly(transport, sock)
+            self.hints.keys = ""
+            return self._connect()
         except ProviderError:
             _close_quietly(transport, sock)
             raise
@@ -474,7 +439,8 @@ class Connection:
                     f"{hop.label}: its ProxyCommand cannot be run: {describe_error(error)}"
                 ) from None
         try:
-            return dial(hop)
+            dialed, self.dialed = self.dialed, None
+            return dialed.result() if dialed else dial(hop)
         except OSError as error:
             raise ProviderError(f"{hop.label}: {hop.host}:{hop.port}: {describe_error(error)}") from None
 

@@ -11,27 +11,33 @@ from paramiko.ssh_exception import AuthenticationException, BadAuthenticationTyp
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection import public_keys
+from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.public_keys import PASSWORD_ATTEMPTS
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
 
-def login(transport: paramiko.Transport, hop: Hop, secrets: Secrets) -> None:
+def login(transport: paramiko.Transport, hop: Hop, secrets: Secrets, hints: Hints) -> None:
     """Authenticate with the methods that the server allows.
 
     Raises:
         ProviderError: if the server refuses all methods. The message lists the attempts.
         SSHException: if the connection breaks.
+        KeyHintWrong: see there.
     """
     tried: list[str] = []
-    try:
-        transport.auth_none(hop.account)
+    allowed = None
+    if hints.keys and "publickey" in hop.methods:
+        allowed = public_keys.log_in_as_before(transport, hop, secrets, tried, hints.keys)
+    if allowed is None:
+        hints.keys, allowed = "", _allowed_methods(transport, hop)
+    if transport.is_authenticated():
         return
-    except BadAuthenticationType as answer:
-        allowed = list(answer.allowed_types)
     for _ in range(4):  # a server may require several methods in sequence
-        usable = set(hop.methods) & set(allowed)
-        remaining = public_keys.log_in(transport, hop, secrets, tried) if "publickey" in usable else None
+        usable, remaining, is_first = set(hop.methods) & set(allowed), None, not tried
+        if "publickey" in usable:
+            remaining, keys = public_keys.log_in(transport, hop, secrets, tried)
+            hints.keys = keys if is_first else hints.keys
         if remaining is None and usable - {"publickey"}:
             remaining = _password(transport, hop, secrets, usable, tried)
         if remaining is None:
@@ -44,6 +50,14 @@ def login(transport: paramiko.Transport, hop: Hop, secrets: Secrets) -> None:
         f"the server accepts {sanitize(', '.join(allowed))}{hop.missing(*allowed)}",
         "check user and key, or load the key into an agent",
     )
+
+
+def _allowed_methods(transport: paramiko.Transport, hop: Hop) -> list[str]:
+    """Return the methods that the server allows; none if it has let us in without any."""
+    try:
+        return list(transport.auth_none(hop.account) or [])
+    except BadAuthenticationType as answer:
+        return list(answer.allowed_types)
 
 
 def _password(

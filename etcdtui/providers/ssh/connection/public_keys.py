@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import binascii
 import contextlib
+import hashlib
 import os
 import socket
 import threading
@@ -54,25 +55,62 @@ class Offer:
         return str(Message(self.public).get_text()) if self.public else ""
 
 
-def log_in(transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str]) -> list[str] | None:
-    """Try all keys. Return the methods still required, or None if no key was accepted.
+class KeyHintWrong(Exception):
+    """The key that a server accepted last time does not work. Log in again on a new connection."""
+
+
+def log_in(
+    transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str]
+) -> tuple[list[str] | None, str]:
+    """Try all keys. Return the methods still required, or None if no key was accepted, and `Hints.keys`.
 
     Raises:
         ProviderError: if the server closes the connection after too many keys.
         SSHException: if the connection breaks.
     """
-    for offer in offers(hop):
-        try:
-            key = offer.signer
-            if isinstance(key, Path) and (key := _load(transport, hop, secrets, tried, offer)) is None:
-                continue
-            key.public_blob = PublicBlob(offer.kind, offer.public) if "-cert-" in offer.kind else None
-            tried.append(offer.name)
-            return list(transport.auth_publickey(hop.account, key) or [])
-        except SSHException as error:
-            # The server refused the key or does not support its algorithm. Try the next key.
-            _require_connected(transport, hop, tried, error)
+    for offer, digest in _with_digests(offers(hop)):
+        if (remaining := _try_key(transport, hop, secrets, tried, offer)) is not None:
+            return remaining, digest
+    return None, ""
+
+
+def log_in_as_before(
+    transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str], hint: str
+) -> list[str] | None:
+    """Try only the key that was accepted last time. Return the methods still required.
+
+    Returns None, and sends nothing, if that key or one before it has changed. Raises KeyHintWrong.
+    """
+    for offer, digest in _with_digests(offers(hop)):
+        if digest == hint:
+            with contextlib.suppress(SSHException):
+                if (remaining := _try_key(transport, hop, secrets, tried, offer)) is not None:
+                    return remaining
+            raise KeyHintWrong
     return None
+
+
+def _with_digests(keys: list[Offer]) -> Iterator[tuple[Offer, str]]:
+    so_far = hashlib.sha256()
+    for offer in keys:
+        so_far.update(offer.public or os.fsencode(offer.name))
+        yield offer, so_far.hexdigest()
+
+
+def _try_key(
+    transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str], offer: Offer
+) -> list[str] | None:
+    try:
+        key = offer.signer
+        if isinstance(key, Path) and (key := _load(transport, hop, secrets, tried, offer)) is None:
+            return None
+        key.public_blob = PublicBlob(offer.kind, offer.public) if "-cert-" in offer.kind else None
+        tried.append(offer.name)
+        return list(transport.auth_publickey(hop.account, key) or [])
+    except SSHException as error:
+        # The server refused the key or does not support its algorithm.
+        _require_connected(transport, hop, tried, error)
+        return None
 
 
 def _require_connected(transport: paramiko.Transport, hop: Hop, tried: list[str], error: Exception) -> None:

@@ -19,11 +19,11 @@ from etcdtui.model.untrusted import LineReader
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import BECOME
 from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.background import discard, in_background
 from etcdtui.providers.ssh.connection.launcher import Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts, without_wrapper
-from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
     import paramiko
@@ -166,7 +166,7 @@ class _Series(threading.local):
     """A thread's state within `Shell.series`."""
 
     is_active = False
-    next_session: Future[paramiko.Channel | None] | None = None
+    next_session: Future[paramiko.Channel] | None = None
 
 
 class Shell:
@@ -187,7 +187,6 @@ class Shell:
         self.has_passwordless_root = self._sudo.is_passwordless
         self.unlock = self._sudo.unlock
         self.forget_root = self._sudo.forget
-        self.output_of = self._sudo.output_of
 
     @property
     def root(self) -> Root:
@@ -214,28 +213,19 @@ class Shell:
             series.is_active = was_active
             if not was_active and (unused := series.next_session) is not None:
                 series.next_session = None
-                unused.add_done_callback(lambda done: (channel := done.result()) and channel.close())
+                discard(unused)
 
     def _session(self, timeout: float) -> paramiko.Channel:
         """Return the session for a command. Raises ProviderError."""
         series, connection = self._series, self.connection
         prepared, series.next_session = series.next_session, None
-        channel = prepared.result() if prepared else None
+        # It fails, for example, if sshd's MaxSessions is reached.
+        channel = prepared.result() if prepared and not prepared.exception() else None
         if channel is None or channel.closed:
             channel = connection.session(timeout, must_finish=True)
         if series.is_active and not connection.is_local:
-            series.next_session = Future()
-            spawn(partial(self._prepare, series.next_session, timeout), "session")
+            series.next_session = in_background(partial(connection.session, timeout), "session")
         return channel
-
-    def _prepare(self, session: Future[paramiko.Channel | None], timeout: float) -> None:
-        channel = None
-        try:
-            # For example, sshd's MaxSessions is reached. The next command then opens its own session.
-            with contextlib.suppress(ProviderError):
-                channel = self.connection.session(timeout)
-        finally:
-            session.set_result(channel)
 
     # -- as the login user -----------------------------------------------------------------------
 
@@ -385,6 +375,18 @@ class Shell:
         if self.has_passwordless_root():
             return self.sudo(argv, stdin=stdin, timeout=timeout, ask=False)
         return self.run(argv, stdin=stdin, timeout=timeout)
+
+    def run_both(
+        self, own: Sequence[str], privileged: Sequence[str], timeout: float
+    ) -> tuple[str, CommandResult]:
+        """Return the output of a command of the login user, and the result of `run_privileged` for another.
+
+        On a new connection, both share one session with the detection of sudo.
+        """
+        return self._sudo.detect_between(own, privileged, timeout + TIMEOUT) or (
+            self.run(own).text,
+            self.run_privileged(privileged, timeout=timeout),
+        )
 
     @property
     def uses_sudo(self) -> bool:

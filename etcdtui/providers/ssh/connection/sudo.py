@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import re
+import shlex
 import threading
 import time
 from collections.abc import Callable, Sequence
@@ -47,13 +48,26 @@ We send stdin only after this marker. sudo-rs discards input that arrives togeth
 sudo treats it as more password attempts if the first one is wrong.
 """
 _ANNOUNCE = Script(f"printf %s {_STARTED} >&2; ", RUN)
-_DETECT = Script('id -u; [ "$(id -u)" = 0 ] || sudo -k -n true', needs="id", optional="sudo")
-"""root skips sudo, which can hang while DNS is down."""
 _END = "etcdtui-end-of-output"
-_RUN_AND_DETECT = Script(f'"$@" 2>/dev/null; echo {_END}; ', _DETECT)
+_FIRST = Script(
+    f"end={_END}\n",
+    r"""
+may_sudo=$1 run=$2; (eval "$3") 2>/dev/null; shift 3
+uid=$(id -u) code=127 why=''
+# root skips sudo, which can hang while DNS is down.
+[ "$uid" = 0 ] || [ -z "$may_sudo" ] || { why=$(sudo -k -n true 2>&1 </dev/null); code=$?; }
+printf '%s%s' "$end" "$uid" "$end" "$code" "$end" "$why" "$end" ''
+[ $# != 0 ] || exit 0
+[ "$code" != 0 ] || exec sudo -n -- sh -c "$run" sh "$@"
+exec "$@"
+""",
+    needs="id",
+    optional="sudo",
+)
+"""Runs a command of the login user, detects the method, and runs a second command, as root if possible."""
 _FORBIDDEN = ("may not run", "not allowed", "not in the sudoers", "can't do that")
 """Fragments of sudo and sudo-rs errors for a user who cannot become root even with a password."""
-_COMMAND_NOT_FOUND = 127
+_COMMAND_NOT_FOUND = "127"
 """Shell exit code for "command not found"."""
 
 
@@ -150,38 +164,35 @@ class Sudo:
         if self.root is not Root.IS:
             self.root = Root.UNKNOWN
 
-    def output_of(self, argv: Sequence[str]) -> str:
-        """Return the output of a command of the login user, even if it fails. Also detects the method."""
-        with self._lock:
-            if self.root is Root.UNKNOWN:
-                # One SSH session for both saves round trips.
-                result = self._run(script(_RUN_AND_DETECT, *argv))
-                output, _, uid = result.text.rpartition(_END)
-                self._store_method(uid, result)
-                return output
-        return self._run(argv).text
+    def detect_between(
+        self, own: Sequence[str], privileged: Sequence[str], timeout: float
+    ) -> tuple[str, CommandResult] | None:
+        """Detect the method in one session with two commands; see `Shell.run_both`.
+
+        Returns None, and runs nothing, if the method is known or a password may be used.
+        """
+        if self.root is not Root.UNKNOWN or self._password_accepted:
+            return None
+        return self._run_first(own, privileged, timeout=timeout)
 
     def _detect(self) -> Root:
         with self._lock:
-            if (root := self.root) is not Root.UNKNOWN:
-                return root
-            result = self._run(script(_DETECT))
-            return self._store_method(result.text, result)
+            while (root := self.root) is Root.UNKNOWN:
+                self._run_first((), ())
+            return root
 
-    def _store_method(self, uid: str, result: CommandResult) -> Root:
-        self.uid = int(uid) if uid.strip().isdecimal() else -1
-        if self.uid == 0:
-            method = Root.IS
-        elif not self.allowed or result.code == _COMMAND_NOT_FOUND:
-            method = Root.NEVER
-        elif result.code == 0:
-            method = Root.SUDO
-        elif "must have a tty" in result.err:
-            method = Root.TERMINAL
-        else:
-            method = Root.NEVER if any(text in result.err for text in _FORBIDDEN) else Root.PASSWORD
-        self.root = method
-        return method
+    def _run_first(
+        self, own: Sequence[str], privileged: Sequence[str], **limits: float
+    ) -> tuple[str, CommandResult]:
+        argv = script(_FIRST, "yes" if self.allowed else "", RUN, shlex.join(own), *privileged)
+        result = self._run(argv, **limits)
+        *texts, out = result.out.split(_END.encode(), 4)
+        if len(texts) < 4:
+            raise NodeError(f"{self._name}: its shell has failed: {sanitize(result.last_error, 120)}")
+        output, uid, code, why = (text.decode("utf-8", "replace") for text in texts)
+        self.uid = int(uid) if uid.isdecimal() else -1
+        self.root = Root.IS if self.uid == 0 else _method(code, why)
+        return output, replace(result, out=out)
 
     def _password(self) -> str:
         """Return a password that sudo accepts, prompting if none is cached. Raises NodeError."""
@@ -207,6 +218,16 @@ class Sudo:
             wrong = password
         self._secrets.refused(purpose, "", often=True)
         raise NodeError(f"{self._name}: sudo refused the password of {label}")
+
+
+def _method(code: str, error: str) -> Root:
+    """Return the method of a user who is not root, from the exit code and the message of ``sudo -n``."""
+    if code == "0":
+        return Root.SUDO
+    if "must have a tty" in error:  # text of sudo
+        return Root.TERMINAL
+    is_denied = code == _COMMAND_NOT_FOUND or any(text in error for text in _FORBIDDEN)
+    return Root.NEVER if is_denied else Root.PASSWORD
 
 
 def send_input(

@@ -174,7 +174,7 @@ class EtcdHost(Host):
             if not path:
                 return b""
             try:
-                return self.shell.read(path)
+                return self._read_bytes(path)
             except NodeError as error:
                 # The key may be readable only by root. If sudo needs a password, prompt for it and retry.
                 if self.shell.has_passwordless_root() or not self.shell.unlock():
@@ -193,6 +193,7 @@ class EtcdHost(Host):
         """Clear the cached TLS files, because they may have been renewed."""
         with self._client_tls_lock:
             self._client_tls.clear()
+            self._read_ahead = {}
 
     # -- node state ----------------------------------------------------------------------------------
 

@@ -18,6 +18,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.connection import Connection
+from etcdtui.providers.ssh.connection.hints import Hints
+from etcdtui.providers.ssh.connection.read_ahead import ReadAhead
 from etcdtui.providers.ssh.connection.shell import TAKE, CommandLost, Shell, Watch, checked
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.host.detect import detection as detect
@@ -133,6 +135,9 @@ class Host:
         """Whether the host is free: as far as known, it runs no member and is not set up for one."""
         self._beside: frozenset[str] | None = None
         """Units of other clusters' members, recorded when the host was decommissioned. None until loaded."""
+        self.hints = Hints()
+        self._read_ahead: dict[str, bytes | None] = {}
+        """The files that came with the first probe. The next full probe drops them."""
         self._last_probe: ProbeResult | None = None
         self._watch: Watch | None = None
         self._last_full_probe = float("-inf")
@@ -202,10 +207,7 @@ class Host:
         pid_file = self.configured.pid_file
         args = probe_arguments(unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS)
         if full:
-            # On a new connection, this also detects sudo.
-            self._load_other_units()
-            result = self.shell.run_privileged(script(FULL_PROBE, *args), timeout=timeout)
-            probe = parse_probe(result.text)
+            probe = parse_probe(self._run_survey(script(FULL_PROBE, *args), timeout))
         else:
             if self._watch is None or self._watch.args != tuple(args):
                 self.stop_probing()
@@ -227,13 +229,29 @@ class Host:
             probe.processes = [process for process in probe.processes if process.unit != name]
         return probe
 
-    def _load_other_units(self) -> frozenset[str]:
+    def _run_survey(self, argv: Sequence[str], timeout: float) -> str:
+        """Return the output of a full probe. The first one also reads all that the detection will need."""
+        if self._beside is not None:
+            return self.shell.run_privileged(argv, timeout=timeout).text
+        hinted = () if self._last_probe else tuple(self.hints.files)
+        command = ReadAhead(hinted, argv)
+        record, result = self.shell.run_both(self._record_reader(RETIRED), command.argv, timeout)
+        self._load_other_units(record)
+        self._read_ahead, result = command.split(result)
+        if hinted:
+            # Those that are still needed are added again.
+            self.hints.files = []
+        return result.text
+
+    def _load_other_units(self, record: str | None = None) -> frozenset[str]:
         if (units := self._beside) is None:
-            units = self._beside = frozenset(map(str, self.kept(RETIRED).get("beside", ())))
+            values = self.kept(RETIRED) if record is None else _values_of(record)
+            units = self._beside = frozenset(map(str, values.get("beside", ())))
         return units
 
     def _probe_fully(self, timeout: float) -> ProbeResult:
         timeout, asked = max(timeout, FULL_PROBE_TIMEOUT), self.etcd.unit or self.configured.unit
+        self._read_ahead = {}
         probe = self._run_probe(self.etcd, timeout, full=True)
         if self.available and self.probed and asked and (probe.processes or probe.strangers):
             # Someone has set up this spare host, and perhaps not with the unused unit that it had.
@@ -344,9 +362,16 @@ class Host:
 
     def _read(self, path: str) -> str:
         try:
-            return self.shell.read(path).decode("utf-8", "replace")
+            return self._read_bytes(path).decode("utf-8", "replace")
         except NodeError:
             return ""
+
+    def _read_bytes(self, path: str) -> bytes:
+        """Read a file that every connection to this host needs. Raises NodeError."""
+        self.hints.add_file(path)
+        if (content := self._read_ahead.get(path, False)) is None:
+            raise NodeError(f"{self.name}: {sanitize(path)}: no such file")
+        return content if isinstance(content, bytes) else self.shell.read(path)
 
     # -- settings ------------------------------------------------------------------------------------
 
@@ -412,12 +437,10 @@ class Host:
 
     def kept(self, what: str = "") -> dict[str, Any]:
         """Return the values of a saved record. Empty if it is missing or has a newer format."""
-        name = self._record + (f".{what}" if what else "")
-        text = self.shell.output_of(script(_KEPT, RECORDS, name))
-        with contextlib.suppress(ValueError):
-            values = read_json(text)
-            return values if isinstance(values, dict) and not newer(values) else {}
-        return {}
+        return _values_of(self.shell.run(self._record_reader(what)).text)
+
+    def _record_reader(self, what: str) -> list[str]:
+        return script(_KEPT, RECORDS, self._record + (f".{what}" if what else ""))
 
     def drop_command(self, tag: str) -> None:
         """Retire the saved start command by renaming its file."""
@@ -449,6 +472,13 @@ class Host:
 
 
 _MANIFEST_EXISTS = ("present", "aside", "hidden")
+
+
+def _values_of(record: str) -> dict[str, Any]:
+    with contextlib.suppress(ValueError):
+        values = read_json(record)
+        return values if isinstance(values, dict) and not newer(values) else {}
+    return {}
 
 
 def _keep_hidden(before: ProbeResult, now: ProbeResult) -> None:

@@ -23,19 +23,42 @@ def server(tmp_path):
         yield server
 
 
+def stand_ins(folder, sudo):
+    for name, script in (("id", "echo 1234"), ("sudo", f'echo "$2" >> {folder}/sudo.log; {sudo}')):
+        (folder / name).write_text(f"#!/bin/sh\n{script}\n")
+        (folder / name).chmod(0o755)
+
+
+WHO = ["sh", "-c", 'printf %s "${WHO:-user}"; exit 3']
+
+
 def test_first_command_also_detects_sudo(server, tmp_path):
-    sudos = {Root.SUDO: "true", Root.PASSWORD: "false", Root.NEVER: "echo may not run >&2; false"}
+    sudos = {
+        Root.SUDO: 'shift 2; WHO=root exec "$@"',
+        Root.PASSWORD: "false",
+        Root.NEVER: "echo may not run >&2; false",
+    }
     with closing(SshProvider(profile_of(server, server.root))) as provider:
         (host,) = provider.hosts().values()
         for sessions, (root, sudo) in enumerate(sudos.items(), 1):
-            for name, script in (("id", "echo 1234"), ("sudo", sudo)):
-                (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
-                (tmp_path / name).chmod(0o755)
+            stand_ins(tmp_path, sudo)
             shell = Shell("n1", host.connection, provider._secrets)
-            assert shell.output_of(["sh", "-c", "printf 0; echo not allowed >&2; exit 127"]) == "0"
+            own = ["sh", "-c", 'printf %s "${WHO:-0}"; echo not allowed >&2; exit 127']
+            output, result = shell.run_both(own, WHO, 30)
+            assert (output, result.code) == ("0", 3)
+            assert result.text == ("root" if root is Root.SUDO else "user")
             assert (shell.root, shell.uid) == (root, 1234)
             assert shell.has_passwordless_root() == (root is Root.SUDO)
             assert server.log.count("Starting session") == sessions
+
+
+def test_sudo_is_never_called_if_the_profile_forbids_it(server, tmp_path):
+    stand_ins(tmp_path, 'shift 2; WHO=root exec "$@"')
+    with closing(SshProvider(profile_of(server, server.root))) as provider:
+        (host,) = provider.hosts().values()
+        assert host.shell.run_both(["true"], WHO, 30)[1].text == "user"
+        assert host.shell.root is Root.NEVER
+    assert not (tmp_path / "sudo.log").exists()
 
 
 def test_watch_never_returns_the_output_of_an_earlier_request(server, tmp_path):

@@ -1,0 +1,49 @@
+"""Reads files in the same session as a command, which saves a round trip for each."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from dataclasses import replace
+
+from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.result import CommandResult
+
+_MAX_SIZE = 256 * 1024
+_WITH_FILES = Script(
+    r"""
+end=$1 limit=$2; shift 2
+while [ "$1" != "$end" ]; do
+    if [ ! -e "$1" ] && [ -x "${1%/*}/" ]; then result=missing
+    elif [ -f "$1" ] && head -c "$limit" 2>/dev/null < "$1"; then result=whole
+    else result=failed; fi
+    printf '%s%s%s' "$end" "$result" "$end"; shift
+done
+shift; exec "$@"
+""",
+    needs="head",
+)
+
+
+class ReadAhead:
+    """One command with the files that are read before it."""
+
+    def __init__(self, paths: Sequence[str], argv: Sequence[str]) -> None:
+        self._paths = paths
+        # The separator is random, so that no file can contain it.
+        self._end = os.urandom(16).hex()
+        self.argv = (
+            script(_WITH_FILES, self._end, str(_MAX_SIZE), *paths, self._end, *argv) if paths else argv
+        )
+
+    def split(self, result: CommandResult) -> tuple[dict[str, bytes | None], CommandResult]:
+        """Return the files and the command's own result.
+
+        A missing file is None. A file that could not be read whole is left out.
+        """
+        *parts, out = result.out.split(self._end.encode(), 2 * len(self._paths))
+        files: dict[str, bytes | None] = {}
+        for path, content, status in zip(self._paths, parts[::2], parts[1::2], strict=False):
+            if status == b"missing" or (status == b"whole" and len(content) < _MAX_SIZE):
+                files[path] = content if status == b"whole" else None
+        return files, replace(result, out=out)

@@ -1,0 +1,64 @@
+"""Keeps a console from offering remedies that the planner would refuse."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Hashable, Iterator
+from typing import TYPE_CHECKING
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.findings import findings as polled_findings
+from etcdtui.model.health import Remedy
+from etcdtui.runtime.worker import Worker
+
+if TYPE_CHECKING:
+    from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+
+RETRY_INTERVAL = 10.0
+"""Seconds until a console plans a refused remedy again although the cluster looks the same."""
+
+
+class RemedyWatcher:
+    """Plans the remedies of an open console in the background, whenever its problems change.
+
+    Args:
+        planner: returns the planner for a state.
+        publish: receives the `Remedy.key` of all remedies that were refused.
+    """
+
+    def __init__(
+        self, planner: Callable[[ClusterState], RemedyPlanner], publish: Callable[[frozenset[str]], None]
+    ) -> None:
+        self._planner, self._publish = planner, publish
+        self._planned_for: Hashable = None
+        self._planned_at = 0.0
+        self._state = ClusterState("")
+        self._worker = Worker(self._plan, lambda _error: None)
+
+    def close(self) -> None:
+        self._worker.close()
+
+    def update(self, state: ClusterState) -> None:
+        """Take note of a new state; does not block. A healthy cluster causes no planning."""
+        candidates = tuple(_candidates(state))
+        if not candidates and not state.refused_remedies:
+            self._planned_for = None
+            return
+        rows = tuple((row.key, row.state, row.node and row.node.run_state) for row in state.rows)
+        retry = state.refused_remedies and time.monotonic() - self._planned_at > RETRY_INTERVAL
+        if (candidates, rows) != self._planned_for or retry:
+            self._planned_for, self._state, self._planned_at = (candidates, rows), state, time.monotonic()
+            self._worker.wake(again=True)
+
+    def _plan(self) -> None:
+        state, reasons = self._state, dict[Remedy, Exception]()
+        planner = self._planner(state)
+        for candidates in _candidates(state):
+            planner.first_possible(candidates, reasons)
+        refused = {remedy.key for remedy in reasons}
+        if refused != state.refused_remedies or state is not self._state:
+            self._publish(frozenset(refused))
+
+
+def _candidates(state: ClusterState) -> Iterator[tuple[Remedy, ...]]:
+    return (finding.remedies for finding in polled_findings(state) if finding.remedies)
