@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.records.store import PlanStore
     from etcdtui.ops.engine.resume import InterruptedPlan
     from etcdtui.ops.engine.runner import Progress
+    from etcdtui.ops.shortcuts import Shortcut
     from etcdtui.runtime.actions import ActionService
     from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher, Depth
     from etcdtui.runtime.diagnosis.facts import FactsWatcher
@@ -622,6 +623,12 @@ class Session:
 
     def actions(self) -> tuple[Action, ...]:
         return self.changes.actions()
+
+    def shortcuts(self) -> tuple[Shortcut, ...]:
+        """Return the `actions` that have a key. This imports no planner."""
+        from etcdtui.ops.shortcuts import SHORTCUTS, is_available
+
+        return tuple(entry for entry in SHORTCUTS if is_available(entry, self.provider, self.read_only))
 
     def prepare(
         self, action_id: str, row: EndpointRow | None = None, options: Mapping[str, Any] | None = None

@@ -126,28 +126,23 @@ class EtcdtuiApp(AppActions):
     def _key_of(self, action: Shortcut | Action) -> str:
         return self.settings.keymap.get(f"action.{action.id}", action.key)
 
-    def _keyed_actions(self) -> Sequence[Shortcut | Action]:
-        """Return the actions that may have a key. Only a keymap can give one to the others."""
-        if self.settings.keymap:
-            from etcdtui.ops.registry import ACTIONS
-
-            return ACTIONS
-        from etcdtui.ops.shortcuts import SHORTCUTS
-
-        return SHORTCUTS
-
     def _offer_actions(self) -> None:
-        from etcdtui.ops.shortcuts import is_available
-
-        provider, read_only = self.session.provider, self.session.read_only
         self.load_actions = cache(self.session.actions)
-        self._shortcuts = [a for a in self._keyed_actions() if is_available(a, provider, read_only)]
+        # Only a keymap can give a key to the other actions.
+        self._shortcuts = self.actions if self.settings.keymap else self.session.shortcuts()
         self.bound = {action.id: self._key_of(action) for action in self._shortcuts}
         self.main.show_keys()
 
     def _bind_actions(self) -> None:
         """Bind the keys of all actions. For an unavailable action, `action_perform` shows the reason."""
-        for action in self._keyed_actions():
+        from etcdtui.ops.shortcuts import SHORTCUTS
+
+        actions: Sequence[Shortcut | Action] = SHORTCUTS
+        if self.settings.keymap:
+            from etcdtui.ops.registry import ACTIONS
+
+            actions = ACTIONS
+        for action in actions:
             if key := self._key_of(action):
                 self.bind(key, f"perform('{action.id}')", description=action.title, show=False)
         for number, own in enumerate(self.settings.commands):

@@ -337,6 +337,9 @@ class ScriptedSession(Session):
     def actions(self) -> tuple[Action, ...]:
         return () if self.read_only else ACTIONS
 
+    def shortcuts(self):
+        return [action for action in self.actions() if action.key]
+
     def prepare(
         self, action_id: str, row: EndpointRow | None = None, options: Mapping[str, Any] | None = None
     ) -> Plan:
