@@ -94,6 +94,8 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
 
 CHECK_INTERVAL = 0.1
 """Interval in seconds between evaluations of guards or of a verification."""
+MAX_CRASHES = 5
+"""A verification fails once it has seen etcd exit this often, even if it is restarted at once."""
 GUARD_WAIT = 8.0
 """Seconds to keep retrying guards that fail for a temporary reason, such as a leader election."""
 GUARD_WAIT_MIDWAY = 30.0
@@ -514,7 +516,7 @@ class _Run:
             return did
         deadline = time.monotonic() + step.verify_timeout
         but = f"{did}, but " if did else ""
-        kind, since = (False, False), time.monotonic()
+        kind, since, crashes = (False, False), time.monotonic(), 0
         while True:
             try:
                 self.state = self._fresh()
@@ -526,10 +528,11 @@ class _Run:
             now = time.monotonic()
             if (result.done, result.lost) != kind:
                 kind, since = (result.done, result.lost), now
+                crashes += result.lost and not result.may_recur
             self._report(StepPhase.VERIFY, result.text)
             if result.done and now - since >= result.stable_for:
                 return f"{did}; {result.text}" if did else result.text
-            if result.lost and now - since >= result.stable_for:
+            if result.lost and (now - since >= result.stable_for or crashes >= MAX_CRASHES):
                 raise _PlanStopped(Outcome.FAILED, f"{step.title}: {but}{result.text}", final=result.final)
             if now >= deadline:
                 text = f"{step.title}: {but}{step.verify_timeout:g} s later: {result.text}"

@@ -238,7 +238,8 @@ def _find_member(
     give_up = (
         node.run_state is not RunState.FAILED or node.restarts is None or node.restarts >= MAX_NODE_RESTARTS
     )
-    return member, row, CheckResult(False, describe_node(node), lost=give_up, stable_for=RESTART_GRACE)
+    down = CheckResult(False, describe_node(node), lost=give_up, stable_for=RESTART_GRACE, may_recur=False)
+    return member, row, down
 
 
 @verification(LearnerInSync)

@@ -316,6 +316,20 @@ def test_verification_result_must_be_stable(
     assert clock.now - began == pytest.approx(seconds, abs=0.15)
 
 
+@pytest.mark.parametrize(("crashes", "outcome"), [(4, DONE), (5, FAILED)])
+def test_start_gives_up_on_a_node_that_is_restarted_after_every_crash(cluster, crashes, outcome):
+    cluster.crash(2).fresh()
+    plan = planned(cluster, "start-node")
+
+    def loop():
+        for number in range(crashes):
+            cluster.on("fresh", lambda: cluster.crash(2), 2 * number + 1)
+            cluster.on("fresh", lambda: cluster.crash(2, RunState.RUNNING), 2 * number + 2)
+        cluster.on("fresh", lambda: cluster.recover(2), 2 * crashes + 1)
+
+    assert run(plan, cluster.on("node.start done", loop)).outcome is outcome
+
+
 # -- no step runs without an audit record ------------------------------------------------------
 
 
