@@ -286,6 +286,8 @@ class Node:
     """The number of restarts by the service manager; None if it does not count them."""
     last_end: str = ""
     """The service manager's reason for the previous exit of etcd, such as ``OOMKilled 137``."""
+    was_oom_killed: bool = False
+    """Whether the service manager reports that the last exit of etcd was an OOM kill."""
     memory_limit: int | None = None
     """Memory limit of the process in bytes; None if there is no limit."""
     brief: str = ""

@@ -298,7 +298,8 @@ def advertised(state: ClusterState) -> Iterator[Finding]:
     affected = [member for member in state.members if advertises_loopback(member)]
     hosts = [peer_hosts(member) for member in affected]
     # k0s always advertises a loopback address, and its clients are local.
-    if state.server or len(affected) < 2 or not set.union(*hosts) - set.intersection(*hosts):
+    is_k0s = state.server is not None and not state.server.distribution.is_rancher
+    if is_k0s or len(affected) < 2 or not set.union(*hosts) - set.intersection(*hosts):
         return
     urls = sanitize(", ".join(sorted({url for member in affected for url in member.client_urls})), 120)
     labels = ", ".join(sanitize(member.label) for member in affected)

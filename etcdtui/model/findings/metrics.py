@@ -222,7 +222,7 @@ def _restarts(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterato
     node, since = row.node, state.wall_time - (stats.started or 0)
     if node is None or not node.restarts or since > TREND_WINDOW:
         return
-    if "OOMKilled" in node.last_end:
+    if node.was_oom_killed:
         text = f"{_name(row)} ran out of memory and was killed {duration(since)} ago"
         yield warning(Code.OOM_KILLED, f"{text}, {plural(node.restarts, 'restart')} in total", about=[row])
     else:

@@ -28,6 +28,7 @@ class PodState(NamedTuple):
     machine: str
     deleted_at: float | None
     """The end of the grace period of a terminating pod."""
+    was_oom_killed: bool = False
 
 
 class Claim(NamedTuple):

@@ -285,11 +285,12 @@ def test_exit_without_file_descriptors_is_not_taken_for_lost_data():
     assert recognize(error).check == "open files"
 
 
-@pytest.mark.parametrize("server", [None, Server.usual(Distribution.K0S)])
-def test_loopback_client_urls_are_intended_with_k0s(server):
+@pytest.mark.parametrize("server", [None, *map(Server.usual, Distribution)])
+def test_loopback_client_urls_are_intended_only_with_k0s(server):
     urls = {"client_urls": ("https://127.0.0.1:2379",)}
     members = [member(n, peer_urls=(f"https://192.0.2.{n}:2380",), **urls) for n in (1, 2, 3)]
     state = state_of(
         [up(1), up(2), up(3)], members=members, nodes=[node(n, server=server) for n in (1, 2, 3)]
     )
-    assert any(own.code == "loopback-advertised" for own in findings(state)) == (server is None)
+    is_intended = server == Server.usual(Distribution.K0S)
+    assert any(own.code == "loopback-advertised" for own in findings(state)) != is_intended

@@ -7,8 +7,12 @@ import pytest
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import warning
+from etcdtui.model.findings.causes.certainty import with_certainty
+from etcdtui.model.findings.causes.folding import fold
+from etcdtui.model.findings.causes.incident import Cause
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import certainty_of, manual_of
+from etcdtui.model.health import Remedy
 from etcdtui.model.observed.evidence import Address, DataSummary, Probe, Start
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import proxy_variable, without_credentials
@@ -158,10 +162,20 @@ def test_removal_by_a_proxy_keeps_the_member():
     assert not any(own.remedy for own in results)
 
 
+@pytest.mark.parametrize(("proof", "remedy"), [("", ""), ("its files were read", "replace-member")])
+def test_new_kind_of_cause_needs_a_proof_to_replace_data(proof, remedy):
+    case = incident(FAILED)
+    row = case.state.rows[2]
+    fix = (Remedy("replace-member", row.key),)
+    cause = Cause(Code.MEMBER_FROZEN, "", (row,), "a guess", remedies=fix, proof=proof)
+    (finding,) = (own for own in with_certainty(case, fold(case, [cause], {})) if own.code == cause.code)
+    assert (finding.remedy, finding.certainty) == (remedy, "confirmed" if proof else "likely")
+
+
 def test_pod_that_was_oom_killed_has_its_limit():
     case = incident(FAILED)
     row = case.state.rows[2]
-    row = replace(row, node=replace(row.node, last_end="OOMKilled 137", memory_limit=50_000_000))
+    row = replace(row, node=replace(row.node, was_oom_killed=True, memory_limit=50_000_000))
     first = problems(replace(case, state=replace(case.state, rows=(*case.state.rows[:2], row))))[0]
     assert "(50 MB, set by resources.limits.memory of its pod)" in first.message
 

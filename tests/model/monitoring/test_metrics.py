@@ -135,5 +135,5 @@ def test_member_near_its_memory_limit_is_reported() -> None:
 
 def test_oom_killed_member_is_reported() -> None:
     started = healthy().wall_time - 60
-    (finding,) = performing(Measures(0, started=started), restarts=2, last_end="OOMKilled 137")
+    (finding,) = performing(Measures(0, started=started), restarts=2, was_oom_killed=True)
     assert finding == "n1 ran out of memory and was killed 1m00s ago, 2 restarts in total"

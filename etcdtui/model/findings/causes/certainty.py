@@ -78,7 +78,12 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
         return replace(finding, verify="run `etcdctl member list -w json` against each member that runs")
     if finding.code in (*_ONLY_LOGGED, *_UNEXPLAINED):
         return replace(finding, verify=incident.read_log(row))
-    return replace(finding, proof=_READ_ON_NODE.get(finding.check, ""))
+    proof = _READ_ON_NODE.get(finding.check, "")
+    is_inferred = all(finding.identity is not own.identity for own in incident.findings)
+    if is_inferred and not proof and any(own.action in PRECONDITIONS for own in finding.remedies):
+        # A cause that names no proof must not keep a fix that replaces data.
+        return replace(finding, verify=incident.read_log(row))
+    return replace(finding, proof=proof)
 
 
 def _proof(incident: Incident, finding: Finding, row: EndpointRow) -> str:

@@ -160,7 +160,7 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
     else:
         kills = [own for own in kills if own.is_own or own.time > node.last_logged - _CLOCK_MARGIN > 0]
     kill = max(kills, key=lambda own: own.is_own, default=None)
-    if kill is None and not runs and "OOMKilled" in row.node.last_end + row.node.detail:  # text of Kubernetes
+    if kill is None and not runs and row.node.was_oom_killed:
         size, where = row.node.memory_limit, "resources.limits.memory of its pod"
         kill = OomKill(0, True, 0, Limit(Resource.MEMORY, size, None, where) if size else None)
         proof = "Kubernetes reports OOMKilled for its container"

@@ -45,9 +45,9 @@ def pod_state(pod: Json, container: str) -> PodState:
     elif state is RunState.RUNNING:
         summary += ", ready" if ready else ", not ready"
     waiting, machine = _waiting_reason(pod, container), pod["spec"].get("nodeName") or ""
-    return PodState(
-        state, summary, phase, ready, restarts, last, HALTED if is_halted else waiting, machine, deleted_at
-    )
+    ended = current.get("terminated") or (container_status.get("lastState") or {}).get("terminated") or {}
+    waiting, is_oom = HALTED if is_halted else waiting, ended.get("reason") == "OOMKilled"
+    return PodState(state, summary, phase, ready, restarts, last, waiting, machine, deleted_at, is_oom)
 
 
 def is_ready(pod: Json) -> bool:
@@ -254,6 +254,7 @@ class StatefulSetState:
             run=run_of(pod, self.etcd.container),
             restarts=state.restarts,
             last_end=state.last_exit,
+            was_oom_killed=state.was_oom_killed,
             memory_limit=_memory_limit(pod, self.etcd.container),
             brief=_brief(state),
             details=self._details(name, pod, state),

@@ -391,6 +391,7 @@ def test_pod_status_has_a_short_form_for_the_table() -> None:
     nodes = state.nodes(tls=False)
     briefs = ["ready", "not ready", "terminating", "Unschedulable", "CrashLoopBackOff ↻3"]
     assert [node.brief for node in nodes] == briefs
+    assert [node.was_oom_killed for node in nodes] == [False, False, False, False, True]
     cells = dict(nodes[4].cells)
     assert (cells["restarts"], cells["PVC"]) == ("3 (OOMKilled 137)", "datadir-etcd-4 1Gi")
     assert state.note() == "shop/etcd 0/5 ready, 0 updated, PDB allows 0"
