@@ -94,6 +94,7 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
 
 CHECK_INTERVAL = 0.1
 """Interval in seconds between evaluations of guards or of a verification."""
+MAX_CHECK_INTERVAL = 0.5
 MAX_CRASHES = 5
 """A verification fails once it has seen etcd exit this often, even if it is restarted at once."""
 GUARD_WAIT = 8.0
@@ -539,7 +540,9 @@ class _Run:
                 raise _PlanStopped(Outcome.FAILED, text, final=result.final)
             if self.cancel.is_set() and can_end_wait(self.plan, self.index):
                 raise _PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}")
-            time.sleep(CHECK_INTERVAL)
+            # Each check probes all hosts, so a long wait checks less often.
+            slower = 0 if result.stable_for else min((now - since) / 20, MAX_CHECK_INTERVAL, deadline - now)
+            time.sleep(max(CHECK_INTERVAL, slower))
 
     # -- helpers ---------------------------------------------------------------------------
 
