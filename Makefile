@@ -65,7 +65,7 @@ test-discovery: $(DEV) lab-hosts
 # GOGC makes Kubernetes collect garbage less often. One file: make test-kube TESTS=FILE
 test-kube: JOBS := 3
 test-kube: lab-kube
-	GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "kube $(ONLY)" -n $(JOBS) --dist loadfile $(TESTS)'
+	GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "kube $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
 
 # The tests on control planes made by kubeadm, in such a namespace too. Needs root. One file: make test-kubeadm TESTS=FILE
 test-kubeadm: lab-kubeadm
