@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.errors import PlanStale, UsageError
+from etcdtui.errors import GuardRefused, PlanStale, UsageError
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.ops.engine.safety.data_checks import foreign_data
@@ -45,6 +45,11 @@ def test_stale_add_member_plan_does_not_touch_a_newer_member(tmp_path: Path) -> 
     with lab(tmp_path, 1) as session:
         cut_off(session, prepare(session, "add-member"), 4)
         (left,) = session.interrupted()
+        session.provider.missing_tools = lambda _node, _work: ("tar",)
+        for proceed in (session.resume, session.undo):
+            with pytest.raises(GuardRefused, match="n2 lacks tar"):
+                proceed(left)
+        del session.provider.missing_tools
         undo = session.undo(left)
         done(do(session, "remove-member", "n2"))
         done(do(session, "add-member"))
