@@ -115,7 +115,7 @@ def console(
         SshProfile(name="new", hosts=hosts, ssh_config=lab.ssh_config, bootstrap=boot, **more)
     )
     audit, store = AuditLog(root / "audit.jsonl"), PlanStore(root / "plans")
-    session = Session(provider, profile="new", refresh=0.5, timeout=1.5, audit=audit, store=store)
+    session = Session(provider, profile="new", timeout=1.5, audit=audit, store=store)
     session.start()
     return session
 

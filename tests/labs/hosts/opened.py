@@ -115,7 +115,6 @@ def opened(
         profile="lab",
         audit=AuditLog(tmp / "audit.jsonl"),
         store=PlanStore(tmp / "plans"),
-        refresh=0.5,
     )
     seen = Seen(session, provider)
     try:

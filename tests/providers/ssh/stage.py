@@ -77,7 +77,7 @@ class Stage:
         )
         provider = open_provider(profile)
         audit, store = AuditLog(self.root / "audit.jsonl"), PlanStore(self.root / "plans")
-        session = Session(provider, profile="new", refresh=0.3, timeout=1.0, audit=audit, store=store)
+        session = Session(provider, profile="new", timeout=1.0, audit=audit, store=store)
         session.start()
         return session
 
