@@ -101,6 +101,7 @@ class Action:
     id: str
     title: str
     key: str = ""
+    """Comes from `etcdtui.ops.shortcuts`, because the console binds it before it imports the action."""
     help: str
     scope: Scope
     mutating: bool = True
