@@ -25,6 +25,7 @@ from etcdtui.providers.ssh.host.detect.status import describe, is_service_down, 
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.log import Log
+from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.data.data_dir import DataDir
@@ -119,10 +120,8 @@ class EtcdHost(Host):
         """Update `latest` in a background thread, unless an update is already running."""
         with self._thread_lock:
             if self._thread is None or not self._thread.is_alive():
-                self._thread = threading.Thread(
-                    target=self._update, name=f"etcdtui-look-{self.name}", daemon=True
-                )
-                self._thread.start()
+                # `wait` takes no lock, so it must never see a thread that has not started.
+                self._thread = spawn(self._update, f"look-{self.name}")
 
     def _update(self) -> None:
         self.latest = self.node()
