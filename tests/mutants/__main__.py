@@ -54,6 +54,8 @@ EQUIVALENT = Path(__file__).with_name("equivalent.txt")
 WANTED = 0.95
 LIMIT, REST = 20, 10
 """A mutant counts as hanging after `LIMIT` seconds of CPU time, or `REST` seconds without using the CPU."""
+WALL_LIMIT = 120
+"""It also does after this many seconds, because a background thread may poll while the test is blocked."""
 
 
 class Mutants:
@@ -209,10 +211,10 @@ def _no_process(*_args: object, **_more: object) -> NoReturn:
 
 def _end_when_idle() -> None:
     """Exit this process if it blocks without using the CPU. A merely CPU-starved process continues."""
-    used = [0.0]
+    used, deadline = [0.0], time.monotonic() + WALL_LIMIT
 
     def look(_signal: int, _frame: FrameType | None) -> None:
-        if (now := time.process_time()) - used[0] < 0.01:
+        if (now := time.process_time()) - used[0] < 0.01 or time.monotonic() > deadline:
             os._exit(3)
         used[0] = now
 
