@@ -316,6 +316,17 @@ def test_verification_result_must_be_stable(
     assert clock.now - began == pytest.approx(seconds, abs=0.15)
 
 
+@pytest.mark.parametrize(("stable_for", "expected"), [(0, 153), (100, 600)])
+def test_long_wait_probes_the_hosts_less_often(cluster, monkeypatch, stable_for, expected):
+    """A result that must be stable is checked at the full rate, so that no interruption is missed."""
+    looks, result = [], CheckResult(False, "", stable_for=stable_for)
+    monkeypatch.setitem(VERIFICATIONS, "scripted", lambda _args, state: looks.append(state) or result)
+    plan = planned(cluster, "stop-node")
+    step = replace(plan.steps[0], verify=Check("scripted"), verify_timeout=60.0)
+    run(replace(plan, steps=(step,)), cluster)
+    assert len(looks) == pytest.approx(expected, abs=3)
+
+
 @pytest.mark.parametrize(("crashes", "outcome"), [(4, DONE), (5, FAILED)])
 def test_start_gives_up_on_a_node_that_is_restarted_after_every_crash(cluster, crashes, outcome):
     cluster.crash(2).fresh()
