@@ -13,6 +13,10 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable, Iterable
+from typing import TYPE_CHECKING, Any, TypeVar
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future
 
 MAX_ACTIVE_THREADS = 4
 """Maximum number of active threads. More threads would only compete for the CPU."""
@@ -21,6 +25,7 @@ BLOCKED_THRESHOLD = 0.1
 THREAD_IDLE_TIMEOUT = 10.0
 """Time in seconds after which an idle thread exits."""
 Work = Callable[[], object]
+T = TypeVar("T")
 
 
 class SharedThreads:
@@ -145,6 +150,27 @@ def spawn(work: Callable[[], object], name: str) -> threading.Thread:
     thread = threading.Thread(target=work, name=f"etcdtui-{name}", daemon=True)
     thread.start()
     return thread
+
+
+def run_in_daemon(name: str, function: Callable[[], T]) -> Future[T]:
+    """Call a function in a daemon thread, which does not delay the exit after Ctrl+C."""
+    from concurrent.futures import Future
+
+    future = Future[T]()
+
+    def run() -> None:
+        try:
+            future.set_result(function())
+        except BaseException as error:  # noqa: BLE001  # raised again by `Future.result`
+            future.set_exception(error)
+
+    spawn(run, name)
+    return future
+
+
+def close_when_done(opened: Future[Any]) -> None:
+    """Close a socket or channel that is no longer needed, as soon as it is open."""
+    opened.add_done_callback(lambda done: done.exception() or done.result().close())
 
 
 def run_all(functions: Iterable[Callable[[], object]], name: str, seconds: float) -> None:

@@ -21,11 +21,11 @@ from etcdtui.ops.arguments.backups import DeleteCachedSnapshot
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.address import is_address, split
 from etcdtui.ops.backups.snapshots import SnapshotError
-from etcdtui.ops.backups.storage import run_in_daemon
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.shared_threads import run_in_daemon
 
 _locks: dict[Path, int] = {}
 """For each copy that this process uses, the locked descriptor of the cache directory."""

@@ -23,7 +23,7 @@ from etcdtui.ops.backups import credentials, snapshots
 from etcdtui.ops.backups.address import Address, is_address, parse
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.paths import install_command
-from etcdtui.shared_threads import spawn
+from etcdtui.shared_threads import run_in_daemon
 
 Write = Callable[[bytes], None]
 """Takes the next chunk of an object."""
@@ -332,20 +332,6 @@ _KNOWN_ERRORS = (
      "check the network, and AWS_ENDPOINT_URL if the server is not Amazon's"),
     (r"(?i)timed out|^\w*Timeout$", SnapshotError, "the request timed out", "try again"),
 )  # fmt: skip
-
-
-def run_in_daemon(name: str, function: Callable[[], Any]) -> Future[Any]:
-    """Call a function in a daemon thread, which does not delay the exit after Ctrl+C."""
-    future = Future[Any]()
-
-    def run() -> None:
-        try:
-            future.set_result(function())
-        except BaseException as error:  # noqa: BLE001  # raised again by `Future.result`
-            future.set_exception(error)
-
-    spawn(run, name)
-    return future
 
 
 def _wait_for(future: Future[Any]) -> Any:

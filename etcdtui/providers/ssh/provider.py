@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import re
+import sys
 import threading
 import time
 import weakref
@@ -21,9 +22,7 @@ from etcdtui.config.remote import HostTls, SshHost, SshProfile, this_host_name
 from etcdtui.errors import EtcdtuiError, NodesLocked, NotYet, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.sockets import delete_directory, make_directory, new_path
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, ClusterState, Member, Node, RunState
-from etcdtui.model.health import Finding
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
@@ -32,13 +31,14 @@ from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.setup.host_setup import HostSetup
 from etcdtui.providers.ssh.capabilities import NodeCapabilities
-from etcdtui.providers.ssh.connection.background import in_background
 from etcdtui.providers.ssh.connection.hints import HintFile
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.tcp import dial
+from etcdtui.shared_threads import run_in_daemon
 
 if TYPE_CHECKING:
+    from etcdtui.model.health import Finding
     from etcdtui.providers.certs.kubeadm import Kubeadm
     from etcdtui.providers.certs.layout import TlsLayout
     from etcdtui.providers.ssh.connection.connection import Connection
@@ -52,6 +52,10 @@ if TYPE_CHECKING:
 CLIENT_PORT = 2379
 _CONNECTION_MODULE = "etcdtui.providers.ssh.connection.connection"
 _NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
+THREAD_SWITCH_INTERVAL = 0.0005
+"""Seconds for which a busy thread can keep the others waiting. Python's default is ten times as long."""
+FIRST_PROBE_REUSE = 0.02
+"""Seconds in which the first poll takes the result of `connect`, instead of probing the hosts again."""
 PROBE_WAIT = 1.3
 """Maximum seconds that `nodes` waits for the slowest host's probe."""
 
@@ -98,6 +102,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._endpoints: weakref.WeakSet[TunneledEndpoint] = weakref.WeakSet()
         self._member_list: Sequence[Member] = ()
         self._discovered_from: Sequence[Member] = ()
+        self._first_nodes: tuple[tuple[Node, ...], float] = (), 0.0
         self._time_factor = 1.0
         self._discovered_hosts: dict[str, SshHost] = {}
         """The settings of hosts from the member list, by ``[user@]name[:port]``."""
@@ -142,14 +147,14 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def _open(self, texts: Sequence[str]) -> None:
         route = self._route
         # `ssh -G` and the TCP handshakes run while paramiko is being imported.
-        importing = in_background(partial(import_module, _CONNECTION_MODULE), "import")
+        importing = run_in_daemon("import", partial(import_module, _CONNECTION_MODULE))
         try:
             routes = {text: route.hops(text, self._settings(text)) for text in texts}
             if self.profile.this_host:
                 routes = self._with_this_host(routes)
             firsts = {hops[0] for hops in routes.values() if hops and hops[:1] not in self._connections}
             dialed = {
-                hop: in_background(partial(dial, hop), "dial") for hop in firsts if not hop.proxy_command
+                hop: run_in_daemon("dial", partial(dial, hop)) for hop in firsts if not hop.proxy_command
             }
         finally:
             importing.result()
@@ -226,6 +231,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
                 connection.time_factor = self._time_factor
 
     def start_connecting(self) -> None:
+        # Each packet of a login passes through several threads, while another thread imports modules.
+        sys.setswitchinterval(THREAD_SWITCH_INTERVAL)
         with contextlib.suppress(ProviderError):
             self.hosts()
         import_module("etcdtui.providers.ssh.endpoint")
@@ -252,9 +259,11 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if not up:
             first = next(iter(hosts.values()))
             raise ProviderError(f"{self.name}: no host can be reached: {first.connection.why()}")
-        self._probe()
+        nodes = self._probe()
         if self._local is not None:
             self._connect_locally(self._local, timeout)
+        elif not any(node.pending for node in nodes):
+            self._first_nodes = nodes, time.monotonic() + FIRST_PROBE_REUSE
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
         jumps = dict.fromkeys(jump.hop.label for host in up for jump in host.connection.chain()[:-1])
         through = f" through {', '.join(jumps)}" if jumps else ""
@@ -358,6 +367,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
             connection.close()
         self._hints.save()
         if self._directory is not None:
+            from etcdtui.etcd.sockets import delete_directory
+
             delete_directory(self._directory)
 
     def new_events(self) -> tuple[Event, ...]:
@@ -393,8 +404,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def nodes(self) -> tuple[Node, ...]:
         """Probe the hosts and return their nodes. A host that has not responded yet is pending."""
-        self._discover()
-        nodes = self._probe()
+        (nodes, valid_until), self._first_nodes = self._first_nodes, ((), 0.0)
+        if self._discover() or time.monotonic() > valid_until:
+            nodes = self._probe()
         return self._probe() if self._discover() else nodes
 
     def _probe(self) -> tuple[Node, ...]:
@@ -640,6 +652,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
         return self._login
 
     def socket_path(self) -> Path:
+        from etcdtui.etcd.sockets import make_directory, new_path
+
         with self._lock:
             if self._directory is None:
                 self._directory = make_directory()

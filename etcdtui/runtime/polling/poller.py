@@ -36,6 +36,7 @@ from etcdtui.model.cluster import (
     ClusterState,
     DataLoss,
     EndpointStatus,
+    Member,
     Node,
     Reading,
     RevisionHistory,
@@ -65,9 +66,11 @@ from etcdtui.runtime.polling.readings import (
 )
 from etcdtui.runtime.polling.refusals import Refusals
 from etcdtui.runtime.worker import Worker
-from etcdtui.shared_threads import SHARED
+from etcdtui.shared_threads import SHARED, run_in_daemon
 
 if TYPE_CHECKING:
+    from concurrent.futures import Future
+
     from etcdtui.model.observed.facts import ClusterFacts
     from etcdtui.runtime.monitoring.metrics import MetricsReader
 
@@ -130,6 +133,7 @@ class Poller:
         self._tried: set[str] = set()
         """The endpoints, and ``members``, for which a request has succeeded or timed out."""
         self._apis: dict[str, EtcdReader] = {}
+        self._early_members: dict[str, Future[tuple[Member, ...]]] = {}
         self._refusals = Refusals(provider)
         self._workers: dict[str, Worker] = {}
         """The worker of each endpoint, by URL."""
@@ -219,6 +223,7 @@ class Poller:
         asked = time.monotonic()
         deadline = asked + timeout
         with self._cv:
+            self._early_members = {}
             self._wake_all()
             # Workers notify the condition only while this counter is positive.
             self._waiting += 1
@@ -421,7 +426,7 @@ class Poller:
     def _read_status(self, url: str) -> None:
         began, waited = time.monotonic(), cpu_wait_seconds()
         try:
-            status = self._call(url, "status", lambda api: api.status(self.timeout))
+            status = self._call(url, "status", partial(self._status, url))
         except EtcdtuiError as error:
             self._starvation.note_reading(cpu_wait_seconds() - waited, self.timeout)
             self._store_error(url, self._second_chance(url, error, began))
@@ -434,6 +439,28 @@ class Poller:
             self._refresh_members(status)
             if self.metrics is not None:
                 self.metrics.read(url, self.api(url), self.timeout)
+
+    def _status(self, url: str, api: EtcdReader) -> EndpointStatus:
+        """Return the status. The first request also asks for the members, which saves a round trip."""
+        with self._cv:
+            reading = self._known.readings.get(url)
+            is_first = reading is not None and not (reading.read_at or self._known.members_known)
+        if is_first and self._remote is not None:
+            early = run_in_daemon("members", partial(api.member_list, self.timeout))
+            with self._cv:
+                self._early_members[url] = early
+        return api.status(self.timeout)
+
+    def _member_list(self, url: str, api: EtcdReader) -> tuple[Member, ...]:
+        with self._cv:
+            early, self._early_members = self._early_members.get(url), {}
+        if early is None:
+            return api.member_list(self.timeout)
+        members = early.result()
+        with self._cv:
+            # This list may be slightly older than the status, so the next poll reads it again.
+            self._applied = (-1, -1)
+        return members
 
     def _call(self, url: str, purpose: str, call: Callable[[EtcdReader], _T]) -> _T:
         """Send a request, unless the endpoint just rejected our credentials. Retry if they were replaced."""
@@ -475,6 +502,8 @@ class Poller:
 
     def _store_error(self, url: str, error: EtcdtuiError) -> None:
         error = self._unless_starved(error)
+        with self._cv:
+            self._early_members.pop(url, None)
         self._store(url, lambda old: lost(old, error, time.monotonic()))
 
     def _store(self, url: str, make: Callable[[Reading], Reading]) -> None:
@@ -512,7 +541,7 @@ class Poller:
                 self._applied = seen
                 self._wake_members(time.monotonic())
 
-    def _ask(self, call: Callable[[EtcdReader], _T]) -> tuple[_T | None, EtcdtuiError | None, str]:
+    def _ask(self, call: Callable[[str, EtcdReader], _T]) -> tuple[_T | None, EtcdtuiError | None, str]:
         """Send a request to the most up-to-date endpoint. Return the response, the error and the URL.
 
         Endpoints that denied the status request are tried too: some etcd versions deny it to a user who may
@@ -532,7 +561,7 @@ class Poller:
         error: EtcdtuiError = _NobodyToAsk(NO_ANSWER)
         for url in [*(url for url, _ in live), *refusing][:3]:
             try:
-                return self._call(url, "members", call), None, url
+                return self._call(url, "members", partial(call, url)), None, url
             except NotPermitted as refusal:
                 return None, refusal, url
             except EtcdtuiError as problem:
@@ -541,7 +570,7 @@ class Poller:
 
     def _read_members(self) -> None:
         began = time.monotonic()
-        members, error, url = self._ask(lambda api: api.member_list(self.timeout))
+        members, error, url = self._ask(self._member_list)
         error = error and self._unless_starved(self._second_chance("members", error, began))
         with self._cv:
             self._known.members_pending = isinstance(error, NotYet)
@@ -592,7 +621,7 @@ class Poller:
                 self._match_workers()
 
     def _read_alarms(self) -> None:
-        alarms, error, _ = self._ask(lambda api: api.alarms(self.timeout))
+        alarms, error, _ = self._ask(lambda _url, api: api.alarms(self.timeout))
         with self._cv:
             self._known.alarms, self._known.alarms_error = alarms, error.message if error is not None else ""
 

@@ -88,6 +88,29 @@ def failing(error, times=math.inf):
     return hinder
 
 
+def test_first_member_list_is_requested_with_the_status_and_then_read_again(directory, tmp_path):
+    provider = Hindered(directory, lambda _index: None)
+    dial = provider.dial
+
+    def outdated_at_first(url):
+        api, has_listed = dial(url), threading.Event()
+
+        def member_list(timeout):
+            members, is_first = api.member_list(timeout), not has_listed.is_set()
+            has_listed.set()
+            return members[:2] if is_first else members
+
+        def status(timeout):
+            assert has_listed.wait(scaled_timeout(20))
+            return api.status(timeout)
+
+        return Mock(wraps=api, target=api.target, member_list=member_list, status=status)
+
+    provider.dial = outdated_at_first
+    with session_on(provider, tmp_path) as session:
+        wait_until(lambda: len(session.state().members) == 3, "the list is read again", 8)
+
+
 def test_state_lists_what_is_pending_and_a_key_press_waits_for_it(directory, tmp_path):
     released = threading.Event()
     provider = Hindered(directory, lambda index: index and released.wait())

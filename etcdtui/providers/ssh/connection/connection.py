@@ -24,7 +24,6 @@ from paramiko.ssh_exception import IncompatiblePeer, SSHException
 
 from etcdtui.errors import NodeError, NotYet, ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.ssh.connection.background import discard, in_background
 from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.connection.hop import Hop, Status
 from etcdtui.providers.ssh.connection.host_keys import known_kinds, verify
@@ -34,7 +33,7 @@ from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.tcp import dial, is_loopback
 from etcdtui.providers.ssh.connection.transport import Transport, no_algorithm
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
-from etcdtui.shared_threads import SHARED
+from etcdtui.shared_threads import SHARED, close_when_done, run_in_daemon
 
 NO_BANNER_MESSAGE = "connected, but no SSH greeting: not an SSH server, or overloaded"
 
@@ -193,17 +192,17 @@ class Connection:
             with contextlib.suppress(TimeoutError, ProviderError, ChannelException):
                 if not ((channel := early.result(timeout)).closed or channel.eof_received):
                     return channel
-            discard(early)
+            close_when_done(early)
         return self._open_channel(host, port, timeout)
 
     def _open_early_tunnel(self) -> None:
         address = self.hints.host, self.hints.port
-        early = in_background(partial(self._open_channel, *address, CHANNEL_TIMEOUT), "tunnel")
+        early = run_in_daemon("tunnel", partial(self._open_channel, *address, CHANNEL_TIMEOUT))
         self._early_tunnel[address] = early
 
         def expire() -> None:
             if self._early_tunnel.pop(address, None):
-                discard(early)
+                close_when_done(early)
 
         SHARED.run_at(time.monotonic() + EARLY_TUNNEL_LIFETIME, expire)
 

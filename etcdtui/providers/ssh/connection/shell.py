@@ -19,11 +19,11 @@ from etcdtui.model.untrusted import LineReader
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import BECOME
 from etcdtui.providers.script import Script, script
-from etcdtui.providers.ssh.connection.background import discard, in_background
 from etcdtui.providers.ssh.connection.launcher import Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts, without_wrapper
+from etcdtui.shared_threads import close_when_done, run_in_daemon
 
 if TYPE_CHECKING:
     import paramiko
@@ -213,7 +213,7 @@ class Shell:
             series.is_active = was_active
             if not was_active and (unused := series.next_session) is not None:
                 series.next_session = None
-                discard(unused)
+                close_when_done(unused)
 
     def _session(self, timeout: float) -> paramiko.Channel:
         """Return the session for a command. Raises ProviderError."""
@@ -224,7 +224,7 @@ class Shell:
         if channel is None or channel.closed:
             channel = connection.session(timeout, must_finish=True)
         if series.is_active and not connection.is_local:
-            series.next_session = in_background(partial(connection.session, timeout), "session")
+            series.next_session = run_in_daemon("session", partial(connection.session, timeout))
         return channel
 
     # -- as the login user -----------------------------------------------------------------------

@@ -131,6 +131,7 @@ starts="$starts([.]sh)?([^A-Za-z0-9._/-]|\$)"
 matches=$(set --
 for d in /etc/systemd/system /run/systemd/system /run/systemd/generator \
     /usr/local/lib/systemd/system /lib/systemd/system /usr/lib/systemd/system; do
+    [ $d != /lib/systemd/system ] || [ ! $d -ef /usr$d ] || continue
     for file in "$d"/*.service; do [ ! -f "$file" ] || [ ! -r "$file" ] || set -- "$@" "$file"; done
 done
 [ $# = 0 ] || awk -v etcd="$starts" -v usual=" $known " '
