@@ -91,11 +91,11 @@ class BarePoll:
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
-    rounds = 3 if quick else 11
+    rounds = 3 if quick else 41
     with running(root, 5, heartbeat_ms=100, election_ms=1000) as cluster:
         urls, first = cluster.urls, cluster.urls[0]
         with closing(OurPoll(EndpointsProvider("bench", urls), 5)) as ours, closing(BarePoll(urls)) as bare:
-            figures = interleave(ours.poll, bare.poll, rounds * 7, warm_up=True)
+            figures = interleave(ours.poll, bare.poll, rounds * 2, warm_up=True)
         yield Row("one poll of 5 members", "the same requests with etcd3", "ms", 1.3, *figures)
 
         status = (*ETCDTUI, "status", "--endpoints", ",".join(urls))
