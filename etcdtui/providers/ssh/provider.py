@@ -54,7 +54,7 @@ _CONNECTION_MODULE = "etcdtui.providers.ssh.connection.connection"
 _NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
 THREAD_SWITCH_INTERVAL = 0.0005
 """Seconds for which a busy thread can keep the others waiting. Python's default is ten times as long."""
-FIRST_PROBE_REUSE = 0.02
+FIRST_PROBE_TTL = 0.02
 """Seconds in which the first poll takes the result of `connect`, instead of probing the hosts again."""
 PROBE_WAIT = 1.3
 """Maximum seconds that `nodes` waits for the slowest host's probe."""
@@ -263,7 +263,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if self._local is not None:
             self._connect_locally(self._local, timeout)
         elif not any(node.pending for node in nodes):
-            self._first_nodes = nodes, time.monotonic() + FIRST_PROBE_REUSE
+            self._first_nodes = nodes, time.monotonic() + FIRST_PROBE_TTL
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
         jumps = dict.fromkeys(jump.hop.label for host in up for jump in host.connection.chain()[:-1])
         through = f" through {', '.join(jumps)}" if jumps else ""

@@ -1,4 +1,4 @@
-"""Which plans are refused or dropped to protect data. The states are built; they prove nothing about etcd."""
+"""Plans that are refused or dropped to protect data. The states are built, and prove nothing about etcd."""
 
 from dataclasses import replace
 

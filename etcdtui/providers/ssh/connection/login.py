@@ -23,7 +23,7 @@ def login(transport: paramiko.Transport, hop: Hop, secrets: Secrets, hints: Hint
     Raises:
         ProviderError: if the server refuses all methods. The message lists the attempts.
         SSHException: if the connection breaks.
-        KeyHintWrong: see there.
+        KeyHintWrong: if the key of the last login no longer works.
     """
     tried: list[str] = []
     allowed = None

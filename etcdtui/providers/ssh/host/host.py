@@ -239,7 +239,7 @@ class Host:
         self._load_other_units(record)
         self._read_ahead, result = command.split(result)
         if hinted:
-            # Those that are still needed are added again.
+            # The files that are still needed are added again.
             self.hints.files = []
         return result.text
 
