@@ -52,8 +52,8 @@ if TYPE_CHECKING:
 CLIENT_PORT = 2379
 _CONNECTION_MODULE = "etcdtui.providers.ssh.connection.connection"
 _NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
-THREAD_SWITCH_INTERVAL = 0.0005
-"""Seconds for which a busy thread can keep the others waiting. Python's default is ten times as long."""
+LOGIN_SWITCH_INTERVAL, USUAL_SWITCH_INTERVAL = 0.0005, sys.getswitchinterval()
+"""Seconds for which a busy thread can keep the others waiting, during the first logins and afterwards."""
 FIRST_PROBE_TTL = 0.02
 """Seconds in which the first poll takes the result of `connect`, instead of probing the hosts again."""
 PROBE_WAIT = 1.3
@@ -232,7 +232,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def start_connecting(self) -> None:
         # Each packet of a login passes through several threads, while another thread imports modules.
-        sys.setswitchinterval(THREAD_SWITCH_INTERVAL)
+        sys.setswitchinterval(LOGIN_SWITCH_INTERVAL)
         with contextlib.suppress(ProviderError):
             self.hosts()
         import_module("etcdtui.providers.ssh.endpoint")
@@ -255,6 +255,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
                 with contextlib.suppress(ProviderError):
                     host.connection.wait(1.0)
                 deadline = time.monotonic() + timeout
+        sys.setswitchinterval(USUAL_SWITCH_INTERVAL)
         up = [host for host in hosts.values() if host.connection.status is Status.UP]
         if not up:
             first = next(iter(hosts.values()))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 from random import Random
 
 import pytest
@@ -19,12 +20,15 @@ class Cluster:
         self.committed = dict.fromkeys((1, 2, 3), 100)
         self.applied = dict(self.committed)
         self.newest = 100
+        self.lock = threading.Lock()
 
     def advance(self):
-        self.newest += self.rng.randint(0, self.speed)
-        for member in self.committed:
-            self.committed[member] = self.rng.choice((self.committed[member], self.newest, self.newest))
-            self.applied[member] = self.rng.choice((self.applied[member], *[self.committed[member]] * 3))
+        # The comparisons run in parallel. Without the lock, an index could go backwards.
+        with self.lock:
+            self.newest += self.rng.randint(0, self.speed)
+            for member in self.committed:
+                self.committed[member] = self.rng.choice((self.committed[member], self.newest, self.newest))
+                self.applied[member] = self.rng.choice((self.applied[member], *[self.committed[member]] * 3))
 
     def status(self, member):
         self.advance()
