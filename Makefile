@@ -62,10 +62,10 @@ test-discovery: $(DEV) lab-hosts
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts and discovery $(ONLY)" tests/labs/hosts'
 
 # The tests on Kubernetes, in such a namespace too, because they run Helm. Needs root, and a lab that is not running yet.
-# Go's settings save CPU, as in `make test`. One file: make test-kube TESTS=FILE
+# GOGC makes Kubernetes collect garbage less often. One file: make test-kube TESTS=FILE
 test-kube: JOBS := 3
 test-kube: lab-kube
-	GOMAXPROCS=1 GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "kube $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
+	GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "kube $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
 
 # The tests on control planes made by kubeadm, in such a namespace too. Needs root. One file: make test-kubeadm TESTS=FILE
 test-kubeadm: lab-kubeadm
