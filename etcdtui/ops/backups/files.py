@@ -11,6 +11,7 @@ import contextlib
 import fcntl
 import json
 import os
+import threading
 from collections.abc import Iterator
 from dataclasses import asdict, replace
 from pathlib import Path
@@ -137,6 +138,10 @@ def delete_unused_copies(plans: PlanStore) -> None:
     _delete_unused(paths.snapshot_cache_dir(), PlanStore(plans.directory))
 
 
+_cleaning = threading.Lock()
+"""Keeps a background thread from taking over a command's cleanup, which the exit would then cut short."""
+
+
 def _delete_unused(cache: Path, plans: PlanStore) -> None:
     with contextlib.suppress(OSError), contextlib.ExitStack() as stack:
         if not any(cache.iterdir()):
@@ -145,9 +150,10 @@ def _delete_unused(cache: Path, plans: PlanStore) -> None:
         stack.callback(os.close, descriptor)
         try:
             # Wait for a cleanup in another thread or process. It may have read the plans before one ended.
-            fcntl.flock(descriptor, fcntl.LOCK_SH)
-            fcntl.flock(descriptor, fcntl.LOCK_UN)
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            with _cleaning:
+                fcntl.flock(descriptor, fcntl.LOCK_SH)
+                fcntl.flock(descriptor, fcntl.LOCK_UN)
+                fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
             return
         except OSError:
