@@ -453,7 +453,9 @@ class Poller:
 
     def _member_list(self, url: str, api: EtcdReader) -> tuple[Member, ...]:
         with self._cv:
-            early, self._early_members = self._early_members.get(url), {}
+            # A slower endpoint may have added its early list after the first one was read.
+            early = None if self._known.members_known else self._early_members.get(url)
+            self._early_members = {}
         if early is None:
             return api.member_list(self.timeout)
         members = early.result()
