@@ -23,6 +23,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.base import HasLogs, Provider, ReadOnlyProvider, Reconnectable, Remote
 
 if TYPE_CHECKING:
+    from pathlib import Path
+
     from etcdtui.etcd.values import KeyValue
     from etcdtui.model.health import EndpointHealth, Finding, HealthReport
     from etcdtui.model.observed.evidence import Evidence
@@ -239,12 +241,16 @@ class Session:
                 self._latest = state
         return state
 
+    @property
+    def _plans_dir(self) -> Path:
+        return self._store.directory if self._store else paths.plans_dir()
+
     def watch_plans(self) -> PlannedWork:
         """Mark the outages that plans cause from now on. `fresh`, which guards use, is not affected."""
         if self._planned is None:
             from etcdtui.runtime.polling.planned_work import PlannedWork
 
-            self._planned = PlannedWork(self._store.directory if self._store else paths.plans_dir())
+            self._planned = PlannedWork(self._plans_dir)
         return self._planned
 
     def read_metrics(self, every: float) -> None:
@@ -651,8 +657,7 @@ class Session:
         """Return whether plans, or the snapshot copies of plans, may be left. This imports no planner."""
         if self.read_only:
             return False
-        plans = self._store.directory if self._store else paths.plans_dir()
-        return paths.may_contain(plans, ".json") or paths.may_contain(paths.snapshot_cache_dir())
+        return paths.may_contain(self._plans_dir, ".json") or paths.may_contain(paths.snapshot_cache_dir())
 
     def resume(self, plan: InterruptedPlan) -> Plan:
         return self.changes.resume(plan)

@@ -10,7 +10,6 @@ import contextlib
 import re
 import socket
 import ssl
-from typing import Any
 from urllib.parse import urlsplit
 
 from etcdtui.etcd.access import ClientTls, Target
@@ -67,9 +66,7 @@ def connect(
         connection.connect(target.address.removeprefix("unix:"))
     else:
         host, _, port = target.address.rpartition(":")
-        # Bytes avoid the import of the IDNA codec.
-        name: Any = host.strip("[]").encode() if host.isascii() else host
-        connection = socket.create_connection((name, int(port)), timeout)
+        connection = socket.create_connection((host.strip("[]"), int(port)), timeout)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     if context is None:
         return connection

@@ -95,6 +95,7 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
 CHECK_INTERVAL = 0.1
 """Interval in seconds between evaluations of guards or of a verification."""
 MAX_CHECK_INTERVAL = 0.5
+"""The interval of a verification grows with the wait, up to this many seconds."""
 MAX_CRASHES = 5
 """A verification fails once it has seen etcd exit this often, even if it is restarted at once."""
 GUARD_WAIT = 8.0
@@ -529,7 +530,7 @@ class _Run:
             now = time.monotonic()
             if (result.done, result.lost) != kind:
                 kind, since = (result.done, result.lost), now
-                crashes += result.lost and not result.may_recur
+                crashes += result.lost and result.counts_as_crash
             self._report(StepPhase.VERIFY, result.text)
             if result.done and now - since >= result.stable_for:
                 return f"{did}; {result.text}" if did else result.text

@@ -32,8 +32,8 @@ class CheckResult:
     """Whether the verification has failed permanently, so that waiting longer cannot help."""
     stable_for: float = 0.0
     """Seconds for which `done` or `lost` must stay true before the step finishes."""
-    may_recur: bool = True
-    """Whether `lost` may begin and end any number of times. If not, that shows a crash loop."""
+    counts_as_crash: bool = False
+    """Whether each new period of `lost` counts toward the runner's `MAX_CRASHES`."""
     final: bool = False
     """For a failure: whether repeating the step cannot help, so that the plan is not offered for resuming."""
 
@@ -78,7 +78,7 @@ def _not_running(node: Node | None, name: str) -> CheckResult | None:
         return CheckResult(False, f"node {sanitize(name)} is not listed")
     if node.run_state.has_ended:
         # Its service manager may be about to restart it.
-        return CheckResult(False, describe_node(node), lost=True, stable_for=3.0, may_recur=False)
+        return CheckResult(False, describe_node(node), lost=True, stable_for=3.0, counts_as_crash=True)
     return None if node.run_state.may_serve else CheckResult(False, describe_node(node))
 
 

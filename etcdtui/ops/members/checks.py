@@ -238,7 +238,9 @@ def _find_member(
     give_up = (
         node.run_state is not RunState.FAILED or node.restarts is None or node.restarts >= MAX_NODE_RESTARTS
     )
-    down = CheckResult(False, describe_node(node), lost=give_up, stable_for=RESTART_GRACE, may_recur=False)
+    down = CheckResult(
+        False, describe_node(node), lost=give_up, stable_for=RESTART_GRACE, counts_as_crash=True
+    )
     return member, row, down
 
 

@@ -1,4 +1,4 @@
-"""Stores the SSH key, files and port of a host's last connection, so that the next requests them early.
+"""Remembers which SSH key, file paths and etcd port a host needed, so that they can be requested early.
 
 A hint saves round trips, and is never a fact. The host key is verified, the host is probed and each file is
 read, as without it. A wrong hint only wastes a request.
