@@ -54,8 +54,6 @@ _CONNECTION_MODULE = "etcdtui.providers.ssh.connection.connection"
 _NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
 LOGIN_SWITCH_INTERVAL, USUAL_SWITCH_INTERVAL = 0.0005, sys.getswitchinterval()
 """Seconds for which a busy thread can keep the others waiting, during the first logins and afterwards."""
-FIRST_PROBE_TTL = 0.02
-"""Seconds in which the first poll takes the result of `connect`, instead of probing the hosts again."""
 PROBE_WAIT = 1.3
 """Maximum seconds that `nodes` waits for the slowest host's probe."""
 
@@ -102,7 +100,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._endpoints: weakref.WeakSet[TunneledEndpoint] = weakref.WeakSet()
         self._member_list: Sequence[Member] = ()
         self._discovered_from: Sequence[Member] = ()
-        self._first_nodes: tuple[tuple[Node, ...], float] = (), 0.0
         self._time_factor = 1.0
         self._discovered_hosts: dict[str, SshHost] = {}
         """The settings of hosts from the member list, by ``[user@]name[:port]``."""
@@ -260,11 +257,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
         if not up:
             first = next(iter(hosts.values()))
             raise ProviderError(f"{self.name}: no host can be reached: {first.connection.why()}")
-        nodes = self._probe()
+        self._probe()
         if self._local is not None:
             self._connect_locally(self._local, timeout)
-        elif not any(node.pending for node in nodes):
-            self._first_nodes = nodes, time.monotonic() + FIRST_PROBE_TTL
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
         jumps = dict.fromkeys(jump.hop.label for host in up for jump in host.connection.chain()[:-1])
         through = f" through {', '.join(jumps)}" if jumps else ""
@@ -405,9 +400,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def nodes(self) -> tuple[Node, ...]:
         """Probe the hosts and return their nodes. A host that has not responded yet is pending."""
-        (nodes, valid_until), self._first_nodes = self._first_nodes, ((), 0.0)
-        if self._discover() or time.monotonic() > valid_until:
-            nodes = self._probe()
+        self._discover()
+        nodes = self._probe()
         return self._probe() if self._discover() else nodes
 
     def _probe(self) -> tuple[Node, ...]:

@@ -86,6 +86,16 @@ def test_later_probe_takes_one_session_and_sees_what_has_changed(server, tmp_pat
             assert host.etcd.member_name == "edited"
 
 
+def test_first_poll_has_the_disks_of_the_data_directory(server, tmp_path):
+    """The probe of `connect` only finds the data directory, so the first poll cannot reuse it."""
+    profile = profile_of(server, server.root, pid_file=str(tmp_path / "pid"))
+    with etcd_with_file(tmp_path, "n1"), logged_in(profile) as (provider, host):
+        provider.connect(30)
+        assert host.wait(30)
+        provider.nodes()
+        assert host.wait(30) and host.latest.disks
+
+
 def keys_profile(server, *keys):
     """Return a profile that offers these keys in order. None of them is authorized."""
     config = server.root / "ssh_config"
