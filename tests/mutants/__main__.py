@@ -11,8 +11,9 @@ import ast
 import gc
 import importlib
 import mmap
+import multiprocessing
 import os
-import resource
+import re
 import signal
 import subprocess
 import sys
@@ -52,22 +53,26 @@ SLOW = (
 ANNOTATIONS = importlib.import_module("__future__").annotations.compiler_flag
 EQUIVALENT = Path(__file__).with_name("equivalent.txt")
 WANTED = 0.95
-LIMIT, REST = 20, 10
-"""A mutant counts as hanging after `LIMIT` seconds of CPU time, or `REST` seconds without using the CPU."""
-WALL_LIMIT = 120
-"""It also does after this many seconds, because a background thread may poll while the test is blocked."""
+SLOWER, SPARE = 3, 2.0
+"""A mutant counts as hanging if a test takes `SLOWER` times its usual CPU time, plus `SPARE` seconds."""
+REST = 10
+"""It also does after this many seconds without using the CPU."""
+WALL_LIMIT = 60
+"""The limit for one test in seconds, because a background thread may poll while the test is blocked."""
 
 
 class Mutants:
     """A pytest plugin that runs the mutations instead of the normal test loop."""
 
-    def __init__(self, modules: list[str], jobs: int, minutes: float) -> None:
+    def __init__(self, modules: list[str], jobs: int, minutes: float, again: set[str] | None) -> None:
         loaded = [importlib.import_module(f"etcdtui.{name}") for name in modules]
         self.modules = {str(Path(module.__file__ or "").resolve()): module.__name__ for module in loaded}
-        self.jobs, self.minutes = jobs, minutes
+        self.jobs, self.minutes, self.again = jobs, minutes, again
         self.reached: dict[tuple[str, int], list[int]] = defaultdict(list)
         self.passed = True
         self.items: list[pytest.Item] = []
+        self.seconds: list[float] = []
+        """The CPU time of each of the items without a fault."""
         self.noticed_by: dict[tuple[str, str], list[int]] = defaultdict(list)
         """The tests that caught mutations in each function, latest first. They are likely to catch the
         others.
@@ -108,6 +113,8 @@ class Mutants:
         equivalent, named = _equivalent(), set()
         total, survived, running = Counter[str](), Counter[str](), dict[int, tuple[Fault, int]]()
         todo = [fault for path in self.modules for fault in faults(path, Path(path).read_text())]
+        if self.again is not None:
+            todo = [fault for fault in todo if self._name(fault) in self.again]
         # Shuffle deterministically, so that a time-limited run is a fair sample.
         Random(0).shuffle(todo)
         until = time.monotonic() + 60 * self.minutes
@@ -131,7 +138,7 @@ class Mutants:
                     print(f"survived  {self._name(fault)}  (line {fault.lines.start})", flush=True)
         if todo:
             print(f"out of time: {len(todo)} faults were not tried")
-        for name in equivalent if not todo else ():
+        for name in equivalent if not todo and self.again is None else ():
             if name not in named and name.split(":")[0] in self.modules.values():
                 print(f"{EQUIVALENT.name} names what is no longer there: {name}")
         return total, survived
@@ -140,12 +147,34 @@ class Mutants:
         return f"{self.modules[fault.file]}:{fault}"
 
     def _quick(self, items: list[pytest.Item]) -> list[pytest.Item]:
-        """Run every test once, recording its covered lines.
+        """Return the tests without processes, fastest first, and record the lines that they cover.
 
-        Return the tests without processes, fastest first.
+        They run in a fork, because a thread that gRPC leaves behind can crash a process that forks.
         """
+        reader, writer = multiprocessing.Pipe(duplex=False)
+        if not (pid := os.fork()):
+            try:
+                writer.send((self._measure(items), list(sys.modules)))
+            finally:
+                os._exit(0)
+        writer.close()
+        results, imported = reader.recv()
+        os.waitpid(pid, 0)
+        # Otherwise each mutant would repeat the deferred imports.
+        for name in imported:
+            if name.startswith("etcdtui."):
+                importlib.import_module(name)
+        results.sort(key=lambda each: each[0])
+        for index, (_, _, lines) in enumerate(results):
+            for line in lines:
+                self.reached[line].append(index)
+        self.seconds = [seconds for seconds, _, _ in results]
+        return [items[place] for _, place, _ in results]
+
+    def _measure(self, items: list[pytest.Item]) -> list[tuple[float, int, set[tuple[str, int]]]]:
+        """Run every test once. Return the CPU time, the position and the lines of those that pass."""
         results = []
-        for item in items:
+        for place, item in enumerate(items):
             lines: set[tuple[str, int]] = set()
 
             def trace(frame: FrameType, event: str, arg: Any, lines: set[tuple[str, int]] = lines) -> Any:
@@ -163,12 +192,8 @@ class Mutants:
                 sys.settrace(None)
                 threading.settrace(None)
             if self.passed:
-                results.append((time.process_time() - began, item, lines))
-        results.sort(key=lambda each: each[0])
-        for index, (_, _, lines) in enumerate(results):
-            for line in lines:
-                self.reached[line].append(index)
-        return [item for _, item, _ in results]
+                results.append((time.process_time() - began, place, lines))
+        return results
 
     def _learn(self, fault: Fault, place: int) -> None:
         """Run the test that caught this mutation first for the next mutation in the same function."""
@@ -187,8 +212,6 @@ class Mutants:
             null = os.open(os.devnull, os.O_RDWR)
             os.dup2(null, 1)
             os.dup2(null, 2)
-            resource.setrlimit(resource.RLIMIT_CPU, (LIMIT, LIMIT))
-            _end_when_idle()
             _install(fault, functions, self.modules[fault.file])
             reached = {index for line in fault.lines for index in self.reached[fault.file, line]}
             if not fault.function:
@@ -196,6 +219,7 @@ class Mutants:
             first = [test for test in self.noticed_by[fault.file, fault.function] if test in reached]
             for index in [*first, *sorted(reached - set(first))]:
                 self.passed = True
+                _end_if_hanging(SLOWER * self.seconds[index] + SPARE)
                 runtestprotocol(self.items[index], nextitem=None)
                 if not self.passed:
                     self.told[place * 4 : place * 4 + 4] = (index + 1).to_bytes(4)
@@ -209,9 +233,10 @@ def _no_process(*_args: object, **_more: object) -> NoReturn:
     pytest.skip("starts a process")
 
 
-def _end_when_idle() -> None:
-    """Exit this process if it blocks without using the CPU. A merely CPU-starved process continues."""
-    used, deadline = [0.0], time.monotonic() + WALL_LIMIT
+def _end_if_hanging(cpu_seconds: float) -> None:
+    """Exit this process after this much CPU time, or if it blocks. A merely CPU-starved process continues."""
+    signal.setitimer(signal.ITIMER_PROF, cpu_seconds)
+    used, deadline = [time.process_time()], time.monotonic() + WALL_LIMIT
 
     def look(_signal: int, _frame: FrameType | None) -> None:
         if (now := time.process_time()) - used[0] < 0.01 or time.monotonic() > deadline:
@@ -261,10 +286,14 @@ def main() -> int:
     parser.add_argument(
         "--minutes", type=float, default=60, help="stop after this time and print the results"
     )
+    parser.add_argument(
+        "--again", type=Path, metavar="FILE", help="try only the survivors in the saved output of a run"
+    )
     args = parser.parse_args()
+    again = args.again and set(re.findall(r"(?m)^survived  (.*)  \(line \d+\)$", args.again.read_text()))
     options = ["-o", "addopts=", "-p", "no:terminal", "-p", "no:cacheprovider", "-p", "no:xdist", "-s"]
     options += ["-m", "not long and not hosts and not kube", *(f"--deselect={test}" for test in SLOW)]
-    return pytest.main([*options, *TESTS], plugins=[Mutants(args.modules, args.jobs, args.minutes)])
+    return pytest.main([*options, *TESTS], plugins=[Mutants(args.modules, args.jobs, args.minutes, again)])
 
 
 if __name__ == "__main__":
