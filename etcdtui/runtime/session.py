@@ -207,12 +207,12 @@ class Session:
 
     snapshot = state  # the name that the recipes of released versions use
 
-    def fresh(self, timeout: float | None = None) -> ClusterState:
+    def fresh(self, timeout: float | None = None, *, is_repeat: bool = False) -> ClusterState:
         """Return a cluster state from polls that started after this call; see `Poller.fresh`.
 
         It also becomes the latest state, so that later plans are based on it.
         """
-        state = self._poller.fresh(self._poller.patience if timeout is None else timeout)
+        state = self._poller.fresh(self._poller.patience if timeout is None else timeout, is_repeat=is_repeat)
         self._keep_latest(state)
         return state
 

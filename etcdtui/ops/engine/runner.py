@@ -519,9 +519,10 @@ class _Run:
         deadline = time.monotonic() + step.verify_timeout
         but = f"{did}, but " if did else ""
         kind, since, crashes = (False, False), time.monotonic(), 0
+        is_repeat = False
         while True:
             try:
-                self.state = self._fresh()
+                self.state = self._fresh(is_repeat=is_repeat)
                 if split := stop_foreign_nodes(self.context.provider, self.plan, self.index + 1, self.state):
                     raise _PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
                 result = run_check(check, self.state)
@@ -541,16 +542,17 @@ class _Run:
                 raise _PlanStopped(Outcome.FAILED, text, final=result.final)
             if self.cancel.is_set() and can_end_wait(self.plan, self.index):
                 raise _PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}")
-            # Each check probes all hosts, so a long wait checks less often.
+            # A long wait checks less often.
             slower = 0 if result.stable_for else min((now - since) / 20, MAX_CHECK_INTERVAL, deadline - now)
             time.sleep(max(CHECK_INTERVAL, slower))
+            is_repeat = True
 
     # -- helpers ---------------------------------------------------------------------------
 
-    def _fresh(self, *, settled: bool = False) -> ClusterState:
+    def _fresh(self, *, settled: bool = False, is_repeat: bool = False) -> ClusterState:
         """Return a fresh state. Members that were not polled since this call began are marked unknown."""
         requested_at = time.monotonic()
-        state = self.context.settled(fresh=True) if settled else self.context.fresh()
+        state = self.context.settled(fresh=True) if settled else self.context.fresh(is_repeat=is_repeat)
         rows = tuple(
             replace(
                 row,

@@ -198,9 +198,9 @@ def _stable_state(args: MembershipChange, context: Context) -> ClusterState:
     deadline = time.monotonic() + MIN_CONNECTED + 2
     while True:
         state = context.fresh()
-        if predict(args, state).wait <= 0 or time.monotonic() >= deadline:
+        if (wait := min(predict(args, state).wait, deadline - time.monotonic())) <= 0:
             return state
-        time.sleep(POLL_INTERVAL)
+        time.sleep(max(wait, POLL_INTERVAL))
 
 
 def _request_target(state: ClusterState, exclude: int | None = None) -> int:

@@ -153,7 +153,7 @@ def _reconfigure(args: Reconfigure, context: Context) -> StepResult:
         result = _with_restart(args, context, lambda: _write(args, context, files))
         if args.verifier:
             verify = _VERIFIERS[args.verifier]
-            verified = _wait_for(lambda: verify(node, args.args, context), args.timeout)
+            verified = _wait_for(lambda _: verify(node, args.args, context), args.timeout)
             result = StepResult(verified).then(result)
     except EtcdtuiError as error:
         report_progress(f"rolling back {node}: {error.message}")
@@ -207,8 +207,8 @@ def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepRe
         edited, timeout = edit(), rolling_steps.SETTLE_TIMEOUT
         start_again(name, context)
 
-    def is_back() -> CheckResult:
-        state = context.fresh()
+    def is_back(is_repeat: bool) -> CheckResult:
+        state = context.fresh(is_repeat=is_repeat)
         if args.restart is Restart.ROLLING:
             return run_check(
                 HealthyAgain(name, args.member or None, args.apart, args.hold, run=old_run), state
@@ -225,13 +225,17 @@ def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepRe
     return edited.then(_wait_for(is_back, timeout + time_for(size)))
 
 
-def _wait_for(check: Callable[[], CheckResult], timeout: float) -> str:
-    """Return the text of a check once it passes. Raises NodeError if it fails for good or times out."""
+def _wait_for(check: Callable[[bool], CheckResult], timeout: float) -> str:
+    """Return the text of a check once it passes. Raises NodeError if it fails for good or times out.
+
+    Args:
+        check: is told whether it has been called before.
+    """
     since = time.monotonic()
-    deadline, outcome = since + timeout, (False, False)
+    deadline, outcome, is_repeat = since + timeout, (False, False), False
     while True:
         try:
-            result = check()
+            result = check(is_repeat)
         except EtcdtuiError as error:
             result = CheckResult(False, error.message)
         now = time.monotonic()
@@ -246,3 +250,4 @@ def _wait_for(check: Callable[[], CheckResult], timeout: float) -> str:
             raise NodeError(f"after {timeout:g} s: {result.text}")
         report_progress(result.text)
         time.sleep(CHECK_INTERVAL)
+        is_repeat = True

@@ -5,6 +5,7 @@ read again only after a member has applied an entry, or after `MEMBER_LIST_INTER
 status responses, because listing them is a raft proposal and monitoring must not cause writes. When
 `etcdtui.etcd.rpc.disconnects` reports a closed connection, all workers wake before the next tick. While no
 leader is known, ticks use `ELECTION_POLL_INTERVAL`, so that a new leader is shown as soon as it is elected.
+Listing the nodes can run a script on every host, so quick ticks and repeated checks do that less often.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from __future__ import annotations
 import random
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Container
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, TypeVar, cast
@@ -80,6 +81,8 @@ ELECTION_POLL_WINDOW = 10.0
 """Seconds of fast polling after which the normal interval applies again."""
 MEMBER_LIST_INTERVAL = 10.0
 """Seconds after which the member list is read again even if no raft entry was applied."""
+NODES_REUSE, MAX_NODES_REUSE = 40, 0.8
+"""Quick polls reuse a list of nodes for this many times as long as it took, up to a limit in seconds."""
 GRACE = 0.3
 """Seconds that a tick waits for slow endpoints, such as SSH tunnels, unless something has changed."""
 DEADLINES_PER_READING = 4
@@ -150,6 +153,8 @@ class Poller:
         self._unsettled_since: float | None = None
         self._applied: tuple[int, int] = (-1, -1)
         self._members_woken = _NEVER
+        self._nodes_due = _NEVER
+        """Monotonic time until which quick polls reuse the list of nodes."""
         self._held_until: float | None = None
         """Monotonic time until which publishing waits for the cross-checks."""
         self._compare_all = False
@@ -211,7 +216,7 @@ class Poller:
             self._next_tick = _NEVER
             self._due(time.monotonic())
 
-    def fresh(self, timeout: float, *, compare_all: bool = False) -> ClusterState:
+    def fresh(self, timeout: float, *, compare_all: bool = False, is_repeat: bool = False) -> ClusterState:
         """Return a cluster state that only contains polls started after this call.
 
         Blocks for at most `timeout` seconds. Endpoints that have not responded by then are reported as
@@ -219,16 +224,19 @@ class Poller:
 
         Args:
             compare_all: whether to compare the revisions of all members even if they look consistent.
+            is_repeat: whether the caller is waiting for something and has just polled. The nodes can then be
+                up to `MAX_NODES_REUSE` seconds old, unless one of them runs without responding.
         """
         asked = time.monotonic()
         deadline = asked + timeout
         with self._cv:
             self._early_members = {}
-            self._wake_all()
+            reused = {"nodes"} if is_repeat and asked < self._nodes_due and self._all_answer() else set()
+            self._wake_all(reused)
             # Workers notify the condition only while this counter is positive.
             self._waiting += 1
             while True:
-                late = self._older(asked)
+                late = self._older(asked) - reused
                 if not late and compare_all:
                     self._compare_all, compare_all = True, False
                 if not late and self._start_cross_checks(asked):
@@ -315,6 +323,11 @@ class Poller:
         workers = {**self._workers, **self._side}
         return {name for name, worker in workers.items() if worker.began < since and name not in _ON_DEMAND}
 
+    def _all_answer(self) -> bool:
+        """Return whether every running node responds, so that its status would show a crash."""
+        rows = join_rows(self._known.members, self._known.nodes, self._known.readings)
+        return all(row.reading.answered for row in rows if row.node and row.node.run_state.may_serve)
+
     def _hanging(self, since: float) -> set[str]:
         """Return the workers whose current poll started before `since`. Their results are stale."""
         workers = {**self._workers, **self._side}
@@ -330,7 +343,7 @@ class Poller:
             return
         for worker in self._workers.values():
             worker.wake()
-        if "nodes" in self._side:
+        if "nodes" in self._side and now >= self._nodes_due:
             self._side["nodes"].wake()
         if now - self._members_woken >= MEMBER_LIST_INTERVAL:
             self._wake_members(now)
@@ -352,11 +365,11 @@ class Poller:
             self._publish_at = when
             self._turn_by(when)
 
-    def _wake_all(self) -> None:
+    def _wake_all(self, but: Container[str] = ()) -> None:
         for worker in self._workers.values():
             worker.wake(again=True)
         for name, worker in self._side.items():
-            if name not in _ON_DEMAND:
+            if name not in _ON_DEMAND and name not in but:
                 worker.wake(again=True)
         self._members_woken = time.monotonic()
         self._next_tick = self._members_woken + self._pace(self._members_woken)
@@ -521,6 +534,8 @@ class Poller:
                 if old.status.member_id != new.status.member_id:
                     # A load balancer has switched to another member.
                     self._match_workers()
+            if new.answered != old.answered:
+                self._nodes_due = _NEVER
             if changed:
                 # Publish the change without waiting for the slower endpoints of this tick.
                 self._due(time.monotonic() + 0.002)
@@ -629,7 +644,7 @@ class Poller:
 
     def _read_nodes(self) -> None:
         known = self._known
-        members, nodes, error = known.members, known.nodes, ""
+        members, nodes, error, began = known.members, known.nodes, "", time.monotonic()
         try:
             if self._remote is not None:
                 self._remote.discover(members)
@@ -639,6 +654,8 @@ class Poller:
         finally:
             with self._cv:
                 known.listed_for, known.nodes, known.provider_error = members, nodes, error
+                reuse = NODES_REUSE * (time.monotonic() - began)
+                self._nodes_due = began + min(reuse, MAX_NODES_REUSE, 0.8 * self.refresh)
                 probed = {node.name for node in nodes if not node.pending} - known.probed_at.keys()
                 if probed and self._remote is not None:
                     known.probed_at |= dict.fromkeys(probed, time.monotonic())

@@ -17,7 +17,7 @@ import pytest
 
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, Unreachable
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.model.cluster import ClusterState, State
+from etcdtui.model.cluster import ClusterState, Node, RunState, State
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.polling.poller import TOO_BUSY, Poller
@@ -264,3 +264,57 @@ def test_close_does_not_wait_for_an_unresponsive_member(tmp_path: Path) -> None:
         poller.close()
         assert time.monotonic() - began < scaled_timeout(5)
         cluster.procs[0].thaw()
+
+
+class SlowNodes(EndpointsProvider):
+    """Stands in for hosts that take a while to probe. It proves nothing about SSH."""
+
+    listed, running = 0, ()
+
+    def nodes(self):
+        time.sleep(0.01)
+        self.listed += 1
+        return self.running
+
+
+@pytest.fixture
+def slow_nodes(tmp_path, monkeypatch):
+    """Yield two members, and a poller that reuses the list of nodes for a minute."""
+    monkeypatch.setattr("etcdtui.runtime.polling.poller.NODES_REUSE", 6000)
+    monkeypatch.setattr("etcdtui.runtime.polling.poller.MAX_NODES_REUSE", 60)
+    monkeypatch.setattr("etcdtui.runtime.polling.poller.ELECTION_POLL_WINDOW", 600)
+    with running(tmp_path, 2) as cluster:
+        watch, provider = Watch(), SlowNodes("test", cluster.urls)
+        with contextlib.closing(Poller(provider, watch, refresh=600)) as poller:
+            poller.start()
+            watch.until(settled(2))
+            poller.fresh(60)
+            wait_until(lambda: not poller._side["nodes"].busy, "the nodes are listed")
+            yield cluster, poller, watch, provider
+
+
+def test_only_repeated_checks_reuse_the_list_of_nodes(slow_nodes) -> None:
+    _, poller, _, provider = slow_nodes
+    before = provider.listed
+    state = poller.fresh(60, is_repeat=True)
+    assert (provider.listed, state.provider_error) == (before, "")
+    poller.fresh(60)
+    assert provider.listed == before + 1
+
+    # Only the list shows whether a node that does not respond keeps crashing.
+    provider.running = (Node("silent", RunState.RUNNING),)
+    poller.fresh(60)
+    poller.fresh(60, is_repeat=True)
+    assert provider.listed == before + 3
+
+
+def test_quick_polls_of_an_election_list_the_nodes_only_after_a_change(slow_nodes) -> None:
+    cluster, poller, watch, provider = slow_nodes
+    before = provider.listed
+    cluster.procs[1].kill()
+    _, lost = watch.until(lambda state: len(state.answers) == 1 and state.leader_id is None)
+    wait_until(lambda: provider.listed > before, "the nodes are listed again")
+    before = provider.listed
+    watch.until(lambda state: state.seq > lost.seq + 30)
+    assert provider.listed <= before + 3
+    assert not poller.fresh(60, is_repeat=True).provider_error

@@ -137,9 +137,9 @@ class ClosingCheck:
             return Closing()
         has_waited = any(step.is_a(WaitForDependents) for step in plan.steps)
         with_dependents = has_waited or any(s.node for s in (*self._before, *self.required))
-        began, is_stable = time.monotonic(), plan.steps[-1].is_a(WaitForDependents)
+        began, is_stable, is_repeat = time.monotonic(), plan.steps[-1].is_a(WaitForDependents), False
         while True:
-            elapsed, state = time.monotonic() - began, state or self._poll()
+            elapsed, state = time.monotonic() - began, state or self._poll(is_repeat)
             # A write that was sent to a dead leader is never answered, so the first attempts are short.
             timeout = state.scaled(min(REQUEST_TIMEOUT + elapsed / 2, CALL_TIMEOUT))
             now = check_service(self._context, state, timeout, with_dependents=with_dependents)
@@ -154,11 +154,11 @@ class ClosingCheck:
             if waiting:
                 report(f"closing check: {waiting[0].problem}")
             time.sleep(CHECK_INTERVAL)
-            state = None
+            state, is_repeat = None, True
 
-    def _poll(self) -> ClusterState:
+    def _poll(self, is_repeat: bool) -> ClusterState:
         try:
-            return self._context.fresh()
+            return self._context.fresh(is_repeat=is_repeat)
         except EtcdtuiError:
             return self._context.state()
 
