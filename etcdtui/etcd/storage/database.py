@@ -20,6 +20,9 @@ CHUNK = 64 * BLOCK
 Parts = Sequence[tuple[int, int]]
 """Ranges of a file, as (first block, number of blocks)."""
 
+SAMPLES = 16
+"""Blocks that each round of `File.filled` reads. On a remote host, each one costs a process."""
+
 
 class File:
     """A local or remote file, read in cached chunks.
@@ -59,7 +62,7 @@ class File:
             return self._filled
         start, span = 0, self.size
         while span > CHUNK:
-            step = max(BLOCK, span // 64 // BLOCK * BLOCK)
+            step = max(BLOCK, span // SAMPLES // BLOCK * BLOCK)
             offsets = range(start, min(start + span, self.size), step)
             read = self._read([(offset // BLOCK, 1) for offset in offsets])
             start = max(

@@ -39,7 +39,7 @@ PROBE = Script(
 unit=$1 manifest=$2 pidfile=$3 deep=$4 data=$6 wal=$8 path=$9 known=${10}
 # Omit values with control characters, because a line break in a path could forge further output.
 line() { case $2 in *[[:cntrl:]]*) echo "$1";; *) printf '%s %s\n' "$1" "$2";; esac; }
-about='' commands='' processes=''
+about='' commands='' processes='' shown=''
 # shellcheck disable=SC2013
 for p in $(grep -lxE 'etcd|k3s-server' /proc/[0-9]*/comm 2>/dev/null); do
     p=${p#/proc/} p=${p%/comm}
@@ -55,13 +55,17 @@ if [ -n "$about" ]; then
 fi
 if [ -n "$unit" ]; then
     # shellcheck disable=SC2086
-    systemctl show $5 -- "$unit" 2>/dev/null | sed 's/^/unit /'
+    shown=$(systemctl show $5 -- "$unit" 2>/dev/null)
+    set -f; IFS='
+'
+    for property in $shown; do printf 'unit %s\n' "$property"; done
+    set +f; unset IFS
 fi
 if [ -n "$manifest" ]; then
-    folder=$(dirname "$manifest")
     if [ -e "$manifest" ]; then echo 'manifest present'
     elif [ -e "$7" ]; then echo 'manifest aside'
-    elif [ -x "$folder" ] || [ ! -e "$(dirname "$folder")" ]; then echo 'manifest absent'
+    elif folder=$(dirname "$manifest"); [ -x "$folder" ] || [ ! -e "$(dirname "$folder")" ]; then
+        echo 'manifest absent'
     else echo 'manifest hidden'; fi
 fi
 if [ -n "$pidfile" ] && [ -r "$pidfile" ]; then read -r first < "$pidfile"; printf 'pidfile %s\n' "$first"; fi

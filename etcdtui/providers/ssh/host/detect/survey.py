@@ -47,7 +47,8 @@ for p in $processes; do
     printf 'proc %s\n' "$p"
     case $last in *.service*)
         name=${last%%.service*}.service name=${name##*/} units="$units $name"
-        systemctl show -p MainPID -- "$name" 2>/dev/null | sed 's/^MainPID=/main /';;
+        if [ "$name" = "$unit" ]; then printf '%s\n' "$shown"
+        else systemctl show -p MainPID -- "$name" 2>/dev/null; fi | sed -n 's/^MainPID=/main /p';;
     esac
     tr '\0' '\n' 2>/dev/null < "/proc/$p/environ" |
         sed -nE '/[Pp][Aa][Ss][Ss][Ww]/d; s/^(ETCD_|GO[A-Z]+=|SUPERVISOR_(GROUP|PROCESS)_NAME=)/env &/p'
@@ -100,17 +101,19 @@ for p in $processes; do
     [ "$tool" = podman ] || client "${id:--}" "${name:--}" "${given:--}"
 done
 if [ -n "$unit" ]; then
-    for property in ExecStart ExecStartEx Environment EnvironmentFiles; do
-        value=$(busctl get-property org.freedesktop.systemd1 "/org/freedesktop/systemd1/unit/$path" \
-            org.freedesktop.systemd1.Service $property 2>/dev/null) && line unit "bus $property=$value"
-    done
+    # busctl prints a line for each property, and stops at one that an old systemd lacks.
+    properties='ExecStart Environment EnvironmentFiles ExecStartEx'
+    busctl get-property org.freedesktop.systemd1 "/org/freedesktop/systemd1/unit/$path" \
+        org.freedesktop.systemd1.Service $properties 2>/dev/null | for property in $properties; do
+            ! IFS= read -r value || line unit "bus $property=$value"
+        done
     # EnvironmentFile may be a glob pattern.
-    systemctl show -p EnvironmentFiles -- "$unit" 2>/dev/null | grep '[*?[]' |
-        sed 's/^EnvironmentFiles=//; s/ (ignore_errors=[a-z]*)$//' | while read -r pattern; do
+    printf '%s\n' "$shown" | sed -n 's/ (ignore_errors=[a-z]*)$//; /[*?[]/s/^EnvironmentFiles=//p' |
+        while read -r pattern; do
             for file in $pattern; do [ ! -f "$file" ] || line unit "files of $pattern=$file"; done
         done
     # A wrapper script may also be named etcd.
-    systemctl show -p ExecStart -- "$unit" 2>/dev/null | sed -n 's/.*{ path=\(.*\) ; argv\[\]=.*/\1/p' |
+    printf '%s\n' "$shown" | sed -n 's/^ExecStart=.*{ path=\(.*\) ; argv\[\]=.*/\1/p' |
         while read -r program; do
             [ "$(head -c 2 -- "$program" 2>/dev/null)" != '#!' ] || line unit "scripts=$program"
         done
@@ -118,9 +121,11 @@ fi
 for name in $(printf '%s\n' $units | sort -u); do
     for p in $(grep -lF "/$name" /proc/[0-9]*/cgroup 2>/dev/null | head -n 40); do
         p=${p#/proc/} p=${p%/cgroup}
-        called=$(cat "/proc/$p/comm" 2>/dev/null) || continue
+        IFS= read -r called 2>/dev/null < "/proc/$p/comm" || continue
         program=$(readlink "/proc/$p/exe" 2>/dev/null) || program=$called
-        line beside "$p $(basename -- "$program" | tr ' ' _) $called"
+        program=${program##*/}
+        case $program in *' '*) program=$(printf %s "$program" | tr ' ' _);; esac
+        line beside "$p $program $called"
         line within "$(group_of "$p")"
     done
 done

@@ -37,13 +37,20 @@ _INSPECT = Script(
     r"""
 pid=$1 cwd=$2; shift 2
 root=''; [ -z "$pid" ] || [ ! -d "/proc/$pid/root/." ] || root=/proc/$pid/root
-field() { awk -v name="$1:" -v at="$2" '$1 == name { print $at }' "/proc/$pid/status"; }
+uid='' gid='' groups='' capabilities=''
+[ -z "$root" ] || while read -r name first second rest; do
+    case $name in
+    Uid:) uid=$second;;
+    Gid:) gid=$second;;
+    Groups:) for group in $first $second $rest; do groups=$groups,$group; done;;
+    CapEff:) capabilities=$first; break;;
+    esac
+done < "/proc/$pid/status"
 denied() { # whether the account of the running etcd fails `test $1 $2`
     [ "$me" = 0 ] && [ -n "$root" ] && [ "$2" -ef "$root$2" ] && command -v setpriv >/dev/null || return 1
-    [ "$(field CapEff 2)" = 0000000000000000 ] || return 1
-    groups=$(awk '$1 == "Groups:" { for (i = 2; i <= NF; i++) printf ",%s", $i }' "/proc/$pid/status")
-    as="setpriv --reuid=$(field Uid 3) --regid=$(field Gid 3) --groups=$(field Gid 3)$groups --"
-    $as true 2>/dev/null && ! $as test "$1" "$2"
+    [ "$capabilities" = 0000000000000000 ] || return 1
+    as="setpriv --reuid=$uid --regid=$gid --groups=$gid$groups --"
+    ! $as test "$1" "$2" 2>/dev/null && $as true 2>/dev/null
 }
 absent() { # distinguishes a missing file from one that this account may not see
     at=$1; while [ ! -e "$at" ] && [ ! -L "$at" ]; do at=$(dirname "$at"); done
@@ -54,7 +61,7 @@ shared() { # prints the mode and the path if accounts other than root, the owner
     set -- "$1" $(stat -c '%a %g %u' -- "$1")
     if [ $((0$2 & 2)) = 0 ]; then
         [ $((0$2 & 16)) != 0 ] && [ -n "$root" ] || return 0
-        case $3 in 0 | "$(field Gid 3)" | "$(id -g "$4" 2>/dev/null)") return 0;; esac
+        case $3 in 0 | "$gid" | "$(id -g "$4" 2>/dev/null)") return 0;; esac
     fi
     printf '%s %s' "$2" "$1" | tr '\n' '?'; echo
 }
