@@ -193,12 +193,16 @@ class Place:
 
 
 def wait_until(condition: Callable[[], bool], what: str, timeout: float = 30, pause: float = 0.1) -> None:
-    """Poll until `condition` is true. Raises TimeoutError."""
-    deadline = time.monotonic() + scaled_timeout(timeout)
+    """Poll until `condition` is true. Raises TimeoutError.
+
+    Each run of kubectl costs about 0.1 s of CPU, so the pause grows with the wait, up to two seconds.
+    """
+    began = time.monotonic()
+    deadline = began + scaled_timeout(timeout)
     while not condition():
-        if time.monotonic() > deadline:
+        if (now := time.monotonic()) > deadline:
             raise TimeoutError(f"{what}: not within {timeout} s")
-        time.sleep(pause)
+        time.sleep(max(pause, min((now - began) / 8, 2)))
 
 
 def _kubectl(lab: bool) -> str:
@@ -282,8 +286,9 @@ def namespace(kube: Kube, name: str = "") -> Iterator[Place]:
     try:
         yield Place(kube, name)
     finally:
-        kube.run("-n", name, "delete", "statefulset", "--all", "--wait=false")
-        kube.run("-n", name, "delete", "pods", "--all", "--grace-period=0", "--force", "--wait=false")
+        kube.run(
+            "-n", name, "delete", "statefulset,pods", "--all", "--grace-period=0", "--force", "--wait=false"
+        )
         kube.run("delete", "namespace", name, "--wait=false")
 
 

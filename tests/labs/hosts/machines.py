@@ -110,6 +110,14 @@ class Machine:
             keys.chmod(0o600)
             for path in (ssh, keys):
                 os.chown(path, owner.st_uid, owner.st_gid)
+        # sudo checks this password for every command, and Debian's default hash is slow on purpose.
+        chpasswd = ["chpasswd", "--root", self.root, "--crypt-method", "SHA512", "--sha-rounds", "1000"]
+        subprocess.run(chpasswd, input="pat:pat-secret\n", text=True, check=True)
+        # Each daemon-reload would run a dozen generators that have nothing to do in a container.
+        (etc / "systemd" / "system-generators").mkdir(exist_ok=True)
+        for generator in (self.root / "lib/systemd/system-generators").glob("systemd-*"):
+            if generator.name != "systemd-fstab-generator":
+                (etc / "systemd" / "system-generators" / generator.name).symlink_to(os.devnull)
         for name in old_tools.TOOLS:
             tool = self.root / "usr/local/bin" / name
             tool.write_text(old_tools.SCRIPT)

@@ -17,14 +17,19 @@ from tests.support.tools import missing
 
 LONGEST = (
     "test_pairs.py", "test_bootstrap_matrix.py", "test_bootstrap_to_teardown.py", "test_chaos.py",
-    "test_helm_members.py", "test_helm_recovery.py", "test_helm_owner.py", "test_helm_images.py",
+    "test_helm_members.py", "test_undelete.py", "test_helm_recovery.py",
+    "test_helm_owner.py", "test_helm_images.py",
     "test_upgrade.py", "test_evictions.py", "test_bootstrap_failures.py",
     "test_endpoints.py", "test_api_outages.py", "test_restore.py", "test_lifecycle.py", "test_bootstrap.py",
-    "test_self_registering.py", "test_login.py", "test_scaling.py", "test_deviations.py", "test_selection.py",
+    "test_self_registering.py", "test_undelete_volumes.py",
+    "test_login.py", "test_scaling.py", "test_deviations.py", "test_selection.py",
     "test_budget.py", "test_old_disks.py", "test_adopt.py", "test_replace.py", "test_full_volume.py",
     "test_quota.py", "test_certificates.py",
 )  # fmt: skip
-"""Test files, slowest first. If a slow file started last, the other workers would sit idle."""
+"""Test files, slowest first. If a slow file started last, the other workers would sit idle.
+
+The undelete files are apart, because their tests take turns.
+"""
 
 
 @pytest.hookimpl(trylast=True)
