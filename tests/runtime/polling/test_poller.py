@@ -311,7 +311,7 @@ def test_only_repeated_checks_reuse_the_list_of_nodes(slow_nodes) -> None:
 def test_quick_polls_of_an_election_list_the_nodes_only_after_a_change(slow_nodes) -> None:
     cluster, poller, watch, provider = slow_nodes
     before = provider.listed
-    cluster.procs[1].kill()
+    cluster.leader().kill()
     _, lost = watch.until(lambda state: len(state.answers) == 1 and state.leader_id is None)
     wait_until(lambda: provider.listed > before, "the nodes are listed again")
     before = provider.listed
