@@ -26,6 +26,7 @@ from etcdtui.model.state.quorum import (
 )
 from etcdtui.model.state.topology import join_rows
 from tests.model import build
+from tests.ops import worlds
 
 CLUSTER = 0xC1
 
@@ -250,3 +251,28 @@ def test_transfer_prefers_members_within_the_lag_limit() -> None:
     assert transferee(shot, prefer=[3]) == shot.rows[1]
     near = snapshot(members(3), {**readings, url(3): behind(3, TRANSFER_LAG)})
     assert transferee(near, prefer=[3]) == near.rows[2]
+
+
+@pytest.mark.parametrize(
+    ("status", "sentence"),
+    [
+        (QuorumStatus(3, 1, unknown=1), "1 of 3 voters healthy, quorum 2, status of 1 unknown"),
+        (QuorumStatus(3, 2, unknown=1), "2 of 3 voters healthy, quorum 2, failure tolerance 0"),
+        (QuorumStatus(1, 1), "1 of 1 voters healthy, quorum 1, failure tolerance 0"),
+        (QuorumStatus(0, 0), "voters unknown"),
+        (QuorumStatus(3, 3, known=False), "voters unknown"),
+    ],
+)
+def test_sentence_says_what_is_not_known(status: QuorumStatus, sentence: str) -> None:
+    assert status.sentence() == sentence
+
+
+@pytest.mark.parametrize(("stopped", "waits"), [((2, 3), True), ((3,), False)])
+@pytest.mark.parametrize("is_listed", [True, False])
+def test_silent_member_waits_for_peers_only_while_too_few_run(stopped, waits, is_listed) -> None:
+    nodes = tuple(worlds.node(n, RunState.STOPPED if n in stopped else RunState.RUNNING) for n in (1, 2, 3))
+    members = (*map(worlds.member, (1, 2, 3)), worlds.member(4, learner=True))
+    readings = {worlds.url(n): worlds.silent() for n in (1, 2, 3)}
+    state = worlds.picture(members, nodes, readings, known=is_listed)
+    assert waits_for_peers(state, state.row_of_node("n1")) is waits
+    assert not waits_for_peers(state, state.row_of_node("n3"))

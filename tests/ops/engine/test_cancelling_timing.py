@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.cancelling import can_end_wait, end_if_cancelled
+from etcdtui.ops.engine.cancelling import ALL_NODES, can_end_wait, down_after, end_if_cancelled
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.runner import run
@@ -93,3 +93,23 @@ def test_cancelled_plan_continues_to_the_next_safe_step(what: str) -> None:
 def test_wait_is_cancelled_immediately_only_if_no_node_was_stopped(verbs: str, ends: bool) -> None:
     steps = tuple(Step(verb, {"node": "n1"}, verb, "") for verb in verbs.split())
     assert can_end_wait(Plan("p", "test", "test", "lab", 1, steps), len(steps) - 1) is ends
+
+
+def on(verb: str, node: str = "") -> Step:
+    return Step(verb, {"node": node} if node else {}, verb, verb)
+
+
+@pytest.mark.parametrize(
+    ("steps", "begun", "down"),
+    [
+        ([on("node.stop", "n1"), on("node.stop", "n1"), on("node.start", "n1")], 2, ("n1",)),
+        ([on("node.stop", "n1"), on("node.start", "n2")], 1, ()),
+        ([on("node.stop", "n1"), on("node.empty", "n1")], 1, ("n1",)),
+        ([on("nodes.stop"), on("node.start", "n2")], 1, (ALL_NODES,)),
+        ([on("nodes.stop"), on("wait")], 1, ()),
+        # The removal of a member without a node must not count as a stop of all nodes.
+        ([on("member.remove"), on("node.start", "n2")], 1, ()),
+    ],
+)
+def test_cancelling_is_deferred_only_for_nodes_that_a_later_step_starts(steps, begun, down) -> None:
+    assert down_after(Plan("p1", "test", "test", "lab", 1, tuple(steps)), begun, ()) == down

@@ -13,13 +13,15 @@ import pytest
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import DeadlineExceeded, Refused
 from etcdtui.model.cluster import Alarm
-from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock
+from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, candidates, check_lock, held, holder_of
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
 from etcdtui.ops.engine.runner import run
 from tests.ops.engine.test_runner_timing import planned
+from tests.ops.rolling.test_checks import lost
 from tests.ops.scripted import TTL, Cluster, clock, cluster
+from tests.ops.worlds import answer, member, node, picture, simple, url
 
 __all__ = ["clock", "cluster"]
 
@@ -271,3 +273,68 @@ def test_lock_restored_from_a_snapshot_is_ignored(cluster: Cluster) -> None:
     assert run(plan, cluster, lock=LOCK).outcome is REFUSED
     taken(cluster, since=cluster.clock.time() - 60)
     assert run(replace(plan, founds=7), cluster, lock=LOCK).outcome is REFUSED
+
+
+def test_lock_requests_go_to_responding_voters_with_the_leader_first() -> None:
+    assert list(candidates(simple(3, leader=2))) == [2, 1, 3]
+    assert list(candidates(lost(simple(3)))) == [1, 2]
+    readings = {url(1): answer(1), url(2): answer(2, learner=True)}
+    assert list(candidates(picture((member(1), member(2, learner=True)), (node(1),), readings))) == [1]
+
+
+@pytest.mark.parametrize(("since", "is_ours"), [(0.0, True), (1.7e9, True), (-1.0, False), (1e11, False)])
+def test_lock_with_an_impossible_time_is_foreign(since: float, is_ours: bool) -> None:
+    value = LockOwner("ops@bastion", HERE, "p9", "restart n3", since).encode()
+    assert (LockOwner.decode(value).owner is not None) is is_ours
+
+
+def test_lock_of_an_earlier_plan_of_this_process_is_stale(cluster: Cluster) -> None:
+    own = holder_of(planned(cluster))
+    assert (own.who, own.is_stale) == (who()["user"], True)
+
+
+def test_lock_is_read_at_most_once_a_second(cluster: Cluster) -> None:
+    with held(LOCK, planned(cluster), cluster, print) as lock:
+        reads = []
+        for seconds in (0.5, 0.5, 0.5, 0.75):
+            before = cluster.wait(seconds).count("get")
+            assert not lock.check(cluster.state())
+            reads.append(cluster.count("get") - before)
+    assert reads == [0, 1, 0, 1]
+
+
+def test_lock_is_lost_if_another_console_has_overwritten_it_with_the_same_lease(cluster: Cluster) -> None:
+    with held(LOCK, planned(cluster), cluster, print) as lock:
+        cluster.write(KEY, taken(cluster).keys[KEY].value, 1)
+        assert "the change lock was lost" in lock.check(cluster.wait(2).state())
+
+
+def test_own_key_that_has_lost_its_lease_is_written_again(cluster: Cluster) -> None:
+    """That happens if the cluster is restored from a snapshot. Nobody would renew the key."""
+    with held(LOCK, planned(cluster), cluster, print) as lock:
+        cluster.write(KEY, cluster.keys[KEY].value)
+        assert not lock.check(cluster.wait(2).state())
+        assert cluster.keys[KEY].lease == 2
+
+
+def test_lease_is_renewed_three_times_per_ttl_and_sooner_after_a_failure(cluster: Cluster) -> None:
+    with held(LOCK, planned(cluster), cluster, print):
+        assert cluster.wait(TTL / 3 - 0.1).count("lease_keep_alive") == 0
+        assert cluster.wait(TTL * 2 / 3 + 0.2).count("lease_keep_alive") == 3
+        cluster.fail("lease_keep_alive", DENIED)
+        assert cluster.wait(TTL / 3 + 0.6).count("lease_keep_alive") == 5
+
+
+def test_lock_that_keeps_changing_owners_is_held_before_the_plan_begins(cluster: Cluster) -> None:
+    for nth in range(1, 6):
+        cluster.on("put_if", lambda: taken(cluster, replace(HERE, started="0")), nth)
+    notes: list[str] = []
+    with held(LOCK, planned(cluster), cluster, notes.append):
+        assert notes == [HELD]
+
+
+def test_lock_is_not_retried_once_the_quorum_is_lost(cluster: Cluster) -> None:
+    cluster.on("get", lambda: cluster.crash(2).crash(3).fresh())
+    notes, began = list[str](), cluster.clock.now
+    with held(LOCK, planned(cluster), cluster, notes.append):
+        assert "without a quorum" in notes[0] and cluster.clock.now == began

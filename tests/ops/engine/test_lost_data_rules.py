@@ -7,7 +7,7 @@ import pytest
 from etcdtui.errors import Unreachable
 from etcdtui.model.cluster import DataLoss
 from etcdtui.ops.arguments.cluster import OnlyCopy, Settled
-from etcdtui.ops.arguments.recovery import NewClusterHealthy, OldClusterUnused
+from etcdtui.ops.arguments.recovery import NewClusterHealthy, OldClusterUnused, QuorumLost
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore
@@ -16,6 +16,7 @@ from etcdtui.ops.engine.runner import run
 from etcdtui.ops.recovery import resume_guards  # noqa: F401  # registers its guards
 from tests.ops.engine.test_resume_steps import DOWN, START, STOP, UP, left
 from tests.ops.engine.test_runner_timing import planned
+from tests.ops.rolling.test_checks import says
 from tests.ops.scripted import clock, cluster
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import CLUSTER
@@ -116,3 +117,107 @@ def test_interrupted_plan_is_dropped_once_its_cluster_has_been_rebuilt(
     store.write(replace(entry, plan=plan, saved="2026-01-02T00:00:00Z"))
     store.retire("p2")
     assert len(interrupted_plans(store, replace(UP, name="lab"))) == is_kept
+
+
+@pytest.mark.parametrize(
+    ("action", "origin", "steps", "depends"),
+    [
+        ("start-node", "", (START,), True),
+        ("start-node", "p0", (START,), True),
+        ("restore", "", (START,), True),
+        ("restore", "p0", (START,), False),
+        ("bootstrap", "", (START,), False),
+        ("update-peer-urls", "", (step("member.update"),), True),
+        ("defrag", "", (step("wait"),), False),
+    ],
+)
+def test_only_plans_that_can_touch_data_are_refused_for_the_sake_of_its_keeper(
+    action, origin, steps, depends
+):
+    plan = Plan("p", action, action, "lab", CLUSTER, steps, origin=origin)
+    state = replace(UP, data_loss=ON_N1)
+    verdicts = [guards.evaluate(check, state) for check in guards.data_loss_checks(plan, state)]
+    assert [(verdict.ok, verdict.loses_data) for verdict in verdicts] == [(False, True)] * depends
+    assert guards.evaluate(OnlyCopy(), UP).ok
+
+
+def test_cluster_without_a_leader_or_data_may_still_lose_a_member():
+    plan = Plan("p", "remove-member", "remove", "lab", CLUSTER, (step("member.remove"),))
+    assert not guards.data_loss_checks(plan, replace(UP, data_loss=NO_LEADER))
+
+
+@pytest.mark.parametrize(("action", "is_checked"), [("rolling-restart", True), ("restore", False)])
+def test_rebuild_is_not_checked_for_the_loss_that_it_repairs(action, is_checked):
+    plan = Plan("p", action, action, "lab", CLUSTER, (step("node.restart"),))
+    assert guards.restarts_with_data(plan, plan.steps[0]) is is_checked
+
+
+def test_accepting_a_loss_of_data_overrides_no_other_guard():
+    refusal = guards.Verdict(Check("any"), False, "no")
+    assert not refusal.yields(override=True, accept_data_loss=True)
+    assert replace(refusal, ok=True).yields(override=False, accept_data_loss=False)
+
+
+@pytest.mark.parametrize(("loss", "overridable"), [(ON_N1, True), (NO_COPY, False)])
+def test_cluster_with_a_quorum_is_recovered_only_from_a_keeper_of_lost_data(loss, overridable):
+    verdict = guards.evaluate(QuorumLost(), replace(UP, data_loss=loss))
+    assert (verdict.ok, verdict.overridable) == (False, overridable)
+
+
+LATE = replace(UP, timed_out=("the member list",))
+
+
+@pytest.mark.parametrize(
+    ("state", "steps", "is_guarded"),
+    [(LATE, (STOP,), True), (LATE, (SAVE, STOP), True), (LATE, (SAVE,), False), (UP, (STOP,), False)],
+)
+def test_plan_from_an_incomplete_state_needs_an_override_even_later(state, steps, is_guarded):
+    plan = guards.record_timeout(Plan("p", "any", "any", "lab", CLUSTER, steps), state)
+    verdicts = [guards.evaluate(check, UP) for check in plan.steps[0].guards]
+    assert [(verdict.ok, verdict.overridable) for verdict in verdicts] == [(False, True)] * is_guarded
+
+
+def test_overdue_result_needs_an_override_until_it_arrives():
+    verdict = guards.evaluate(Settled(), LATE)
+    assert (verdict.ok, verdict.overridable) == (False, True)
+    assert guards.evaluate(Settled(), UP).ok
+
+
+def kept_plans(tmp_path, *later, action="test", state=UP):
+    """Store an interrupted plan and finished restores. Return whether it is listed, and still on disk."""
+    store, old = PlanStore(tmp_path), left("d-", STOP, START).entry
+    store.write(replace(old, plan=replace(old.plan, action=action), saved="2026-01-02T00:00:00Z"))
+    for number, fields in enumerate(later, 2):
+        fields = {"id": f"p{number}", "action": "restore", "founds": 7, "day": 3} | fields
+        entry, saved = left("dd", STOP, START).entry, f"2026-01-0{fields.pop('day')}T00:00:00Z"
+        store.write(replace(entry, plan=replace(entry.plan, **fields), saved=saved))
+        store.retire(fields["id"])
+    return bool(interrupted_plans(store, state)), any(entry.id == "p1" for entry in store.entries())
+
+
+@pytest.mark.parametrize(
+    ("later", "action", "is_kept"),
+    [
+        ([{}], "test", False),
+        ([{"cluster_name": "other"}], "test", True),
+        ([{"day": 1}], "test", True),
+        ([{"day": 2}], "test", True),
+        ([{"undoes": True}], "test", True),
+        ([{}, {"origin": "p2", "undoes": True}], "test", True),
+        ([{"founds": None}], "recover-quorum", False),
+    ],
+)
+def test_only_a_later_rebuild_that_still_holds_supersedes_a_plan(tmp_path, later, action, is_kept):
+    assert kept_plans(tmp_path, *later, action=action, state=replace(UP, name="lab")) == (is_kept, is_kept)
+
+
+@pytest.mark.parametrize(
+    ("state", "later", "listed", "on_disk"),
+    [
+        (replace(UP, name="renamed"), [], True, True),
+        (says(replace(UP, name="lab"), cluster_id=7), [{}], False, False),
+        (says(replace(UP, name="other"), cluster_id=7), [{}], False, True),
+    ],
+)
+def test_plans_are_found_by_cluster_id_and_dropped_by_name(tmp_path, state, later, listed, on_disk):
+    assert kept_plans(tmp_path, *later, state=state) == (listed, on_disk)

@@ -13,7 +13,7 @@ from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import NodeError, NodesLocked
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.executors import Lock, executor
-from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock, find
+from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock, find, held
 from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog
@@ -164,14 +164,45 @@ def test_plan_fails_if_the_node_lock_is_taken_over(nodes: Nodes) -> None:
     ],
 )
 def test_plan_holds_the_locks_that_its_executors_declare(nodes: Nodes, verb, declared, locks) -> None:
-    held = []
+    seen = []
 
     def record(_args, context) -> str:
-        held.append((find(context, LOCK.key)[0] is not None, nodes.holder == "us"))
+        seen.append((find(context, LOCK.key)[0] is not None, nodes.holder == "us"))
         return ""
 
     steps = (Step("wait", {}, "wait", ""), Step(verb, {}, "step", ""))
     with patch.dict(executors.EXECUTORS), patch.dict(executors._LOCKS):
         executor(verb, *declared)(record)
         run(replace(planned(nodes, "restart-node"), steps=steps), nodes, lock=LOCK)
-    assert held == [locks]
+    assert seen == [locks]
+
+
+@pytest.mark.parametrize(
+    ("began_down", "has_node_lock", "age", "is_leftover"),
+    [(True, True, 60, True), (True, True, -60, False), (True, False, 60, False), (False, True, 60, False)],
+)
+def test_key_from_before_an_outage_is_taken_over_only_by_the_holder_of_the_nodes(
+    nodes: Nodes, began_down, has_node_lock, age, is_leftover
+) -> None:
+    plan = planned(nodes)
+    if began_down:
+        without_quorum(nodes)
+    if not has_node_lock:
+        nodes.fail("nodes_locked", FULL)
+    with held(LOCK, plan, nodes, print) as lock:
+        takes_the_key(nodes.recover(2).recover(3), since=nodes.clock.time() - age)
+        assert (not lock.check(nodes.wait(2).fresh())) is is_leftover
+
+
+def test_plan_that_needs_no_node_locks_them_without_a_quorum(nodes: Nodes) -> None:
+    plan = replace(planned(nodes), steps=(Step("wait", {}, "wait", "wait"),))
+    with held(LOCK, plan, without_quorum(nodes), print):
+        assert (nodes.holder, nodes.count("get")) == ("us", 0)
+
+
+def test_lost_node_lock_is_released_before_it_is_taken_again(nodes: Nodes) -> None:
+    with held(LOCK, planned(nodes), without_quorum(nodes), print) as lock:
+        nodes.holder = ""
+        assert not lock.check(nodes.wait(2).state())
+        assert nodes.sent == ["lock the nodes", "unlock the nodes", "lock the nodes"]
+    assert check_lock(LOCK, nodes).ok

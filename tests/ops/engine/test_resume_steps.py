@@ -10,6 +10,7 @@ import pytest
 
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
+from etcdtui.model.notes import archived, task
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step
 from etcdtui.ops.engine.records import store
@@ -409,3 +410,71 @@ def test_name_of_a_host_is_not_taken_for_the_member_on_another_host(tmp_path, mo
     node = Node("a", member_name="n1")
     (interrupted,) = interrupted_plans(PlanStore(tmp_path), replace(DOWN, nodes=(node,)))
     assert interrupted.entry.plan.steps[0].args == {"node": "n1"}
+
+
+def step(verb: str, title: str = "", **args: Any) -> Step:
+    return Step(verb, stored_args(verb, **args), title or verb, verb)
+
+
+ARCHIVE, SAVE_V2 = step("data.shelve", "archive", node="n3"), step("v2.save", "save v2", nodes=["n3"])
+
+
+@pytest.mark.parametrize(
+    ("found", "titles"),
+    [
+        # The node still has its old data, so clients may have written v2 keys since.
+        (left("d-", SAVE_V2, ARCHIVE), ["save v2", "archive"]),
+        (left("dd-", SAVE_V2, SAVE_V2, ARCHIVE), ["save v2", "archive"]),
+        (left("dr", SAVE_V2, ARCHIVE), ["archive"]),
+        (left("d-", step("v2.save", nodes=["n1"]), ARCHIVE), ["archive"]),
+        # Only a stop and the archiving are repeated before a node is prepared.
+        (left("ddd-", STOP, ASIDE, member("add", 3), PREPARE), ["stop n3", "set-aside n3", "prepare n3"]),
+    ],
+)
+def test_steps_whose_result_may_be_outdated_are_repeated(found: InterruptedPlan, titles: list[str]) -> None:
+    assert rest(found, DOWN) == titles
+
+
+def test_node_that_the_plan_has_started_is_not_started_again_in_place_of_a_stop() -> None:
+    assert rest(left("d-", START, ASIDE), UP) == ["set-aside n3"]
+
+
+def test_only_the_check_of_a_new_cluster_lets_earlier_steps_be_skipped() -> None:
+    found = left("--", node("stop", 2), replace(STOP, verify=IS_DOWN))
+    assert rest(found, DOWN) == ["stop n2", "stop n3"]
+
+
+@pytest.mark.parametrize(("marks", "is_listed"), [("dd-", True), ("d--", False)])
+def test_archives_are_listed_once_data_has_been_moved(marks: str, is_listed: bool) -> None:
+    archive = archived("n3", "/old")
+    found = left(marks, STOP, ARCHIVE, START, notes=(task("tell the team"), archive))
+    assert found.archives == (archive,) * is_listed
+
+
+def test_plan_is_offered_for_resuming_only_if_that_can_succeed() -> None:
+    found = left("d-", STOP, START)
+    assert resume.can_finish(found, DOWN)
+    assert not resume.can_finish(replace(found, entry=replace(found.entry, final=True)), DOWN)
+    assert not resume.can_finish(left("dd", STOP, START), DOWN)
+    elsewhere = replace(found.entry.plan, cluster_id=7)
+    assert not resume.can_finish(replace(found, entry=replace(found.entry, plan=elsewhere)), DOWN)
+
+
+@pytest.mark.parametrize(("marks", "is_old_cluster"), [("d-", True), ("dd", False), ("dr", False)])
+def test_recovered_cluster_that_has_grown_is_not_taken_for_the_old_one(
+    marks: str, is_old_cluster: bool
+) -> None:
+    found = left(marks, step("data.copy", node="n1"), member("add", 3), clusters=(CLUSTER,))
+    assert resume.serves_again(found, UP) is is_old_cluster
+
+
+@pytest.mark.parametrize(
+    ("done", "message"),
+    [
+        (step("snapshot.save"), "nothing of 'test' can be undone"),
+        (step("node.require-data"), "nothing was changed yet"),
+    ],
+)
+def test_refused_undo_says_whether_anything_was_changed(done: Step, message: str) -> None:
+    with pytest.raises(UsageError, match=message):
+        undone(left("d-", done, STOP), UP)

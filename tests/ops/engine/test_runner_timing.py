@@ -9,16 +9,18 @@ from typing import Any
 
 import pytest
 
-from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale
+from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale, StoreError
 from etcdtui.model.cluster import RunState
-from etcdtui.model.notes import StepResult
+from etcdtui.model.notes import StepResult, Topic, effect, task
+from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.runner import Progress, StepPhase, one_plan_per_cluster, run
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
 from etcdtui.ops.registry import ACTIONS
+from etcdtui.providers.operation import Operation
 from tests.ops.scripted import Clock, Cluster, Signal, clock, cluster
 
 __all__ = ["clock", "cluster"]
@@ -398,3 +400,117 @@ def test_plan_with_an_unknown_verb_is_refused_before_its_first_step(cluster: Clu
     plan = replace(plan, steps=(plan.steps[0], replace(plan.steps[1], verb="node.teleport")))
     assert run(plan, cluster).outcome is REFUSED
     assert cluster.sent == []
+
+
+class Owned:
+    """Makes the scripted cluster look like a StatefulSet that a Helm release owns."""
+
+    def revert_warnings(self, *_):
+        return ()
+
+    def end_plan(self):
+        with self.call("end_plan"):
+            return (task("reverted"),)
+
+    def tasks_to_keep(self):
+        return (task("keep it"),)
+
+
+KEEP = (effect("changes a setting", topic=Topic.KEEP_CHANGE), effect("restarts a node"))
+
+
+@pytest.mark.parametrize(
+    ("notes", "failing", "texts"),
+    [
+        (KEEP, "", ["reverted", "keep it"]),
+        (KEEP[:1], "", ["reverted", "keep it"]),
+        (KEEP[1:], "", ["reverted"]),
+        (KEEP, "node.start", ["reverted"]),
+        (KEEP, "end_plan", ["the cleanup failed, and the next plan retries it: broken"]),
+    ],
+)
+def test_provider_cleans_up_after_every_plan(cluster, notes, failing, texts):
+    cluster.__class__ = type("OwnedCluster", (Owned, Cluster), {})
+    cluster.fail(failing, NodeError("broken"))
+    result = run(replace(planned(cluster), notes=notes), cluster)
+    assert [note.text for note in result.notes] == texts
+    assert result.outcome is (FAILED if failing == "node.start" else DONE)
+
+
+@pytest.mark.parametrize(("ran", "unreviewed"), [(("a",), []), (("a", "b"), ["b"])])
+def test_command_that_the_review_did_not_show_is_reported(cluster, ran, unreviewed):
+    plan = replace(planned(cluster), steps=(replace(WAIT, commands=("a",)),))
+    result = run(plan, cluster, executors={"wait": lambda *_: Operation("", str, ran).run()})
+    (end,) = (record for record in cluster.audit.read() if record["phase"] == "end")
+    assert list(end.get("commands", [])) == unreviewed
+    assert len(result.notes) == len(unreviewed)
+
+
+@pytest.mark.parametrize(("executed", "sent"), [(1, [STOP]), (2, [STOP, START])])
+@pytest.mark.parametrize("is_verified", [True, False])
+def test_plan_ends_for_good_once_a_started_node_has_formed_another_cluster(
+    cluster, monkeypatch, executed, sent, is_verified
+):
+    monkeypatch.setattr(
+        runner, "stop_foreign_nodes", lambda _p, _plan, done, _s: "split" * (done == executed)
+    )
+    plan = planned(cluster)
+    steps = plan.steps if is_verified else (*(replace(step, verify=None) for step in plan.steps), WAIT)
+    result = run(replace(plan, steps=steps), cluster)
+    assert (result.outcome, result.final, cluster.sent) == (FAILED, True, sent)
+    assert result.steps_done == executed - is_verified
+
+
+@pytest.mark.parametrize(
+    ("has_stopped", "is_cancelled", "outcome"),
+    [(False, True, CANCELLED), (False, False, FAILED), (True, True, FAILED)],
+)
+def test_wait_can_be_cancelled_unless_a_node_was_stopped(
+    cluster, monkeypatch, has_stopped, is_cancelled, outcome
+):
+    cancel = Cancel(cluster.clock)
+
+    def never(_args, _state):
+        if is_cancelled:
+            cancel.set()
+        return CheckResult(False, "")
+
+    monkeypatch.setitem(VERIFICATIONS, "scripted", never)
+    plan, wait = planned(cluster), replace(WAIT, verify=Check("scripted"), verify_timeout=1.0)
+    steps = (plan.steps[0], wait, plan.steps[1]) if has_stopped else (wait,)
+    assert run(replace(plan, steps=steps), cluster, cancel=cancel).outcome is outcome
+
+
+def test_first_check_of_each_verification_lists_the_nodes_again(cluster, monkeypatch):
+    polls, poll = [], cluster.fresh
+    monkeypatch.setattr(cluster, "fresh", lambda *, is_repeat=False: polls.append(is_repeat) or poll())
+    monkeypatch.setitem(VERIFICATIONS, "scripted", lambda *_: CheckResult(len(polls) % 4 == 0, ""))
+    wait = replace(WAIT, verify=Check("scripted"))
+    assert run(replace(planned(cluster), steps=(wait, wait)), cluster).outcome is DONE
+    # Each step polls for its guards, and then three times for its verification.
+    assert polls == [False, False, True, True] * 2
+
+
+def test_wrong_cluster_name_is_logged(cluster):
+    assert run(planned(cluster), cluster, override="lap").outcome is REFUSED
+    assert [record["phase"] for record in cluster.audit.read()] == ["refused"]
+
+
+def test_step_is_stored_as_running_before_it_is_sent(cluster, tmp_path):
+    store, seen = PlanStore(tmp_path / "plans"), []
+    cluster.on("node.stop", lambda: seen.extend(store.entries()))
+    run(planned(cluster), cluster, store=store)
+    assert [state.mark for state in seen[0].states] == [StepStatus.RUNNING, StepStatus.PENDING]
+
+
+@pytest.mark.parametrize("methods", [("end",), ("mark", "end")])
+def test_full_disk_of_the_plan_store_is_reported_once(cluster, tmp_path, monkeypatch, methods):
+    def full(*_, **__):
+        raise StoreError("disk full")
+
+    def fill():
+        for name in methods:
+            monkeypatch.setattr(f"etcdtui.ops.engine.records.store.PlanFile.{name}", full)
+
+    cluster.on("node.stop", fill)
+    assert run(planned(cluster), cluster, store=PlanStore(tmp_path / "plans")).message.count("disk full") == 1

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
+from contextlib import nullcontext
+from dataclasses import replace
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, cast
 
@@ -11,11 +14,12 @@ import pytest
 
 from etcdtui.errors import EtcdError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.values import HashKv
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, RevisionGap
 from etcdtui.ops.engine.executors import EXECUTORS, Context
-from etcdtui.ops.maintenance.compare import compare_step, count_step
+from etcdtui.ops.maintenance import compare
+from etcdtui.ops.maintenance.compare import DataDiffers, compare_others_step, compare_step, count_step
 from tests.ops.rolling.test_checks import says
-from tests.ops.worlds import CLUSTER, simple, url
+from tests.ops.worlds import CLUSTER, member, simple, url
 
 ALL, TWO = simple(3), simple(3, down=(3,))
 DENIED = NotPermitted("permission denied")
@@ -43,7 +47,7 @@ class Member:
 
 
 def do(state: ClusterState, step: Any, *members: Member) -> str:
-    apis = {url(number): member for number, member in enumerate(members, 1)}
+    apis = {url(number): api for number, api in enumerate(members, 1)}
     context = SimpleNamespace(
         fresh=lambda: state, state=lambda: state, reader=lambda endpoint: apis[endpoint]
     )
@@ -62,7 +66,7 @@ def test_hashes_are_compared_at_the_lowest_common_revision() -> None:
     # One member has applied fewer revisions than the others.
     result = do(says(ALL, 2, revision=8), compare_step(), *members)
     assert result == "3 members hold the same data up to revision 8"
-    assert [member.asked for member in members] == [[8]] * 3
+    assert [api.asked for api in members] == [[8]] * 3
     with pytest.raises(Refused, match="differs at revision 10: n1 7, n2 7, n3 8"):
         do(ALL, compare_step(), Member((7, 1)), Member((7, 1)), Member((8, 1)))
 
@@ -127,3 +131,67 @@ def test_single_member_is_described_in_the_singular() -> None:
     counted = do(simple(1), count_step(CLUSTER, 5, [9]), holds(r9=5))
     assert counted.startswith("the only member belongs to cluster c1 and holds 5 keys")
     assert do(simple(1), compare_step(), Member((7, 1))).startswith("there is no other member to compare")
+
+
+@pytest.mark.parametrize(("diverged", "passes"), [(3, True), (2, False), (9, False)])
+def test_member_is_replaced_only_if_the_others_agree(diverged: int, passes: bool) -> None:
+    step = compare_others_step(replace(ALL.rows[0], member=member(diverged)))
+    same = [Member((7, 1)) for _ in range(3)]
+    for state, members in (
+        (ALL, (*same[:2], Member((8, 1)))),
+        (replace(ALL, revision_gaps=(RevisionGap(3, 1, 5, 10),)), same),
+    ):
+        with nullcontext() if passes else pytest.raises(DataDiffers):
+            assert do(state, step, *members).startswith("2 members hold the same data")
+
+
+def test_others_are_compared_while_the_diverged_member_is_down_or_alone() -> None:
+    assert do(TWO, compare_others_step(TWO.rows[2]), Member((7, 1)), Member((7, 1))).startswith("2 members")
+    alone = simple(1)
+    assert "no other member" in do(alone, compare_others_step(alone.rows[0]), Member((7, 1)))
+
+
+class Compacted(Member):
+    """A member that can hash only its latest revision."""
+
+    def __init__(self, latest: int, error: EtcdError) -> None:
+        self.latest, self.error = latest, error
+
+    def hash_kv(self, _timeout: float, *, revision: int = 0) -> HashKv:
+        if revision:
+            raise self.error
+        return HashKv(7, 1, self.latest)
+
+
+COMPACTED = Refused("compacted", details="etcdserver: mvcc: required revision has been compacted")
+
+
+def test_compacted_revision_is_hashed_only_if_it_is_the_latest() -> None:
+    same = Member((7, 1)), Member((7, 1))
+    assert do(ALL, compare_step(), *same, Compacted(10, COMPACTED)).startswith("3 members hold")
+    with pytest.raises(Refused, match="are being compacted"):
+        do(ALL, compare_step(), *same, Compacted(11, COMPACTED))
+    with pytest.raises(Unreachable):
+        do(ALL, compare_step(), *same, Compacted(10, Unreachable("gone")))
+
+
+def test_only_the_last_round_hashes_the_latest_revision() -> None:
+    """A member that has restarted reports another compaction for the same revision."""
+    members = Member((7, 5)), Member((7, 4))
+    with pytest.raises(Refused, match="are being compacted"):
+        do(says(simple(2), revision=8), compare_step(), *members)
+    *earlier, last = members[0].asked
+    assert (set(earlier), last) == ({8}, 10)
+
+
+@pytest.mark.parametrize(("recorded", "opened"), [(4, [Path("/s.db")]), (5, []), (None, [])])
+def test_snapshot_file_decides_if_its_record_has_another_count(monkeypatch, recorded, opened) -> None:
+    paths = []
+    file = SimpleNamespace(page=lambda *_: SimpleNamespace(count=5), close=list)
+    monkeypatch.setattr(compare, "SnapshotFile", lambda path: paths.append(path) or file)
+    result = do(simple(1), count_step(CLUSTER, recorded, [10], Path("/s.db")), Member(keys={10: 5}))
+    assert "holds 5 keys" in result and paths == opened
+
+
+def test_keys_are_not_counted_if_any_candidate_revision_is_compacted() -> None:
+    assert "not counted" in do(simple(1), count_step(CLUSTER, 5, [10, 11]), Member(keys={10: COMPACTED}))

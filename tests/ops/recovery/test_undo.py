@@ -245,6 +245,7 @@ def test_write_count_is_unknown_without_an_initial_revision() -> None:
         # Only the last node to be stopped raised its term, in an election without a quorum.
         ((5, 15), (6, 15), False),
         ((6, 10), (6, 10), False),
+        ((6, 10), (6, 11), True),
     ],
 )
 def test_resume_is_guarded_only_if_a_quorum_has_accepted_writes(
