@@ -248,12 +248,14 @@ NO_ANSWER = "no answer within {timeout:g} s: frozen, overloaded or cut off"
 NOT_LOGGED_IN = "no token for the user within {timeout:g} s: there is no quorum, or it is overloaded"
 
 
+CLOSED_AFTER_HANDSHAKE = "Unwrap failed|failed to connect.*Delayed close due to in-progress write"
+"""TLS 1.3 rejects a client after the handshake. gRPC then reads the alert, or first fails to write."""
 _CERTIFICATES: tuple[tuple[str, str, str], ...] = (
     # Each entry is (pattern in the gRPC details, message, hint). The first match wins.
     (r"certificate[_ ]required|CERTIFICATE_REQUIRED|BAD_CERTIFICATE|ALERT_UNKNOWN_CA",
      "{host} requires a trusted client certificate",
      "give a client certificate and its key: --cert, --key"),
-    (r"Unwrap failed",
+    (CLOSED_AFTER_HANDSHAKE,
      "{host} closed the connection after the handshake: it may require a trusted client certificate",
      "give a client certificate and its key: --cert, --key"),
     (r"unable to get local issuer|self.signed certificate|unknown authority|certificate signature failure",
@@ -298,10 +300,11 @@ _CONNECTING: tuple[tuple[str, str, str], ...] = (
 )  # fmt: skip
 
 
-def _connection_error(details: str, host: str) -> EtcdError | None:
+def _connection_error(details: str, target: Target) -> EtcdError | None:
+    host, is_plain = _host(target), target.tls is None and not target.url.startswith("https:")
     for known, error in ((_CERTIFICATES, CertificateRefused), (_TLS, TlsFailed)):
         for pattern, reason, hint in known:
-            if re.search(pattern, details):
+            if re.search(pattern, details) and not (is_plain and pattern is CLOSED_AFTER_HANDSHAKE):
                 return error(f"TLS failed: {reason.format(host=host)}", hint, details)
     for pattern, reason, hint in _CONNECTING:
         if re.search(pattern, details):
@@ -336,7 +339,7 @@ def explain(code: str, details: str, target: Target, timeout: float) -> EtcdErro
     if code == "DEADLINE_EXCEEDED" or _CANCELLED in details:
         return DeadlineExceeded(NO_ANSWER.format(timeout=timeout), details=details)
     if code in ("UNAVAILABLE", "CANCELLED") and not from_etcd:
-        error = _connection_error(details, _host(target))
+        error = _connection_error(details, target)
         return error or Unreachable(
             f"{_host(target)} is not reachable: {sanitize(details, 160)}", details=details
         )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from etcdtui.errors import DeadlineExceeded, EtcdError, NotPermitted, Refused, Unreachable
+from etcdtui.errors import CertificateRefused, DeadlineExceeded, EtcdError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.errors import (
     exit_reason,
@@ -146,3 +146,13 @@ def test_removal_is_reported_as_the_exit_reason_despite_a_later_panic() -> None:
     assert exit_reason(lines[1:]) == "failed to find local ID in cluster members"
     message = "etcdserver: the member has been permanently removed from the cluster"
     assert exit_reason([f"2026-12-23 07:31:00.532878 E | {message}"], fatal_only=True) == message
+
+
+@pytest.mark.parametrize(("scheme", "kind"), [("https", CertificateRefused), ("http", Unreachable)])
+def test_write_that_fails_before_the_tls_alert_is_read_is_a_refusal_too(scheme: str, kind: type) -> None:
+    """gRPC reported this for 17 of 2,123 connections without a client certificate, through SSH."""
+    details = (
+        "failed to connect to all addresses; last error: UNAVAILABLE: unix:/run/tunnel: "
+        "Delayed close due to in-progress write (sendmsg: Broken pipe (32))"
+    )
+    assert type(explain("UNAVAILABLE", details, Target(f"{scheme}://db:2379", "unix:/run/tunnel"), 1)) is kind

@@ -29,6 +29,7 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.access import ClientTls, Login, Target
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
+from etcdtui.etcd.errors import CLOSED_AFTER_HANDSHAKE
 from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.etcd.sockets import address_of
 from etcdtui.model.text import sanitize
@@ -40,7 +41,7 @@ from etcdtui.providers.ssh.connection.tunnel import Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
 
 _NEEDS_TLS_FILES = re.compile(
-    r"certificate[_ ]required|CERTIFICATE_REQUIRED|BAD_CERTIFICATE|ALERT_UNKNOWN_CA|Unwrap failed"
+    rf"certificate[_ ]required|CERTIFICATE_REQUIRED|BAD_CERTIFICATE|ALERT_UNKNOWN_CA|{CLOSED_AFTER_HANDSHAKE}"
     r"|unable to get local issuer|self.signed certificate|unknown authority|certificate signature failure"
 )
 """The errors of gRPC and etcdctl that another CA or client certificate solves."""

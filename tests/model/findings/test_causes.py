@@ -207,7 +207,14 @@ def test_unknown_startup_error_does_not_hide_the_remedy_for_a_pod():
     assert all(other.follows == "drift" for other in others)
 
 
-@pytest.mark.parametrize("tls_error", ["", "SSL routines:OPENSSL_internal:TLSV1_ALERT_CERTIFICATE_REQUIRED"])
+@pytest.mark.parametrize(
+    "tls_error",
+    [
+        "",
+        "SSL routines:OPENSSL_internal:TLSV1_ALERT_CERTIFICATE_REQUIRED",
+        "Delayed close due to in-progress write",
+    ],
+)
 def test_missing_client_certificate_is_not_blamed_on_a_setting(tls_error):
     refused = lost(down(), CertificateRefused("TLS failed", details=tls_error), NOW)
     log = ["embed: rejected connection: tls: client didn't provide a certificate"]

@@ -19,6 +19,7 @@ PROBATION_PERIOD = 3600.0
 """Seconds during which a start is not yet taken as good: a member can start and still be unusable."""
 _CLIENT_REJECTED = re.compile(
     r"(?i)certificate[_ ]required|BAD_CERTIFICATE|ALERT_(UNKNOWN_CA|HANDSHAKE_FAILURE)|Unwrap failed"
+    r"|in-progress write"
 )
 """The errors of a TLS client if the server wants a certificate that the client does not have."""
 _NEEDS_PEERS = re.compile(r"cannot fetch cluster info|retrieve cluster information|dial tcp|lookup ")
