@@ -17,6 +17,7 @@ import re
 import signal
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 from collections import Counter, defaultdict
@@ -52,6 +53,7 @@ SLOW = (
 """Tests that are too slow to run for each mutation. Most of them generate thousands of clusters."""
 ANNOTATIONS = importlib.import_module("__future__").annotations.compiler_flag
 EQUIVALENT = Path(__file__).with_name("equivalent.txt")
+MEMORY = Path("/dev/shm")
 WANTED = 0.95
 SLOWER, SPARE = 3, 2.0
 """A mutant counts as hanging if a test takes `SLOWER` times its usual CPU time, plus `SPARE` seconds."""
@@ -293,7 +295,12 @@ def main() -> int:
     again = args.again and set(re.findall(r"(?m)^survived  (.*)  \(line \d+\)$", args.again.read_text()))
     options = ["-o", "addopts=", "-p", "no:terminal", "-p", "no:cacheprovider", "-p", "no:xdist", "-s"]
     options += ["-m", "not long and not hosts and not kube", *(f"--deselect={test}" for test in SLOW)]
-    return pytest.main([*options, *TESTS], plugins=[Mutants(args.modules, args.jobs, args.minutes, again)])
+    # A fork does not remove its temporary files.
+    with tempfile.TemporaryDirectory(dir=MEMORY if MEMORY.is_dir() else None) as root:
+        os.environ["PYTEST_DEBUG_TEMPROOT"] = root
+        return pytest.main(
+            [*options, *TESTS], plugins=[Mutants(args.modules, args.jobs, args.minutes, again)]
+        )
 
 
 if __name__ == "__main__":
