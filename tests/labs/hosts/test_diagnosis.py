@@ -14,6 +14,7 @@ from tests.support.firewall import assert_found_and_repaired, diagnosed
 pytestmark = pytest.mark.timeout(240)
 
 
+@pytest.mark.long
 def test_member_at_its_memory_limit_is_reported(lab: Lab, cluster: LabCluster, cli: Cli) -> None:
     """If the limit is enforced, the member is killed immediately and its journal shows that."""
     node = lab.nodes[1]

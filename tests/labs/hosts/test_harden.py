@@ -39,6 +39,7 @@ def on_all(lab: Lab, script: str) -> list[str]:
     return [node.run("sh", "-c", script) for node in lab.nodes]
 
 
+@pytest.mark.long
 def test_starts_and_restarts_change_no_files(hosts: Lab, tmp_path: Path) -> None:
     LabCluster(hosts, KINDS).up()
     checksums = "find /etc -type f -exec sha256sum {} + | sort"

@@ -38,12 +38,13 @@ def quotas(lab):
     return [float(machine.run("bash", "-c", script)) for machine in lab.nodes]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("layouts", "version"),
     [
         (("kubespray", "static", "file"), "3.5"),
-        pytest.param(("file", "process", "unit"), "3.4", marks=pytest.mark.long),
-        pytest.param(("process", "kubespray", "static"), "3.7", marks=pytest.mark.long),
+        (("file", "process", "unit"), "3.4"),
+        (("process", "kubespray", "static"), "3.7"),
     ],
 )
 def test_settings_are_changed_in_the_source_that_counts(hosts, tmp_path, layouts, version):

@@ -43,6 +43,7 @@ def test_discovered_hosts_take_the_route_of_the_seed(lab, cluster, tmp_path, way
         assert sorted(node.name for node in seen.session.settled().nodes) == ["n1", "n2", "n3"]
 
 
+@pytest.mark.long
 def test_commands_and_adopted_profile_reach_discovered_hosts(lab, cluster, tmp_path):
     cli, _ = cli_with_alias(lab, tmp_path)
     assert cli("status", "--ssh", "seed").returncode == 0

@@ -23,6 +23,7 @@ def console(three: Place, tmp_path: Path) -> Iterator[Console]:
         yield opened
 
 
+@pytest.mark.long
 def test_restarting_the_leader_recreates_its_pod_and_waits_for_the_member(
     console: Console, three: Place
 ) -> None:
