@@ -35,6 +35,7 @@ from tests.ops.engine.safety.test_data_checks import (
     never_started,
     unlisted,
 )
+from tests.ops.members.test_checks import with_node
 from tests.ops.nodes.test_start_all import disks, order, planned
 from tests.ops.rolling.test_checks import lost, says
 from tests.ops.worlds import (
@@ -75,12 +76,6 @@ class Hosts(Disks, ManagingProvider, stubs(HasHosts), stubs(HasMounts)):
 
     def data_files(self, node):
         return self.held[node]
-
-
-def with_node(state, number, **fields):
-    nodes = tuple(replace(n, **fields) if n.name == f"n{number}" else n for n in state.nodes)
-    rows = tuple(replace(r, node=next(n for n in nodes if n.name == r.node.name)) for r in state.rows)
-    return replace(state, nodes=nodes, rows=rows)
 
 
 def healthy(**more):
