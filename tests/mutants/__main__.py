@@ -174,7 +174,7 @@ class Mutants:
         return [items[place] for _, place, _ in results]
 
     def _measure(self, items: list[pytest.Item]) -> list[tuple[float, int, set[tuple[str, int]]]]:
-        """Run every test once. Return the CPU time, the position and the lines of those that pass."""
+        """Run every test once. Return the CPU time, the position and the lines of each passed test."""
         results = []
         for place, item in enumerate(items):
             lines: set[tuple[str, int]] = set()

@@ -229,7 +229,7 @@ def _wait_for(check: Callable[[bool], CheckResult], timeout: float) -> str:
     """Return the text of a check once it passes. Raises NodeError if it fails for good or times out.
 
     Args:
-        check: is told whether it has been called before.
+        check: its argument is False in the first call, and True in later calls.
     """
     since = time.monotonic()
     deadline, outcome, is_repeat = since + timeout, (False, False), False

@@ -1,4 +1,4 @@
-"""Which snapshots expire. The records are built, so no file is read or deleted."""
+"""The expiry of snapshots. The records are built, so no file is read or deleted."""
 
 from pathlib import Path
 
