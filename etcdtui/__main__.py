@@ -1,7 +1,5 @@
 """Runs the ``etcdtui`` command for ``python -m etcdtui``."""
 
-import sys
+from etcdtui.cli import run
 
-from etcdtui.cli import main
-
-sys.exit(main())
+run()

@@ -2,8 +2,31 @@
 
 from __future__ import annotations
 
+import atexit
+import contextlib
+import os
 import sys
 from collections.abc import Sequence
+
+
+def run() -> None:
+    """Run the command and end the process, without tearing down the interpreter.
+
+    Daemon threads, also those of gRPC and paramiko, start other threads at any time. Before Python 3.11.6, a
+    thread that starts during the teardown crashes the process, so a successful command would end in SIGSEGV.
+    """
+    code: int | None = None
+
+    # Exit handlers run in reverse order, after the non-daemon threads have ended. So this one comes last.
+    @atexit.register
+    def end_process() -> None:
+        if code is not None:
+            for stream in filter(None, (sys.stdout, sys.stderr)):
+                with contextlib.suppress(OSError, ValueError):
+                    stream.flush()
+            os._exit(code)
+
+    code = main()
 
 
 def main(argv: Sequence[str] | None = None) -> int:

@@ -260,3 +260,36 @@ def test_action_fields_become_command_arguments() -> None:
         options(build_parser().parse_args(["rolling-restart", "--pause", "soon"]))
     with pytest.raises(UsageError, match="VERSION"):
         build_parser().parse_args(["upgrade"])
+
+
+THREADS_AT_EXIT = """
+import _thread, atexit, os, sys, threading
+from etcdtui.cli import run
+from etcdtui.cli.commands import offline
+
+def command(args):
+    import grpc  # a longer teardown
+    # New threads wait until the main thread has used up its time slice.
+    os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
+    os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))
+    atexit.register(lambda: [_thread.start_new_thread(int, ()) for _ in range(20)])
+    atexit.register(print, "exit handler")
+    threading.Thread(target=lambda: (threading.main_thread().join(), print("thread"))).start()
+    return 3
+
+offline.themes = command
+run()
+"""
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux's scheduler")
+def test_threads_that_start_at_exit_do_not_crash_the_process(tmp_path: Path) -> None:
+    """The debug allocator overwrites freed memory, which makes the crash of Python 3.11.2 certain."""
+    done = subprocess.run(
+        [sys.executable, "-c", THREADS_AT_EXIT, "themes"],
+        capture_output=True,
+        text=True,
+        env=Cli(tmp_path).environ(PYTHONMALLOC="debug"),
+        check=False,
+    )
+    assert (done.returncode, done.stdout, done.stderr) == (3, "thread\nexit handler\n", "")
