@@ -155,6 +155,8 @@ class Poller:
         self._members_woken = _NEVER
         self._nodes_due = _NEVER
         """Monotonic time until which quick polls reuse the list of nodes."""
+        self._answers_changed = _NEVER
+        """Monotonic time at which an endpoint last began or ceased to respond."""
         self._held_until: float | None = None
         """Monotonic time until which publishing waits for the cross-checks."""
         self._compare_all = False
@@ -535,7 +537,7 @@ class Poller:
                     # A load balancer has switched to another member.
                     self._match_workers()
             if new.answered != old.answered:
-                self._nodes_due = _NEVER
+                self._nodes_due, self._answers_changed = _NEVER, time.monotonic()
             if changed:
                 # Publish the change without waiting for the slower endpoints of this tick.
                 self._due(time.monotonic() + 0.002)
@@ -655,7 +657,8 @@ class Poller:
             with self._cv:
                 known.listed_for, known.nodes, known.provider_error = members, nodes, error
                 reuse = NODES_REUSE * (time.monotonic() - began)
-                self._nodes_due = began + min(reuse, MAX_NODES_REUSE, 0.8 * self.refresh)
+                if self._answers_changed < began:
+                    self._nodes_due = began + min(reuse, MAX_NODES_REUSE, 0.8 * self.refresh)
                 probed = {node.name for node in nodes if not node.pending} - known.probed_at.keys()
                 if probed and self._remote is not None:
                     known.probed_at |= dict.fromkeys(probed, time.monotonic())

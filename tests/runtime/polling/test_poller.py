@@ -308,6 +308,21 @@ def test_only_repeated_checks_reuse_the_list_of_nodes(slow_nodes) -> None:
     assert provider.listed == before + 3
 
 
+def test_list_of_nodes_is_not_reused_if_a_member_died_while_it_was_read(slow_nodes) -> None:
+    cluster, poller, watch, provider = slow_nodes
+
+    def list_while_a_member_dies():
+        del provider.nodes
+        cluster.procs[0].kill()
+        watch.until(lambda state: len(state.answers) == 1)
+        return ()
+
+    before, provider.nodes = provider.listed, list_while_a_member_dies
+    poller.fresh(60)
+    poller.fresh(60, is_repeat=True)
+    assert provider.listed > before
+
+
 def test_quick_polls_of_an_election_list_the_nodes_only_after_a_change(slow_nodes) -> None:
     cluster, poller, watch, provider = slow_nodes
     before = provider.listed
