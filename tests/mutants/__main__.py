@@ -33,7 +33,7 @@ from tests.mutants.faults import Fault, faults
 
 MODULES = (
     "model.state.quorum", "model.state.membership", "ops.members.checks", "ops.members.executors",
-    "ops.engine.guards", "ops.engine.safety.data_checks", "ops.engine.lock",
+    "ops.engine.guards", "ops.engine.safety.data_checks", "ops.engine.lock", "ops.engine.waiting",
     "ops.engine.runner", "ops.engine.cancelling", "ops.engine.records.plan_log", "ops.engine.resume",
     "ops.engine.safety.last_seen", "ops.nodes.start_all", "ops.rolling.checks",
     "ops.rolling.executors", "ops.rolling.steps", "ops.recovery.checks", "ops.recovery.executors",

@@ -10,7 +10,8 @@ from etcdtui.errors import GuardRefused, MembersUnknown
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.guards import is_in_transition
-from etcdtui.ops.engine.runner import CHECK_INTERVAL, GUARD_WAIT
+from etcdtui.ops.engine.runner import GUARD_WAIT
+from etcdtui.ops.engine.waiting import CHECK_INTERVAL
 
 T = TypeVar("T")
 

@@ -63,6 +63,7 @@ from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
 from etcdtui.ops.engine.safety.data_checks import foreign_data
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.verifications import CheckResult, run_check
+from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, poller, wait_for
 from etcdtui.providers.operation import Operation, observed_by
 from etcdtui.providers.owned import HasOwner
 from etcdtui.providers.timeouts import extended_timeouts
@@ -92,12 +93,6 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
                 del _holders[key]
 
 
-CHECK_INTERVAL = 0.1
-"""Interval in seconds between evaluations of guards or of a verification."""
-MAX_CHECK_INTERVAL = 0.5
-"""The interval of a verification grows with the wait, up to this many seconds."""
-MAX_CRASHES = 5
-"""A verification fails once it has seen etcd exit this often, even if it is restarted at once."""
 GUARD_WAIT = 8.0
 """Seconds to keep retrying guards that fail for a temporary reason, such as a leader election."""
 GUARD_WAIT_MIDWAY = 30.0
@@ -516,36 +511,27 @@ class _Run:
         """
         if (check := step.verify) is None:
             return did
-        deadline = time.monotonic() + step.verify_timeout
+        poll = poller(self._fresh)
+
+        def evaluate() -> CheckResult:
+            state = self.state = poll()
+            if split := stop_foreign_nodes(self.context.provider, self.plan, self.index + 1, state):
+                raise _PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
+            return run_check(check, state)
+
+        end, result = wait_for(
+            evaluate,
+            step.verify_timeout,
+            lambda text: self._report(StepPhase.VERIFY, text),
+            lambda: self.cancel.is_set() and can_end_wait(self.plan, self.index),
+        )
+        if end is WaitEnd.DONE:
+            return f"{did}; {result.text}" if did else result.text
+        if end is WaitEnd.CANCELLED:
+            raise _PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}")
         but = f"{did}, but " if did else ""
-        kind, since, crashes = (False, False), time.monotonic(), 0
-        is_repeat = False
-        while True:
-            try:
-                self.state = self._fresh(is_repeat=is_repeat)
-                if split := stop_foreign_nodes(self.context.provider, self.plan, self.index + 1, self.state):
-                    raise _PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
-                result = run_check(check, self.state)
-            except EtcdtuiError as error:
-                result = CheckResult(False, f"the cluster could not be read: {sanitize(str(error))}")
-            now = time.monotonic()
-            if (result.done, result.lost) != kind:
-                kind, since = (result.done, result.lost), now
-                crashes += result.lost and result.counts_as_crash
-            self._report(StepPhase.VERIFY, result.text)
-            if result.done and now - since >= result.stable_for:
-                return f"{did}; {result.text}" if did else result.text
-            if result.lost and (now - since >= result.stable_for or crashes >= MAX_CRASHES):
-                raise _PlanStopped(Outcome.FAILED, f"{step.title}: {but}{result.text}", final=result.final)
-            if now >= deadline:
-                text = f"{step.title}: {but}{step.verify_timeout:g} s later: {result.text}"
-                raise _PlanStopped(Outcome.FAILED, text, final=result.final)
-            if self.cancel.is_set() and can_end_wait(self.plan, self.index):
-                raise _PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}")
-            # A long wait checks less often.
-            slower = 0 if result.stable_for else min((now - since) / 20, MAX_CHECK_INTERVAL, deadline - now)
-            time.sleep(max(CHECK_INTERVAL, slower))
-            is_repeat = True
+        later = f"{step.verify_timeout:g} s later: " if end is WaitEnd.TIMED_OUT else ""
+        raise _PlanStopped(Outcome.FAILED, f"{step.title}: {but}{later}{result.text}", final=result.final)
 
     # -- helpers ---------------------------------------------------------------------------
 

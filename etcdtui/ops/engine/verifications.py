@@ -33,7 +33,7 @@ class CheckResult:
     stable_for: float = 0.0
     """Seconds for which `done` or `lost` must stay true before the step finishes."""
     counts_as_crash: bool = False
-    """Whether each new period of `lost` counts toward the runner's `MAX_CRASHES`."""
+    """Whether each new period of `lost` counts toward `waiting.MAX_CRASHES`."""
     final: bool = False
     """For a failure: whether repeating the step cannot help, so that the plan is not offered for resuming."""
 

@@ -7,7 +7,6 @@ console exits. Content such as private keys is produced when the step runs and i
 from __future__ import annotations
 
 import contextlib
-import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -28,6 +27,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor, report_progress, startable, stop
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
+from etcdtui.ops.engine.waiting import WaitEnd, poller, wait_for
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.executors import start_again
@@ -37,7 +37,6 @@ from etcdtui.providers.capabilities import managed
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.traits import traits
 
-CHECK_INTERVAL = 0.2
 STARTUP_PERIOD = 2.0
 """Seconds that a process must keep running to count as started, if etcd's API cannot be asked."""
 
@@ -153,7 +152,7 @@ def _reconfigure(args: Reconfigure, context: Context) -> StepResult:
         result = _with_restart(args, context, lambda: _write(args, context, files))
         if args.verifier:
             verify = _VERIFIERS[args.verifier]
-            verified = _wait_for(lambda _: verify(node, args.args, context), args.timeout)
+            verified = _wait_for(lambda: verify(node, args.args, context), args.timeout)
             result = StepResult(verified).then(result)
     except EtcdtuiError as error:
         report_progress(f"rolling back {node}: {error.message}")
@@ -206,9 +205,10 @@ def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepRe
         stop(startable(context.provider), name, STOP_TIMEOUT)
         edited, timeout = edit(), rolling_steps.SETTLE_TIMEOUT
         start_again(name, context)
+    poll = poller(context.fresh)
 
-    def is_back(is_repeat: bool) -> CheckResult:
-        state = context.fresh(is_repeat=is_repeat)
+    def is_back() -> CheckResult:
+        state = poll()
         if args.restart is Restart.ROLLING:
             return run_check(
                 HealthyAgain(name, args.member or None, args.apart, args.hold, run=old_run), state
@@ -225,29 +225,9 @@ def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepRe
     return edited.then(_wait_for(is_back, timeout + time_for(size)))
 
 
-def _wait_for(check: Callable[[bool], CheckResult], timeout: float) -> str:
-    """Return the text of a check once it passes. Raises NodeError if it fails for good or times out.
-
-    Args:
-        check: its argument is False in the first call, and True in later calls.
-    """
-    since = time.monotonic()
-    deadline, outcome, is_repeat = since + timeout, (False, False), False
-    while True:
-        try:
-            result = check(is_repeat)
-        except EtcdtuiError as error:
-            result = CheckResult(False, error.message)
-        now = time.monotonic()
-        if (result.done, result.lost) != outcome:
-            outcome, since = (result.done, result.lost), now
-        is_stable = now - since >= result.stable_for
-        if result.done and is_stable:
-            return result.text
-        if result.lost and is_stable:
-            raise NodeError(result.text)
-        if now >= deadline and not result.done:
-            raise NodeError(f"after {timeout:g} s: {result.text}")
-        report_progress(result.text)
-        time.sleep(CHECK_INTERVAL)
-        is_repeat = True
+def _wait_for(check: Callable[[], CheckResult], timeout: float) -> str:
+    """Return the text of a check once it passes. Raises NodeError if it fails permanently or times out."""
+    end, result = wait_for(check, timeout, report_progress)
+    if end is not WaitEnd.DONE:
+        raise NodeError(f"after {timeout:g} s: {result.text}" if end is WaitEnd.TIMED_OUT else result.text)
+    return result.text

@@ -295,6 +295,8 @@ def test_override_needs_the_exact_name_and_an_overridable_guard(
         ([(0, False, True, 3), (2, False, False, 0)], FAILED, 10),
         ([(0, False, True, 3), (2, True, False, 2)], DONE, 4),
         ([(0, False, False, 0)], FAILED, 10),
+        ([(0, False, False, 0), (8.5, True, False, 3)], DONE, 11.6),
+        ([(0, True, False, 15), (11, False, False, 0)], FAILED, 11),
     ],
 )
 def test_verification_result_must_be_stable(

@@ -1,0 +1,74 @@
+"""Repeats a check until it passes, fails permanently or times out."""
+
+from __future__ import annotations
+
+import itertools
+import time
+from collections.abc import Callable
+from enum import Enum, auto
+from typing import Protocol
+
+from etcdtui.errors import EtcdtuiError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.verifications import CheckResult
+
+CHECK_INTERVAL = 0.1
+"""Interval in seconds between evaluations of guards or of a verification."""
+MAX_CHECK_INTERVAL = 0.5
+"""The interval of a verification grows with the wait, up to this many seconds."""
+MAX_CRASHES = 5
+"""A verification fails once it has seen etcd exit this often, even if it is restarted at once."""
+
+
+class Poll(Protocol):
+    def __call__(self, *, is_repeat: bool) -> ClusterState: ...
+
+
+def poller(poll: Poll) -> Callable[[], ClusterState]:
+    """Return a function that polls during one wait. Its later calls may reuse a recent list of nodes."""
+    calls = itertools.count()
+    return lambda: poll(is_repeat=next(calls) > 0)
+
+
+class WaitEnd(Enum):
+    DONE = auto()
+    LOST = auto()
+    TIMED_OUT = auto()
+    CANCELLED = auto()
+
+
+def wait_for(
+    check: Callable[[], CheckResult],
+    timeout: float,
+    report: Callable[[str], None],
+    is_cancelled: Callable[[], bool] = lambda: False,
+) -> tuple[WaitEnd, CheckResult]:
+    """Return why the wait ended, and the last result.
+
+    A check that passes when the time is up may still complete its `stable_for` period.
+    """
+    since = time.monotonic()
+    deadline, kind, crashes = since + timeout, (False, False), 0
+    while True:
+        try:
+            result = check()
+        except EtcdtuiError as error:
+            result = CheckResult(False, f"the cluster could not be read: {sanitize(str(error))}")
+        now = time.monotonic()
+        if (result.done, result.lost) != kind:
+            kind, since = (result.done, result.lost), now
+            crashes += result.lost and result.counts_as_crash
+        report(result.text)
+        is_stable = now - since >= result.stable_for
+        if result.done and is_stable:
+            return WaitEnd.DONE, result
+        if result.lost and (is_stable or crashes >= MAX_CRASHES):
+            return WaitEnd.LOST, result
+        if now >= deadline and not result.done:
+            return WaitEnd.TIMED_OUT, result
+        if is_cancelled():
+            return WaitEnd.CANCELLED, result
+        # A long wait checks less often.
+        slower = 0 if result.stable_for else min((now - since) / 20, MAX_CHECK_INTERVAL, deadline - now)
+        time.sleep(max(CHECK_INTERVAL, slower))
