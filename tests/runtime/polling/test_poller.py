@@ -313,11 +313,14 @@ def test_list_of_nodes_is_not_reused_if_a_member_died_while_it_was_read(slow_nod
 
     def list_while_a_member_dies():
         del provider.nodes
-        cluster.procs[0].kill()
-        watch.until(lambda state: len(state.answers) == 1)
+        killed = time.monotonic()
+        follower.kill()
+        watch.until(lambda state: len(state.answers) == 1, since=killed)
         return ()
 
+    follower = next(member for member in cluster.procs if member is not cluster.leader())
     before, provider.nodes = provider.listed, list_while_a_member_dies
+    poller.paused = True  # otherwise the quick polls of the election list the nodes anyway
     poller.fresh(60)
     poller.fresh(60, is_repeat=True)
     assert provider.listed > before
