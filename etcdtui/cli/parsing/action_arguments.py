@@ -51,11 +51,10 @@ ON_SEVERAL = frozenset({"defrag"})
 """Actions that can run on several clusters, as from a timer."""
 
 
-def add_actions(commands: Subparsers) -> None:
-    """Add a command for every action: ``stop`` for ``stop-node``, else its ID."""
-    for action in ACTIONS:
-        if action.id not in OWN_COMMAND:
-            add_action(commands, action, action.id.removesuffix("-node"))
+def add_actions(commands: Subparsers, only: str | None = None) -> list[Parser]:
+    """Add the command of every action, or `only` one. Its name is ``stop`` for ``stop-node``, else its ID."""
+    named = {action.id.removesuffix("-node"): action for action in ACTIONS if action.id not in OWN_COMMAND}
+    return [add_action(commands, action, name) for name, action in named.items() if only in (None, name)]
 
 
 def add_action(commands: Subparsers, action: Action, name: str) -> Parser:

@@ -48,6 +48,8 @@ def build_parser(asked: str = "") -> Parser:
     commands = parser.add_subparsers(dest="command", metavar="COMMAND", required=True)
     asked = current_name_of("command", asked)
     known = any(asked in names for names, _ in _COMMANDS)
+    if not known and _actions(commands, asked):
+        return parser
     for names, add in _COMMANDS:
         if asked in names or not known:
             add(commands)
@@ -188,10 +190,10 @@ def _diagnose(commands: Subparsers) -> None:
     add_output(command, "table", "json")
 
 
-def _actions(commands: Subparsers) -> None:
+def _actions(commands: Subparsers, only: str | None = None) -> list[Parser]:
     from etcdtui.cli.parsing.action_arguments import add_actions
 
-    add_actions(commands)
+    return add_actions(commands, only)
 
 
 def _certs(commands: Subparsers) -> None:
@@ -429,7 +431,7 @@ def _manual(commands: Subparsers) -> None:
     add_command(commands, "man", "print the manual page, for `man -l -`").examples = ("man | man -l -",)
 
 
-_COMMANDS: tuple[tuple[tuple[str, ...], Callable[[Subparsers], None]], ...] = (
+_COMMANDS: tuple[tuple[tuple[str, ...], Callable[[Subparsers], object]], ...] = (
     (("launch",), _launch),
     (("demo",), _demo),
     (("status",), _status),
