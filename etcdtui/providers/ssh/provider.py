@@ -603,11 +603,13 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
 
         host = self._host(node)
-        host.probe(full=True)
+        first = host.probe(full=True)
+        # Once the sudo password is entered, another probe sees more.
+        probe = first if host.shell.has_passwordless_root() else None
         # Several members of this cluster can share a machine.
         ours = {url for other in self.hosts().values() for url in other.etcd.peer_urls}
-        neighbors = (neighbor for neighbor in find_neighbors(host) if neighbor.peer_url not in ours)
-        return read_layout(host, tls_files(host, self.host_tls(host)) or HostTls(), neighbors)
+        neighbors = (neighbor for neighbor in find_neighbors(host, probe) if neighbor.peer_url not in ours)
+        return read_layout(host, tls_files(host, self.host_tls(host)) or HostTls(), neighbors, probe)
 
     @contextlib.contextmanager
     def open_neighbor(self, node: str, service: str) -> Iterator[SshProvider]:

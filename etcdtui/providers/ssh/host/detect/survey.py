@@ -13,8 +13,14 @@ SURVEY = r"""
 swarm='{{with index .Config.Labels "com.docker.swarm.service.name"}}{{.}}{{end}}'
 about="{{.HostConfig.AutoRemove}} {{.Name}} $swarm"
 units=$unit here=$(stat -c %d:%i /)
-# Prints the cgroup of a process, like the probe: the one in the systemd hierarchy, or else the last one.
-group_of() { sed -n '/:name=systemd:/{p;q;}; $p' "/proc/$1/cgroup" 2>/dev/null; }
+# Sets $cgroup for a process, like the probe: to the one in the systemd hierarchy, or else the last one.
+group_of() {
+    cgroup=''
+    while IFS= read -r row; do
+        cgroup=$row
+        case $row in *:name=systemd:*) break;; esac
+    done 2>/dev/null < "/proc/$1/cgroup"
+}
 # Prints the host paths of the directories that are mounted into a container.
 mounts() {
     awk '
@@ -43,7 +49,7 @@ client() {
     done
 }
 for p in $processes; do
-    last=$(group_of "$p")
+    group_of "$p"; last=$cgroup
     printf 'proc %s\n' "$p"
     case $last in *.service*)
         name=${last%%.service*}.service name=${name##*/} units="$units $name"
@@ -73,7 +79,8 @@ for p in $processes; do
         runsv) line folder "$(readlink "/proc/$parent/cwd" 2>/dev/null)";;
         conmon | containerd-shim*)
             group="$group $(tr '\0' ' ' < "/proc/$parent/cmdline" 2>/dev/null)"
-            runner=$(group_of "$parent" | sed -n 's|.*/\([^/]*\.service\)\(/.*\)*$|\1|p')
+            group_of "$parent"
+            runner=$(printf '%s\n' "$cgroup" | sed -n 's|.*/\([^/]*\.service\)\(/.*\)*$|\1|p')
             [ -z "$runner" ] || ! systemctl show -p MainPID -- "$runner" | grep -qx "MainPID=$parent" ||
                 line runner "$runner"
             break;;
@@ -126,10 +133,10 @@ for name in $(printf '%s\n' $units | sort -u); do
         program=${program##*/}
         case $program in *' '*) program=$(printf %s "$program" | tr ' ' _);; esac
         line beside "$p $program $called"
-        line within "$(group_of "$p")"
+        group_of "$p"; line within "$cgroup"
     done
 done
-echo "host $(cat /proc/sys/kernel/hostname)"
+read -r called < /proc/sys/kernel/hostname; echo "host $called"
 # Matches the etcd binary, a script that starts it, or a snap.
 starts='([/ "@+!:=-]etcd|[/ ](start|run)[-_]?etcd|/etcd[-_.]?(wrapper|start|run)|/snap run [a-z.-]*etcd)'
 starts="$starts([.]sh)?([^A-Za-z0-9._/-]|\$)"
@@ -214,7 +221,7 @@ FULL_PROBE = Script(
     "# shellcheck disable=SC2013,SC2086,SC3013\n",
     PROBE,
     SURVEY,
-    needs="awk basename cat head readlink sort tail",
+    needs="awk basename head readlink sort tail",
     optional="busctl",
 )
 """Takes the same arguments as `PROBE`."""

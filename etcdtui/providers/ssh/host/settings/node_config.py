@@ -105,9 +105,13 @@ done
 )
 
 
-def read_config(host: Host) -> NodeConfig:
-    """Read the configuration without prompting. Raises ProviderError if the settings cannot be read."""
-    probe, service = host.probe(full=True), host.etcd
+def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
+    """Read the configuration without prompting. Raises ProviderError if the settings cannot be read.
+
+    Args:
+        probe: the result of a full probe that has just run.
+    """
+    probe, service = probe or host.probe(full=True), host.etcd
     is_unit = service.manager is ServiceManager.SYSTEMD
     process, cwd = _process_and_directory(host, probe)
     texts: dict[str, str] = {}

@@ -15,6 +15,7 @@ from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.certs.parse import load
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.supervision import KOPS_ROLL
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.new_host_files import kubespray_host
@@ -53,12 +54,14 @@ exit 0
 )
 
 
-def read_layout(host: EtcdHost, client: HostTls, neighbors: Iterable[Neighbor] = ()) -> TlsLayout:
+def read_layout(
+    host: EtcdHost, client: HostTls, neighbors: Iterable[Neighbor] = (), probe: ProbeResult | None = None
+) -> TlsLayout:
     """See `HasTlsFiles.tls_layout`. `client` has the paths of the client files on the host."""
     if (owner := host.etcd.supervisor) and (way := owner.certificates or _OWNERS.get(owner.name)):
         raise GuardRefused(f"{host.name}: {owner.name} manages these certificates", way)
     host.shell.unlock()
-    config, neighbors = read_config(host), tuple(neighbors)
+    config, neighbors = read_config(host, probe), tuple(neighbors)
     paths = {name: posixpath.join(host.etcd.cwd, path) for name, path in own_paths(config).items()}
     clients = [(client.cert, client.key)] if client.cert and client.key else []
     is_kubeadm = paths.get("cert-file") == f"{KUBEADM}/server.crt"

@@ -11,6 +11,7 @@ from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.detection import running_process
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
@@ -24,9 +25,10 @@ def neighbor_host(host: EtcdHost, unit: str) -> EtcdHost:
     return view
 
 
-def find_neighbors(host: EtcdHost) -> Iterator[Neighbor]:
+def find_neighbors(host: EtcdHost, probe: ProbeResult | None = None) -> Iterator[Neighbor]:
+    """Without the result of a full probe, the host is probed."""
     own = _tls_paths(host.etcd.settings, host.etcd.cwd)
-    for other in _other_members(host) if own else ():
+    for other in _other_members(host, probe or host.probe(full=True)) if own else ():
         paths = [*own.values(), *other.paths.values()]
         resolved = host.shell.run_privileged(script(_RESOLVE, *paths)).text.splitlines()
         real = dict(zip(paths, resolved, strict=False))
@@ -36,8 +38,7 @@ def find_neighbors(host: EtcdHost) -> Iterator[Neighbor]:
             yield other._replace(paths=theirs)
 
 
-def _other_members(host: EtcdHost) -> Iterator[Neighbor]:
-    probe = host.probe(full=True)
+def _other_members(host: EtcdHost, probe: ProbeResult) -> Iterator[Neighbor]:
     own = running_process(probe, host.configured, host.etcd)
     # Any user can run a binary named etcd, and must not be able to block a rotation with it.
     processes = [*probe.processes, *(p for p in probe.strangers if p.in_pod or p.main == p.pid)]
