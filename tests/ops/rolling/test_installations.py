@@ -71,3 +71,15 @@ def test_upgrade_to_36_names_the_crls_in_pem_format():
     )
     with pytest.raises(GuardRefused, match="PEM format: n2: peer-crl-file /crl"):
         actions.plan_upgrade(Request(versions("3.5.36", "3.5.36"), provider))
+
+
+@pytest.mark.parametrize("undo_command", ["", "back"])
+def test_install_command_is_undone_only_by_a_given_command_and_under_guards(undo_command):
+    options = {"version": "3.5.9", "install_command": "x", "undo_command": undo_command}
+    step = actions.plan_upgrade(Request(versions("3.5.1"), WithCommands(), options=options)).steps[0]
+    assert step.again, "the command may have failed after it restarted etcd"
+    if undo_command:
+        assert (step.undo.args["command"], step.undo.args["version"]) == ("back", "3.5.1")
+        assert [check.name for check in step.undo.guards] == ["way-back", "quorum-after-loss"]
+    else:
+        assert step.undo is None

@@ -10,8 +10,10 @@ import pytest
 from etcdtui.errors import NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import NoteKind
+from etcdtui.model.releases.versions import parse_version
+from etcdtui.ops.arguments.rolling import DowngradeReady, SwitchVersion
 from etcdtui.ops.engine.plan import Check, Step
-from etcdtui.ops.rolling.steps import order_notes, plan_order, steps
+from etcdtui.ops.rolling.steps import cancel_steps, order_notes, plan_order, steps, switch_step
 from etcdtui.ops.statefulset.rolling import pull_steps
 from etcdtui.providers.base import Provider
 from tests.model.state.test_membership import seen
@@ -177,3 +179,25 @@ def test_unhealthy_members_precede_learners_and_healthy_unmanaged_ones_are_check
     assert [node.name for _, node in plan_order(replace(mixed, rows=rows)).pairs[:2]] == ["z3", "n9"]
     rows = tuple(replace(row, node=None) if row.name == "n2" else row for row in seen(3).rows)
     assert plan_order(replace(seen(3), rows=rows)).exclude == frozenset()
+
+
+@pytest.mark.parametrize(("image", "call"), [("", "switch n1 to 3.5.9"), ("etcd:x", "switch n1 to etcd:x")])
+def test_switch_names_the_image_or_else_the_version(image, call):
+    assert switch_step(Hosts(), SwitchVersion("n1", "3.5.9", image=image)).call == call
+
+
+def test_failed_pod_is_restarted_without_a_new_version():
+    state = with_node(runs(seen(3, down=(3,))), 3, run_state=RunState.FAILED)
+    assert made(state, Pods())[0].call == "restart n3"
+
+
+def test_review_says_that_no_node_is_restarted():
+    notes = order_notes(replace(plan_order(seen(3)), pairs=()))
+    assert [note.text for note in notes] == ["no node is restarted"]
+
+
+def test_cancelled_downgrade_is_verified_on_the_members_that_can_respond(monkeypatch):
+    monkeypatch.setattr("etcdtui.ops.rolling.steps.downgrade_target", lambda _: "3.5.0")
+    rolling = replace(plan_order(seen(3)), exclude=frozenset({2}), broken=frozenset({3}))
+    (step,) = cancel_steps(seen(3), parse_version("3.6.17"), rolling)
+    assert step.verify == Check.of(DowngradeReady("3.5", enabled=False, apart=(2, 3)))

@@ -1,0 +1,193 @@
+"""What the runner decides, logs and reports for scripted guards and results. Proves nothing about etcd."""
+
+from dataclasses import replace
+
+import pytest
+
+from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.model.cluster import RunState
+from etcdtui.model.notes import StepResult, effect, task
+from etcdtui.ops.engine import guards, runner
+from etcdtui.ops.engine.guards import GUARDS, Answer
+from etcdtui.ops.engine.plan import Check, Outcome
+from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.ops.engine.runner import GUARD_WAIT, StepPhase, run
+from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
+from tests.ops.engine.test_runner_timing import START, STOP, WAIT, Cancel, Owned, planned
+from tests.ops.scripted import Cluster, clock, cluster
+
+__all__ = ["clock", "cluster"]
+
+ANSWERS = {
+    "quorum": Answer(False, "quorum", overridable=True),
+    "data": Answer(False, "data", loses_data=True),
+    "never": Answer(False, "never"),
+    "final": Answer(False, "final", final=True),
+}
+
+
+@pytest.fixture
+def guarded(cluster, monkeypatch):
+    """Return a function that makes a plan whose last step has the guards of `ANSWERS` with these names."""
+    for name, answer in ANSWERS.items():
+        monkeypatch.setitem(GUARDS, name, lambda *_, answer=answer: answer)
+    plan = planned(cluster)
+
+    def make(names, before=()):
+        return replace(plan, steps=(*before, replace(WAIT, guards=tuple(map(Check, names.split())))))
+
+    return make
+
+
+def logged(cluster, phase):
+    return [record for record in cluster.audit.read() if record["phase"] == phase]
+
+
+@pytest.mark.parametrize(
+    ("names", "decisions", "offer"),
+    [
+        ("quorum", {}, "override"),
+        ("quorum", {"accept_data_loss": True}, "override"),
+        ("data", {}, "accept"),
+        ("data", {"override": "lab"}, "accept"),
+        ("quorum data", {}, "accept"),
+        ("quorum data", {"accept_data_loss": True}, "override"),
+        ("quorum never", {}, ""),
+        ("data never", {}, ""),
+        ("data never", {"override": "lab", "accept_data_loss": True}, ""),
+    ],
+)
+def test_refusal_offers_only_a_decision_that_helps(cluster, guarded, names, decisions, offer):
+    result = run(guarded(names), cluster, **decisions)
+    assert result.outcome is Outcome.REFUSED
+    assert (result.overridable, result.loses_data) == (offer == "override", offer == "accept")
+    assert not logged(cluster, "begin")
+
+
+@pytest.mark.parametrize(("names", "text"), [("quorum", "'lab' was typed"), ("quorum data", "data loss was")])
+def test_audit_log_names_the_gravest_decision(cluster, guarded, names, text):
+    assert run(guarded(names), cluster, override="lab", accept_data_loss=True).outcome is Outcome.DONE
+    (record,) = logged(cluster, "override")
+    assert record["result"].startswith(text)
+
+
+@pytest.mark.parametrize(("names", "final"), [("never", False), ("never final", True)])
+def test_plan_is_not_resumable_if_any_guard_would_refuse_again(cluster, guarded, names, final):
+    result = run(guarded(names, before=[WAIT]), cluster)
+    assert (result.outcome, result.final) == (Outcome.FAILED, final)
+
+
+@pytest.mark.parametrize(
+    ("names", "override", "run_state", "seconds"),
+    [
+        ("quorum", None, RunState.RUNNING, GUARD_WAIT),
+        ("quorum data", None, RunState.RUNNING, GUARD_WAIT),
+        ("data", None, RunState.RUNNING, 0),
+        ("never", "lab", RunState.RUNNING, 0),
+        ("quorum", None, RunState.FAILED, 0),
+    ],
+)
+def test_guards_are_retried_only_if_waiting_can_help(
+    cluster, clock, guarded, names, override, run_state, seconds
+):
+    began, seen = clock.now, []
+    run(guarded(names), cluster.crash(3, run_state), override=override, progress=seen.append)
+    assert clock.now - began == pytest.approx(seconds, abs=0.15)
+    assert {p.text for p in seen if not p.is_routine} == ({"checking again: quorum"} if seconds else set())
+
+
+def test_guards_wait_for_a_settled_state(cluster, guarded, monkeypatch):
+    def unsettled(**_):
+        raise NodeError("still pending")
+
+    monkeypatch.setattr(cluster, "settled", unsettled)
+    assert "still pending" in run(guarded(""), cluster).message
+
+
+@pytest.mark.parametrize(("restarts", "expected"), [(False, [[]]), (True, [[], [STOP]])])
+def test_data_is_checked_before_the_first_step_and_before_each_restart(
+    cluster, monkeypatch, restarts, expected
+):
+    monkeypatch.setattr(
+        guards, "restarts_with_data", lambda _plan, step: restarts and step.verb == "node.start"
+    )
+    seen = []
+    result = run(planned(cluster), cluster, check_data=lambda state: seen.append(cluster.sent[:]) or state)
+    assert (result.outcome, seen) == (Outcome.DONE, expected)
+
+
+def test_incomplete_state_refuses_the_first_step(cluster, guarded, monkeypatch):
+    monkeypatch.setattr(guards, "state_checks", lambda *_: (Check("never"),))
+    assert run(guarded(""), cluster).outcome is Outcome.REFUSED
+
+
+def test_plan_that_is_cancelled_beforehand_polls_nothing_and_is_logged(cluster, clock):
+    plan, cancel = planned(cluster), Cancel(clock)
+    cancel.set()
+    run(plan, cluster, cancel=cancel)
+    assert (cluster.count("fresh"), len(logged(cluster, "cancelled"))) == (0, 1)
+
+
+def test_refusal_by_the_lock_is_logged(cluster, monkeypatch):
+    def taken(*_, **__):
+        raise GuardRefused("ann has the lock")
+
+    monkeypatch.setattr(runner, "held", taken)
+    run(planned(cluster), cluster)
+    assert [record["result"] for record in logged(cluster, "refused")] == ["ann has the lock"]
+
+
+def test_refused_plan_needs_no_cleanup(cluster, guarded):
+    cluster.__class__ = type("OwnedCluster", (Owned, Cluster), {})
+    run(guarded("never"), cluster)
+    assert cluster.count("end_plan") == 0
+
+
+@pytest.mark.parametrize(("done", "to_undo"), [(1, f"to undo: {START}"), (2, "")])
+def test_failure_does_not_suggest_an_undo_that_has_already_run(cluster, guarded, done, to_undo):
+    result = run(guarded("never", before=planned(cluster).steps[:done]), cluster)
+    assert (result.outcome, result.to_undo) == (Outcome.FAILED, to_undo)
+
+
+def test_result_has_the_last_text_and_all_notes(cluster, monkeypatch):
+    monkeypatch.setitem(VERIFICATIONS, "scripted", lambda *_: CheckResult(True, "verified"))
+    results = iter([StepResult("first"), StepResult("second", notes=(task("do this"), effect("did that")))])
+    plan = replace(planned(cluster), steps=(WAIT, replace(WAIT, verify=Check("scripted"))))
+    result = run(plan, cluster, executors={"wait": lambda *_: next(results)})
+    assert result.cause == "second; verified"
+    assert [note.text for note in result.notes] == ["do this", "did that"]
+
+
+def test_interrupted_plan_keeps_the_tasks_of_its_finished_steps(cluster, guarded, tmp_path):
+    store, result = PlanStore(tmp_path / "plans"), StepResult("", notes=(task("do this"), effect("did that")))
+    run(guarded("never", before=[WAIT]), cluster, executors={"wait": lambda *_: result}, store=store)
+    (entry,) = store.entries()
+    assert [note.text for note in entry.states[0].notes] == ["do this"]
+
+
+def test_arguments_that_a_step_returns_replace_only_its_own(cluster):
+    plan = replace(planned(cluster), steps=tuple(replace(WAIT, title=title) for title in "abc"))
+    results = iter([StepResult(""), StepResult("", args={"id": 7}), StepResult("")])
+    steps = run(plan, cluster, executors={"wait": lambda *_: next(results)}).plan.steps
+    assert [(step.title, dict(step.args)) for step in steps] == [("a", {}), ("b", {"id": 7}), ("c", {})]
+
+
+def test_failure_shows_the_state_after_the_step(cluster):
+    plan = planned(cluster)
+    cluster.fail("node.stop done", NodeError("broken"))
+    assert "n2 is stopped now" in run(plan, cluster).cause
+
+
+def test_progress_says_where_a_cancelled_plan_would_end(cluster):
+    seen = []
+    run(planned(cluster), cluster, progress=seen.append)
+    # Before the stop it can end at once. From then on it ends after the start.
+    assert [p.end.steps for p in seen] == [0, *[2] * 7]
+    assert {p.phase for p in seen if p.is_routine} == {StepPhase.GUARD, StepPhase.RUN}
+
+
+def test_outages_that_are_no_crashes_do_not_end_a_wait(cluster, monkeypatch):
+    results = iter([*[CheckResult(False, "", True, 3), CheckResult(False, "")] * 9, CheckResult(True, "")])
+    monkeypatch.setitem(VERIFICATIONS, "scripted", lambda *_: next(results))
+    plan = replace(planned(cluster), steps=(replace(WAIT, verify=Check("scripted")),))
+    assert run(plan, cluster).outcome is Outcome.DONE
