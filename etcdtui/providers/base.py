@@ -7,7 +7,7 @@ Unless stated otherwise, methods may block and raise ProviderError.
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from contextvars import ContextVar
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple, Protocol, cast, runtime_checkable
@@ -82,6 +82,14 @@ class Reconnectable(Protocol):
 
     def connect_now(self) -> None:
         """Retry failed connections immediately and repeat declined prompts. Must not block."""
+
+
+@runtime_checkable
+class ProbesEachNode(Protocol):
+    """A provider that has to ask each node separately to list them."""
+
+    def nodes_reusing(self, names: Container[str]) -> tuple[Node, ...]:
+        """Like `HasNodes.nodes`, but return these nodes as they were last seen."""
 
 
 @runtime_checkable

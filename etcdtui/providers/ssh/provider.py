@@ -8,7 +8,7 @@ import sys
 import threading
 import time
 import weakref
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from importlib import import_module
@@ -400,15 +400,19 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def nodes(self) -> tuple[Node, ...]:
         """Probe the hosts and return their nodes. A host that has not responded yet is pending."""
-        self._discover()
-        nodes = self._probe()
-        return self._probe() if self._discover() else nodes
+        return self.nodes_reusing(())
 
-    def _probe(self) -> tuple[Node, ...]:
+    def nodes_reusing(self, names: Container[str]) -> tuple[Node, ...]:
+        self._discover()
+        nodes = self._probe(names)
+        return self._probe(names) if self._discover() else nodes
+
+    def _probe(self, reused: Container[str] = ()) -> tuple[Node, ...]:
         hosts = self.hosts().values()
         deadline = time.monotonic() + PROBE_WAIT * self._time_factor
         for host in hosts:
-            host.start_probe()
+            if host.name not in reused:
+                host.start_probe()
         seen = [(host, host.wait(deadline - time.monotonic())) for host in hosts]
         if self._local is not None:
             from etcdtui.providers.ssh.this_host import runs_same_etcd

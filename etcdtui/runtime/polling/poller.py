@@ -42,11 +42,20 @@ from etcdtui.model.cluster import (
     Reading,
     RevisionHistory,
     Route,
+    RunState,
     State,
     with_revision,
 )
 from etcdtui.model.state.topology import join_rows, mark_unreachable, members_in_order
-from etcdtui.providers.base import HasClusterIdentity, HasFindings, HasNodes, Provider, Remote, WatchesNodes
+from etcdtui.providers.base import (
+    HasClusterIdentity,
+    HasFindings,
+    HasNodes,
+    ProbesEachNode,
+    Provider,
+    Remote,
+    WatchesNodes,
+)
 from etcdtui.runtime.polling import cross_checks
 from etcdtui.runtime.polling.pending import Pending
 from etcdtui.runtime.polling.readings import (
@@ -83,6 +92,8 @@ MEMBER_LIST_INTERVAL = 10.0
 """Seconds after which the member list is read again even if no raft entry was applied."""
 NODES_REUSE, MAX_NODES_REUSE = 40, 0.8
 """Quick polls reuse a list of nodes for this many times as long as it took, up to a limit in seconds."""
+STEADY_NODE_REUSE = 2.5
+"""Seconds for which ticks and waits reuse the probe of a node whose member has responded ever since."""
 GRACE = 0.3
 """Seconds that a tick waits for slow endpoints, such as SSH tunnels, unless something has changed."""
 DEADLINES_PER_READING = 4
@@ -125,6 +136,7 @@ class Poller:
         self._note: Callable[[], str] = provider.note if isinstance(provider, HasFindings) else str
         self._place: Callable[[], str] = provider.place if isinstance(provider, HasClusterIdentity) else str
         self._remote = provider if isinstance(provider, Remote) else None
+        self._probes_each_node = isinstance(provider, ProbesEachNode)
         self._watcher = provider if isinstance(provider, WatchesNodes) else None
         self.refresh = refresh
         self.timeout = timeout
@@ -155,6 +167,9 @@ class Poller:
         self._members_woken = _NEVER
         self._nodes_due = _NEVER
         """Monotonic time until which quick polls reuse the list of nodes."""
+        self._probe_began: dict[str, float] = {}
+        """Monotonic time of the last probe of each node, if it may be reused."""
+        self._all_probes_asked = _NEVER
         self._answers_changed = _NEVER
         """Monotonic time at which an endpoint last began or ceased to respond."""
         self._held_until: float | None = None
@@ -227,14 +242,14 @@ class Poller:
         Args:
             compare_all: whether to compare the revisions of all members even if they look consistent.
             is_repeat: whether the caller is waiting for something and has just polled. The nodes can then be
-                up to `MAX_NODES_REUSE` seconds old, unless one of them runs without responding.
+                up to `STEADY_NODE_REUSE` seconds old, except one that runs without responding.
         """
-        asked = time.monotonic()
-        deadline = asked + timeout
+        deadline = time.monotonic() + timeout
         with self._cv:
+            asked = time.monotonic()
             self._early_members = {}
             reused = {"nodes"} if is_repeat and asked < self._nodes_due and self._all_answer() else set()
-            self._wake_all(reused)
+            self._wake_all(reused, is_repeat=is_repeat)
             # Workers notify the condition only while this counter is positive.
             self._waiting += 1
             while True:
@@ -330,6 +345,16 @@ class Poller:
         rows = join_rows(self._known.members, self._known.nodes, self._known.readings)
         return all(row.reading.answered for row in rows if row.node and row.node.run_state.may_serve)
 
+    def _steady_nodes(self, now: float) -> set[str]:
+        """Return the nodes that need no probe, because their members' statuses would have shown a change."""
+        oldest = max(self._all_probes_asked, now - STEADY_NODE_REUSE)
+        return {
+            row.node.name
+            for row in join_rows(self._known.members, self._known.nodes, self._known.readings)
+            if row.node and row.node.run_state is RunState.RUNNING and row.reading.answering_since is not None
+            if self._probe_began.get(row.node.name, _NEVER) > max(oldest, row.reading.answering_since)
+        }
+
     def _hanging(self, since: float) -> set[str]:
         """Return the workers whose current poll started before `since`. Their results are stale."""
         workers = {**self._workers, **self._side}
@@ -367,7 +392,9 @@ class Poller:
             self._publish_at = when
             self._turn_by(when)
 
-    def _wake_all(self, but: Container[str] = ()) -> None:
+    def _wake_all(self, but: Container[str] = (), *, is_repeat: bool = False) -> None:
+        if not is_repeat:
+            self._all_probes_asked = time.monotonic()
         for worker in self._workers.values():
             worker.wake(again=True)
         for name, worker in self._side.items():
@@ -645,12 +672,19 @@ class Poller:
             self._known.alarms, self._known.alarms_error = alarms, error.message if error is not None else ""
 
     def _read_nodes(self) -> None:
-        known = self._known
+        known, provider = self._known, self.provider
         members, nodes, error, began = known.members, known.nodes, "", time.monotonic()
+        with self._cv:
+            steady = self._steady_nodes(began) if self._probe_began else set()
         try:
             if self._remote is not None:
                 self._remote.discover(members)
-            nodes = cast("HasNodes", self.provider).nodes()
+            if steady:
+                nodes = cast("ProbesEachNode", provider).nodes_reusing(steady)
+            else:
+                nodes = cast("HasNodes", provider).nodes()
+            if self._probes_each_node:
+                self._probe_began |= {node.name: began for node in nodes if node.name not in steady}
         except ProviderError as problem:
             error = problem.message
         finally:

@@ -336,3 +336,43 @@ def test_quick_polls_of_an_election_list_the_nodes_only_after_a_change(slow_node
     watch.until(lambda state: state.seq > lost.seq + 30)
     assert provider.listed <= before + 3
     assert not poller.fresh(60, is_repeat=True).provider_error
+
+
+class ProbedNodes(EndpointsProvider):
+    """Records which nodes would be probed. It proves nothing about SSH."""
+
+    def __init__(self, cluster):
+        super().__init__("test", cluster.urls)
+        self.probed = set()
+        self.all = tuple(Node(p.name, RunState.RUNNING, peer_urls=(p.peer_url,)) for p in cluster.procs)
+
+    def nodes(self):
+        return self.nodes_reusing(())
+
+    def nodes_reusing(self, names):
+        self.probed |= {node.name for node in self.all if node.name not in names}
+        return self.all
+
+
+def test_waits_probe_only_the_nodes_whose_members_have_not_kept_responding(tmp_path, monkeypatch):
+    monkeypatch.setattr("etcdtui.runtime.polling.poller.MAX_NODES_REUSE", 0)
+    monkeypatch.setattr("etcdtui.runtime.polling.poller.STEADY_NODE_REUSE", 600)
+    with running(tmp_path, 3) as cluster:
+        watch, provider = Watch(), ProbedNodes(cluster)
+        with contextlib.closing(Poller(provider, watch, refresh=600)) as poller:
+
+            def probed(*, is_repeat):
+                wait_until(lambda: not poller._side["nodes"].busy, "the nodes are listed")
+                provider.probed = set()
+                poller.fresh(60, is_repeat=is_repeat)
+                return provider.probed
+
+            poller.start()
+            watch.until(settled(3))
+            assert probed(is_repeat=False) == probed(is_repeat=False) == {"n1", "n2", "n3"}
+            assert probed(is_repeat=True) == set()
+            cluster.procs[0].kill()
+            wait_until(lambda: probed(is_repeat=True) == {"n1"}, "only the silent node is probed")
+            assert probed(is_repeat=False) == {"n1", "n2", "n3"}
+            monkeypatch.setattr("etcdtui.runtime.polling.poller.STEADY_NODE_REUSE", 0)
+            assert probed(is_repeat=True) == {"n1", "n2", "n3"}
