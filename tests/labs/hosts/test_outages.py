@@ -244,6 +244,7 @@ def test_wrong_account_prompts_once_and_reports_the_login_methods(
     assert len([p for p in prompter.prompts if "ghost@n1" in p]) == 1
 
 
+@pytest.mark.long
 def test_start_reports_a_missing_binary_and_a_full_disk(
     lab: Lab, cluster: LabCluster, tmp_path: Path
 ) -> None:

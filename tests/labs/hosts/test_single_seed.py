@@ -94,6 +94,7 @@ class Kubespray(LabCluster):
         machine.run("systemctl", "daemon-reload")
 
 
+@pytest.mark.long
 def test_kubespray_layout_needs_no_flags(hosts, tmp_path):
     make_pki(tmp_path / "pki", ips=("127.0.0.1", *(machine.address for machine in hosts.nodes)))
     cli, config = cli_with_alias(hosts, tmp_path)
