@@ -137,10 +137,14 @@ def test_refusal_by_the_lock_is_logged(cluster, monkeypatch):
     assert [record["result"] for record in logged(cluster, "refused")] == ["ann has the lock"]
 
 
-def test_refused_plan_needs_no_cleanup(cluster, guarded):
+def test_only_a_plan_that_has_changed_something_needs_a_cleanup(cluster, guarded):
     cluster.__class__ = type("OwnedCluster", (Owned, Cluster), {})
-    run(guarded("never"), cluster)
+    restart = planned(cluster)
+    assert run(guarded(""), cluster).outcome is Outcome.DONE
+    assert run(restart, cluster.crash(3)).outcome is Outcome.REFUSED
     assert cluster.count("end_plan") == 0
+    assert run(restart, cluster.recover(3)).outcome is Outcome.DONE
+    assert cluster.count("end_plan") == 1
 
 
 @pytest.mark.parametrize(("done", "to_undo"), [(1, f"to undo: {START}"), (2, "")])
