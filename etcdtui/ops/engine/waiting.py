@@ -44,7 +44,7 @@ def wait_for(
     report: Callable[[str], None],
     is_cancelled: Callable[[], bool] = lambda: False,
 ) -> tuple[WaitEnd, CheckResult]:
-    """Return why the wait ended, and the last result.
+    """Return the reason for the end of the wait, and the last result.
 
     A check that passes when the time is up may still complete its `stable_for` period.
     """

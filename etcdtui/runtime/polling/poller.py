@@ -92,7 +92,7 @@ MEMBER_LIST_INTERVAL = 10.0
 """Seconds after which the member list is read again even if no raft entry was applied."""
 NODES_REUSE, MAX_NODES_REUSE = 40, 0.8
 """Quick polls reuse a list of nodes for this many times as long as it took, up to a limit in seconds."""
-STEADY_NODE_REUSE = 2.5
+STEADY_PROBE_TTL = 2.5
 """Seconds for which ticks and waits reuse the probe of a node whose member has responded ever since."""
 GRACE = 0.3
 """Seconds that a tick waits for slow endpoints, such as SSH tunnels, unless something has changed."""
@@ -242,7 +242,7 @@ class Poller:
         Args:
             compare_all: whether to compare the revisions of all members even if they look consistent.
             is_repeat: whether the caller is waiting for something and has just polled. The nodes can then be
-                up to `STEADY_NODE_REUSE` seconds old, except one that runs without responding.
+                up to `STEADY_PROBE_TTL` seconds old, except a node that runs without responding.
         """
         deadline = time.monotonic() + timeout
         with self._cv:
@@ -347,7 +347,7 @@ class Poller:
 
     def _steady_nodes(self, now: float) -> set[str]:
         """Return the nodes that need no probe, because their members' statuses would have shown a change."""
-        oldest = max(self._all_probes_asked, now - STEADY_NODE_REUSE)
+        oldest = max(self._all_probes_asked, now - STEADY_PROBE_TTL)
         return {
             row.node.name
             for row in join_rows(self._known.members, self._known.nodes, self._known.readings)

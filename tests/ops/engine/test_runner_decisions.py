@@ -1,4 +1,4 @@
-"""What the runner decides, logs and reports for scripted guards and results. Proves nothing about etcd."""
+"""The runner's decisions, log and reports for scripted guards and results. Proves nothing about etcd."""
 
 from dataclasses import replace
 
@@ -185,7 +185,7 @@ def test_failure_shows_the_state_after_the_step(cluster):
 def test_progress_says_where_a_cancelled_plan_would_end(cluster):
     seen = []
     run(planned(cluster), cluster, progress=seen.append)
-    # Before the stop it can end at once. From then on it ends after the start.
+    # Before the stop, the plan can be cancelled at once. From then on, it first finishes the start.
     assert [p.end.steps for p in seen] == [0, *[2] * 7]
     assert {p.phase for p in seen if p.is_routine} == {StepPhase.GUARD, StepPhase.RUN}
 

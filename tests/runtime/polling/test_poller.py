@@ -356,7 +356,7 @@ class ProbedNodes(EndpointsProvider):
 
 def test_waits_probe_only_the_nodes_whose_members_have_not_kept_responding(tmp_path, monkeypatch):
     monkeypatch.setattr("etcdtui.runtime.polling.poller.MAX_NODES_REUSE", 0)
-    monkeypatch.setattr("etcdtui.runtime.polling.poller.STEADY_NODE_REUSE", 600)
+    monkeypatch.setattr("etcdtui.runtime.polling.poller.STEADY_PROBE_TTL", 600)
     with running(tmp_path, 3) as cluster:
         watch, provider = Watch(), ProbedNodes(cluster)
         with contextlib.closing(Poller(provider, watch, refresh=600)) as poller:
@@ -374,5 +374,5 @@ def test_waits_probe_only_the_nodes_whose_members_have_not_kept_responding(tmp_p
             cluster.procs[0].kill()
             wait_until(lambda: probed(is_repeat=True) == {"n1"}, "only the silent node is probed")
             assert probed(is_repeat=False) == {"n1", "n2", "n3"}
-            monkeypatch.setattr("etcdtui.runtime.polling.poller.STEADY_NODE_REUSE", 0)
+            monkeypatch.setattr("etcdtui.runtime.polling.poller.STEADY_PROBE_TTL", 0)
             assert probed(is_repeat=True) == {"n1", "n2", "n3"}
