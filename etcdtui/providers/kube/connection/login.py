@@ -159,7 +159,9 @@ def ca_file(cluster: Stanza, keys: Path) -> str:
     try:
         client_context(path)
     except OSError as error:
-        blocks = _CERTIFICATE.findall(Path(path).read_text(encoding="ascii"))
+        # Closing the provider removes `keys`, also while another thread connects.
+        with os_errors(ProviderError, path):
+            blocks = _CERTIFICATE.findall(Path(path).read_text(encoding="ascii"))
         if not (usable := [block for block in blocks if not ca_error(block)]):
             raise cluster.error("certificate-authority", f"no usable certificate: {error}") from None
         path = write_key("".join(usable).encode(), keys)

@@ -24,6 +24,7 @@ from etcdtui.providers.kube.connection import login
 from etcdtui.providers.kube.connection.access import Access
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
+from etcdtui.providers.kube.connection.login import ca_file
 from etcdtui.providers.kube.connection.stanzas import parse
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from tests.support.https import serving
@@ -511,3 +512,9 @@ def test_tabs_and_no_break_spaces_between_values_are_accepted(old, new):
 def test_indentation_with_a_tab_is_named(old, new, line):
     with pytest.raises(ValueError, match=f"^line {line}: it is indented with a tab; use spaces$"):
         parse(PASTED.replace(old, new))
+
+
+def test_ca_file_that_is_removed_while_connecting_is_a_provider_error(tmp_path, monkeypatch):
+    monkeypatch.setattr("etcdtui.providers.kube.connection.login.pem_file", lambda *_: f"{tmp_path}/gone.pem")
+    with pytest.raises(ProviderError, match=r"gone\.pem: No such file"):
+        ca_file(None, tmp_path)
