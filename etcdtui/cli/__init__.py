@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import atexit
-import contextlib
 import os
 import sys
 from collections.abc import Sequence
@@ -21,12 +20,14 @@ def run() -> None:
     @atexit.register
     def end_process() -> None:
         if code is not None:
-            for stream in filter(None, (sys.stdout, sys.stderr)):
-                with contextlib.suppress(OSError, ValueError):
-                    stream.flush()
+            from etcdtui.paths import discard_unwritable
+
+            for stream in (sys.stdout, sys.stderr):
+                discard_unwritable(stream)
             os._exit(code)
 
     code = main()
+    sys.exit(code)  # keeps the exit code if the handler is interrupted
 
 
 def main(argv: Sequence[str] | None = None) -> int:
