@@ -136,7 +136,7 @@ class Poller:
         self._note: Callable[[], str] = provider.note if isinstance(provider, HasFindings) else str
         self._place: Callable[[], str] = provider.place if isinstance(provider, HasClusterIdentity) else str
         self._remote = provider if isinstance(provider, Remote) else None
-        self._probes_each_node = isinstance(provider, ProbesEachNode)
+        self._prober = provider if isinstance(provider, ProbesEachNode) else None
         self._watcher = provider if isinstance(provider, WatchesNodes) else None
         self.refresh = refresh
         self.timeout = timeout
@@ -168,8 +168,9 @@ class Poller:
         self._nodes_due = _NEVER
         """Monotonic time until which quick polls reuse the list of nodes."""
         self._probe_began: dict[str, float] = {}
-        """Monotonic time of the last probe of each node, if it may be reused."""
+        """Monotonic time of the last probe of each node."""
         self._all_probes_asked = _NEVER
+        """Monotonic time of the last request to probe every node. Earlier probes are not reused."""
         self._answers_changed = _NEVER
         """Monotonic time at which an endpoint last began or ceased to respond."""
         self._held_until: float | None = None
@@ -672,19 +673,18 @@ class Poller:
             self._known.alarms, self._known.alarms_error = alarms, error.message if error is not None else ""
 
     def _read_nodes(self) -> None:
-        known, provider = self._known, self.provider
+        known = self._known
         members, nodes, error, began = known.members, known.nodes, "", time.monotonic()
         with self._cv:
-            steady = self._steady_nodes(began) if self._probe_began else set()
+            steady = self._steady_nodes(began) if self._prober else set()
         try:
             if self._remote is not None:
                 self._remote.discover(members)
-            if steady:
-                nodes = cast("ProbesEachNode", provider).nodes_reusing(steady)
+            if self._prober and steady:
+                nodes = self._prober.nodes_reusing(steady)
             else:
-                nodes = cast("HasNodes", provider).nodes()
-            if self._probes_each_node:
-                self._probe_began |= {node.name: began for node in nodes if node.name not in steady}
+                nodes = cast("HasNodes", self.provider).nodes()
+            self._probe_began |= {node.name: began for node in nodes if node.name not in steady}
         except ProviderError as problem:
             error = problem.message
         finally:
