@@ -63,7 +63,7 @@ from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
 from etcdtui.ops.engine.safety.data_checks import foreign_data
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.verifications import CheckResult, run_check
-from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, poller, wait_for
+from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, poll_during_wait, wait_for
 from etcdtui.providers.operation import Operation, observed_by
 from etcdtui.providers.owned import HasOwner
 from etcdtui.providers.timeouts import extended_timeouts
@@ -511,7 +511,7 @@ class _Run:
         """
         if (check := step.verify) is None:
             return did
-        poll = poller(self._fresh)
+        poll = poll_during_wait(self._fresh)
 
         def evaluate() -> CheckResult:
             state = self.state = poll()
@@ -523,6 +523,7 @@ class _Run:
             evaluate,
             step.verify_timeout,
             lambda text: self._report(StepPhase.VERIFY, text),
+            lambda error: f"the cluster could not be read: {sanitize(str(error))}",
             lambda: self.cancel.is_set() and can_end_wait(self.plan, self.index),
         )
         if end is WaitEnd.DONE:

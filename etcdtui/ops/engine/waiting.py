@@ -10,7 +10,6 @@ from typing import Protocol
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.verifications import CheckResult
 
 CHECK_INTERVAL = 0.1
@@ -25,7 +24,7 @@ class Poll(Protocol):
     def __call__(self, *, is_repeat: bool) -> ClusterState: ...
 
 
-def poller(poll: Poll) -> Callable[[], ClusterState]:
+def poll_during_wait(poll: Poll) -> Callable[[], ClusterState]:
     """Return a function that polls during one wait. Its later calls may reuse a recent list of nodes."""
     calls = itertools.count()
     return lambda: poll(is_repeat=next(calls) > 0)
@@ -42,6 +41,7 @@ def wait_for(
     check: Callable[[], CheckResult],
     timeout: float,
     report: Callable[[str], None],
+    describe_error: Callable[[EtcdtuiError], str],
     is_cancelled: Callable[[], bool] = lambda: False,
 ) -> tuple[WaitEnd, CheckResult]:
     """Return the reason for the end of the wait, and the last result.
@@ -54,7 +54,7 @@ def wait_for(
         try:
             result = check()
         except EtcdtuiError as error:
-            result = CheckResult(False, f"the cluster could not be read: {sanitize(str(error))}")
+            result = CheckResult(False, describe_error(error))
         now = time.monotonic()
         if (result.done, result.lost) != kind:
             kind, since = (result.done, result.lost), now

@@ -27,7 +27,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor, report_progress, startable, stop
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
-from etcdtui.ops.engine.waiting import WaitEnd, poller, wait_for
+from etcdtui.ops.engine.waiting import WaitEnd, poll_during_wait, wait_for
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.executors import start_again
@@ -205,7 +205,7 @@ def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepRe
         stop(startable(context.provider), name, STOP_TIMEOUT)
         edited, timeout = edit(), rolling_steps.SETTLE_TIMEOUT
         start_again(name, context)
-    poll = poller(context.fresh)
+    poll = poll_during_wait(context.fresh)
 
     def is_back() -> CheckResult:
         state = poll()
@@ -227,7 +227,7 @@ def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepRe
 
 def _wait_for(check: Callable[[], CheckResult], timeout: float) -> str:
     """Return the text of a check once it passes. Raises NodeError if it fails permanently or times out."""
-    end, result = wait_for(check, timeout, report_progress)
+    end, result = wait_for(check, timeout, report_progress, lambda error: error.message)
     if end is not WaitEnd.DONE:
         raise NodeError(f"after {timeout:g} s: {result.text}" if end is WaitEnd.TIMED_OUT else result.text)
     return result.text
