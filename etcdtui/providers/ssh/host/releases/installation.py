@@ -25,6 +25,8 @@ _RUNNING, _NO_STATUS = "running", "none"
 
 # The command has its own session, so it survives a lost connection and has no terminal to prompt on.
 # dd limits the log: /run is in memory, and a prompt may repeat forever at the end of its input.
+# The script returns when the job closes its output. Until then the job may look dead: during an exec,
+# a process has no command line.
 _START = Script(
     r"""
 set -e
@@ -32,9 +34,10 @@ mkdir -p -m 700 "$1"
 rm -f "$1/status" "$1/log"
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l PATH="$PATH:/usr/sbin:/sbin"
 # shellcheck disable=SC2046
-nohup $(command -v setsid) sh -c '{ sh -c "$2"; code=$?; sleep 1; echo $code > "$1/status"; } 2>&1 |
-    dd bs=1 count=4000000 of="$1/log"' sh "$1" "$2" </dev/null >/dev/null 2>&1 &
-echo $! > "$1/pid"
+pid=$(nohup $(command -v setsid) sh -c 'echo $$; exec >/dev/null
+    { sh -c "$2"; code=$?; sleep 1; echo $code > "$1/status"; } 2>&1 |
+    dd bs=1 count=4000000 of="$1/log"' sh "$1" "$2" </dev/null 2>/dev/null &)
+echo "$pid" > "$1/pid"
 """,
     needs="dd mkdir nohup rm sleep",
     optional="setsid",

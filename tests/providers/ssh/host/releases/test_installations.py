@@ -89,3 +89,16 @@ def test_command_that_does_not_install_the_version_fails(tmp_path, monkeypatch, 
     monkeypatch.setattr(installation, "POLL_INTERVAL", 0.1)
     with pytest.raises(NodeError, match=words):
         installation.HostInstallation(releases_in(tmp_path / "bin")).plan_command(command, "3.5.32").run()
+
+
+def test_command_that_is_slow_to_start_is_not_taken_for_killed(tmp_path, monkeypatch):
+    # Like a process during an exec, this setsid does not show its arguments for a while.
+    (tmp_path / "setsid").write_text(
+        '#!/bin/sh\nA=$3 B=$5 C=$6 exec sh -c \'sleep 0.5; exec sh -c "$A" sh "$B" "$C"\'\n'
+    )
+    (tmp_path / "setsid").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    monkeypatch.setattr(installation, "JOB_DIR", str(tmp_path / "job"))
+    monkeypatch.setattr(installation, "POLL_INTERVAL", 0.1)
+    with pytest.raises(NodeError, match="exited with 3"):
+        installation.HostInstallation(releases_in(tmp_path / "bin")).plan_command("exit 3", "3.5.32").run()
