@@ -242,8 +242,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
         Raises ProviderError, with the first host's error, if no host is reachable.
         """
         hosts = self.hosts()
-        # This import runs during the logins.
-        import_module("etcdtui.etcd.rpc")
+        # This import runs during the logins and the first probes.
+        importing = run_in_daemon("import", partial(import_module, "etcdtui.etcd.rpc"))
         deadline = time.monotonic() + timeout
         for host in hosts.values():
             with contextlib.suppress(ProviderError):
@@ -258,6 +258,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
             first = next(iter(hosts.values()))
             raise ProviderError(f"{self.name}: no host can be reached: {first.connection.why()}")
         self._probe()
+        importing.result()
         if self._local is not None:
             self._connect_locally(self._local, timeout)
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
