@@ -14,12 +14,14 @@ demo: $(DEMO)
 JOBS ?= 8
 TESTS :=
 ONLY :=
-QUICK = $(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "not hosts and not kube and not long $(ONLY)" $(TESTS)
+DIST := worksteal
+QUICK = $(BIN)/python -m pytest -n $(JOBS) --dist $(DIST) -m "not hosts and not kube and not long $(ONLY)" $(TESTS)
 test: ONLY := and not slow
 # The most expensive tests. `make check` and CI run them too.
 test-slow: ONLY := and slow
+test-slow: DIST := loadgroup
 # Many etcd processes share the cores. One thread each and less frequent garbage collection reduce Go's overhead. The
-# other targets run etcd with Go's defaults.
+# long tests, the chaos runs and the benchmarks run their local etcd with Go's defaults.
 test test-slow: $(DEV) tools compiled
 	GOMAXPROCS=1 GOGC=400 $(QUICK)
 
@@ -62,10 +64,10 @@ test-discovery: $(DEV) lab-hosts
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts and discovery $(ONLY)" tests/labs/hosts'
 
 # The tests on Kubernetes, in such a namespace too, because they run Helm. Needs root, and a lab that is not running yet.
-# GOGC makes Kubernetes collect garbage less often. One file: make test-kube TESTS=FILE
+# Go's overhead is reduced as for `make test`. One file: make test-kube TESTS=FILE
 test-kube: JOBS := 3
 test-kube: lab-kube
-	GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "kube $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
+	GOMAXPROCS=1 GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "kube $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
 
 # The tests on control planes made by kubeadm, in such a namespace too. Needs root. One file: make test-kubeadm TESTS=FILE
 test-kubeadm: lab-kubeadm

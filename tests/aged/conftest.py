@@ -12,9 +12,11 @@ from tests.support.tools import CURRENT, OLD
 
 STORES = [
     # Together, the first three have every start of the WAL, a deposed leader and v2 keys.
-    pytest.param((3, OLD, 3), marks=pytest.mark.slow),
-    pytest.param((16, "3.5", 1), marks=pytest.mark.slow),
-    pytest.param((20, CURRENT, 3), marks=pytest.mark.slow),
+    # Each worker ages its own stores, so the tests of one store run on one worker.
+    *(
+        pytest.param(store, marks=[pytest.mark.slow, pytest.mark.xdist_group(f"seed{store[0]}")])
+        for store in ((3, OLD, 3), (16, "3.5", 1), (20, CURRENT, 3))
+    ),
     pytest.param((23, "3.5", 3), marks=pytest.mark.long),
     pytest.param((18, "3.6", 1), marks=pytest.mark.long),
     pytest.param((13, "3.7", 3), marks=pytest.mark.long),

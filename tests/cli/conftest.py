@@ -11,7 +11,7 @@ from etcdtui.providers.local.demo import open_demo
 from tests.cli.command import Cli
 from tests.support.tools import etcd
 
-FAST = ("--heartbeat-interval=50", "--election-timeout=500")
+FAST = ("--election-timeout=500",)
 
 
 @pytest.fixture

@@ -57,7 +57,7 @@ def session_on(provider: Provider, root: Path, **options: Any) -> Iterator[Sessi
     session = Session(
         provider,
         profile="lab",
-        refresh=0.2,
+        refresh=0.5,
         timeout=READ_TIMEOUT,
         audit=AuditLog(root / "audit.jsonl"),
         store=PlanStore(root / "plans"),

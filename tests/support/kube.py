@@ -1,6 +1,6 @@
 """A real Kubernetes cluster for tests: the lab in `tests.labs.kube`, or the one named by ``--kube-context``.
 
-All helpers use kubectl, so that a test's expected values do not come from the code under test.
+The helpers use kubectl or the lab's own client, so that expected values do not come from the code under test.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ import pytest
 import yaml
 
 from tests.labs.kube import images, settings
+from tests.labs.kube.api import Api
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing, release
 
@@ -146,7 +147,9 @@ class Place:
         return yaml.safe_dump(settings)
 
     def pods(self) -> dict[str, dict[str, Any]]:
-        return {p["metadata"]["name"]: p for p in self.get("pods")["items"]}
+        # Most waits poll this, and each run of kubectl costs 0.1 s of CPU.
+        listed = _api().get(f"/api/v1/namespaces/{self.name}/pods") if self.kube.lab else self.get("pods")
+        return {p["metadata"]["name"]: p for p in listed["items"]}
 
     def ready(self) -> list[str]:
         """Return the names of the ready pods."""
@@ -203,6 +206,10 @@ def wait_until(condition: Callable[[], bool], what: str, timeout: float = 30, pa
         if (now := time.monotonic()) > deadline:
             raise TimeoutError(f"{what}: not within {timeout} s")
         time.sleep(max(pause, min((now - began) / 8, 2)))
+
+
+def _api() -> Api:
+    return Api(settings.from_environment())
 
 
 def _kubectl(lab: bool) -> str:

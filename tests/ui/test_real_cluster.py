@@ -16,10 +16,9 @@ from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
+from tests.providers.local.support import QUICK
 from tests.support.tools import etcd
 from tests.ui.pilot import shows, until
-
-QUICK = ("--heartbeat-interval=50", "--election-timeout=500")
 
 
 @pytest.fixture

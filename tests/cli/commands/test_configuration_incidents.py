@@ -33,7 +33,7 @@ from tests.support.etcd import (
 from tests.support.tools import etcd
 
 pytestmark = pytest.mark.usefixtures("patched_etcd")
-FAST = ("--heartbeat-interval=50", "--election-timeout=500")
+FAST = ("--election-timeout=500",)
 PEER_TLS = ("--peer-cert-file=peer.pem", "--peer-key-file=peer-key.pem", "--peer-trusted-ca-file=ca.pem")
 
 

@@ -19,6 +19,8 @@ AS_IN_THE_WILD = "docker.io/cnych/etcd:v3.4.13"
 """The image name that manifests/self-managed uses. The lab fills it with Debian's etcd."""
 BUSYBOX = Path("/bin/busybox")
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+ENV = (f"PATH={PATH}", "GOMAXPROCS=1")
+"""Many Go programs share the cores, so further threads would only add overhead."""
 DIRS = (
     "bin", "dev", "etc", "home", "lib", "lib64", "proc", "root", "run", "sys", "tmp", "usr", "usr/bin",
     "usr/local", "usr/local/bin", "var", "var/lib", "var/lib/etcd", "var/run", "var/run/etcd",
@@ -39,7 +41,7 @@ def make(s: Settings) -> None:
     """Write the image archive unless it already exists."""
     # Debian's etcd is not available on every machine.
     versions = [v for v in (DEBIAN, *BUILT.values()) if (FOLDER / v / "etcd").exists()]
-    out = s.cache_dir / f"images-{'-'.join(versions)}.tar"
+    out = s.cache_dir / f"images-2-{'-'.join(versions)}.tar"
     if out.exists():
         return
     part = out.with_suffix(".part")
@@ -126,7 +128,7 @@ class Archive:
             "architecture": "amd64",
             "os": "linux",
             "created": "2024-01-01T00:00:00Z",
-            "config": {"Env": ["PATH=" + PATH], "Cmd": [command], "WorkingDir": "/", **more},
+            "config": {"Env": ENV, "Cmd": [command], "WorkingDir": "/", **more},
             "rootfs": {"type": "layers", "diff_ids": [f"sha256:{layer}" for layer in layers]},
         }
         data = json.dumps(config).encode()

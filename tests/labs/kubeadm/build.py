@@ -18,7 +18,7 @@ from tests.support.releases import BUILT, FOLDER
 
 VERSION = "1.34.3"
 ETCD = BUILT["3.6"]
-LAYER = base.CACHE / f"kubeadm-1-{VERSION}-{ETCD}"
+LAYER = base.CACHE / f"kubeadm-2-{VERSION}-{ETCD}"
 """Increment the first number whenever the contents change."""
 COMPONENTS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler")
 IMAGES = "/opt/images.tar"

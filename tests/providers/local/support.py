@@ -19,7 +19,7 @@ from tests.support.etcd import etcdctl as run_etcdctl
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import CURRENT, etcd
 
-QUICK = ("--heartbeat-interval=50", "--election-timeout=500")
+QUICK = ("--election-timeout=500",)
 
 
 def wait_until(condition: Callable[[], bool], what: str, timeout: float = 20) -> None:

@@ -105,7 +105,7 @@ def test_cluster_is_never_split_whatever_is_left_of_the_local_member(tmp_path):
         with on_host_of(own, tmp_path, command=own.argv) as cli:
 
             def assert_refused(*command):
-                done = cli(*command, *FORCED)
+                done = cli.here(*command, *FORCED)
                 assert done.returncode == REFUSED and "--ssh" in one_line(done), done.stdout + done.stderr
 
             snapshot = str(tmp_path / "saved.db")

@@ -152,6 +152,7 @@ def test_claim_expires_without_a_heartbeat(tmp_path: Path, monkeypatch: pytest.M
         while time.monotonic() < deadline:
             with second.held() as theirs:
                 assert ours and not theirs
+            time.sleep(interval / 10)
     assert not storage.sizes()
     storage.create("c1.saving", b"of a machine that lost its power")
     deadline = time.monotonic() + scaled_timeout(20)
@@ -160,6 +161,7 @@ def test_claim_expires_without_a_heartbeat(tmp_path: Path, monkeypatch: pytest.M
             if theirs:
                 break
         assert time.monotonic() < deadline
+        time.sleep(interval / 10)
     assert not storage.sizes()
 
 

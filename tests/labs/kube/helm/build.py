@@ -33,7 +33,7 @@ def load_images(lab):
     """Import ``localhost/VARIANT/etcd:VERSION-r1`` for etcd 3.5 and 3.6, unless they are up to date."""
     versions = (BUILT["3.5"], BUILT["3.6"])
     texts = [file.read_text() for file in sorted(SOURCES.rglob("*.sh"))]
-    digest = hashlib.sha256(repr((versions, texts)).encode()).hexdigest()
+    digest = hashlib.sha256(repr((versions, texts, images.ENV)).encode()).hexdigest()
     with (lab.state_dir / "imported-for-helm").open("a+") as stamp, tempfile.NamedTemporaryFile() as file:
         fcntl.flock(stamp, fcntl.LOCK_EX)
         stamp.seek(0)
