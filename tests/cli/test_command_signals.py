@@ -56,6 +56,7 @@ def down(cli: Cli) -> list[str]:
 
 
 @pytest.mark.timeout(150)
+@pytest.mark.slow
 def test_first_signal_finishes_the_node_and_second_signal_prints_how_to_resume(demo: Cli) -> None:
     """Also checks that another console is shown the lock holder in the meantime."""
     with started(demo, "rolling-restart", "demo", "--yes") as process:

@@ -23,7 +23,7 @@ from tests.support.consoles import cluster, console, do, done, prepare, ready
 from tests.support.etcd import etcdctl
 from tests.support.tools import CURRENT, etcd
 
-pytestmark = pytest.mark.timeout(120)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
 
 def stop(session: Session, *names: str) -> None:

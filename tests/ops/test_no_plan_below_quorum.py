@@ -96,6 +96,7 @@ def next_launch(plan: Plan, done: int, world: World, rng: Random) -> Plan:
 @pytest.mark.parametrize(
     "chunk", [pytest.param(n, marks=[pytest.mark.long] * (n >= QUICK)) for n in range(CHUNKS)]
 )
+@pytest.mark.slow
 def test_no_step_of_any_plan_leaves_fewer_voters_than_quorum(chunk: int) -> None:
     ends: Counter[str] = Counter()
     completed: Counter[str] = Counter()

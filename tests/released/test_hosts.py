@@ -31,8 +31,8 @@ ADDRESS_OF = {
 @pytest.mark.parametrize(
     "profiles",
     [
-        pytest.param("seed-address seed-alias swapped", marks=pytest.mark.slow),
-        pytest.param("addresses aliases", marks=pytest.mark.long),
+        pytest.param("seed-address swapped", marks=pytest.mark.slow),
+        pytest.param("seed-alias addresses aliases", marks=pytest.mark.long),
     ],
 )
 def test_released_values_and_plans_hold_on_ssh_hosts(profiles):

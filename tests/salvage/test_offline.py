@@ -182,6 +182,7 @@ def test_memory_does_not_grow_with_the_database(tmp_path):
     assert large[1] < small[1] + 10
 
 
+@pytest.mark.slow
 def test_mutated_files_never_crash_a_reader(tmp_path):
     files = fuzz.make_input(tmp_path)
     for seed in range(60):

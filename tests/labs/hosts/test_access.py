@@ -32,8 +32,11 @@ from tests.support.tools import release
 pytestmark = pytest.mark.timeout(150)
 
 
-def test_login_and_sudo_passwords_are_asked_once(lab: Lab, cluster: LabCluster, tmp_path: Path) -> None:
-    """They are also used to set up a new host, and never appear in a file or log."""
+@pytest.mark.parametrize("adds_a_host", [False, pytest.param(True, marks=pytest.mark.long)])
+def test_login_and_sudo_passwords_are_asked_once(
+    lab: Lab, cluster: LabCluster, tmp_path: Path, adds_a_host: bool
+) -> None:
+    """They never appear in a file or log."""
     prompter = Answers(pat="pat-secret")
     hosts = ("pat@n1", "pat@n2", "n3", "pat@n4")
     config = tmp_path / "config"
@@ -49,16 +52,17 @@ def test_login_and_sudo_passwords_are_asked_once(lab: Lab, cluster: LabCluster, 
     ):
         seen.settled()
         # Change the membership before restarting a node, because etcd requires all members connected for 5 s.
-        seen.done("add-member", node="n4", name="fourth")
-        assert seen.row("n4").member.name == "fourth"
-        assert 'ETCD_NAME="fourth"' in lab["n4"].run("cat", "/etc/default/etcd")
-        assert lab["n4"].run("stat", "-c", "%a %U", "/etc/default/etcd") == "600 etcd\n"
-        seen.done("remove-member", "n4")
+        if adds_a_host:
+            seen.done("add-member", node="n4", name="fourth")
+            assert seen.row("n4").member.name == "fourth"
+            assert 'ETCD_NAME="fourth"' in lab["n4"].run("cat", "/etc/default/etcd")
+            assert lab["n4"].run("stat", "-c", "%a %U", "/etc/default/etcd") == "600 etcd\n"
+            seen.done("remove-member", "n4")
         # A restart needs root twice, for the stop and for the start.
         seen.done("restart-node", "n2")
     kinds = [prompt.split(" of ")[0] for prompt in prompter.prompts]
     # n1 is the template for n4, so its files are read with sudo too.
-    assert sorted(kinds) == ["password"] * 2 + ["sudo password"] * 3
+    assert sorted(kinds) == ["password"] * 2 + ["sudo password"] * (3 if adds_a_host else 1)
     output = (tmp_path / "audit.jsonl").read_text() + "".join(
         p.read_text() for p in (tmp_path / "plans").rglob("*") if p.is_file()
     )

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextlib import contextmanager
+
 import pytest
 
 from etcdtui.errors import GuardRefused
@@ -59,19 +61,40 @@ def messages(seen):
     ]
 
 
-def test_restart_is_refused_while_files_or_settings_would_keep_a_member_out(hosts, tmp_path):
-    cluster, (n1, n2, n3) = PeerTlsCluster(hosts, tmp_path / "pki"), hosts.nodes
+@contextmanager
+def with_peer_tls(hosts, root):
+    cluster = PeerTlsCluster(hosts, root / "pki")
     for machine in hosts.nodes:
         cluster.issue(machine)
     cluster.up()
-    with opened(hosts, tmp_path) as seen:
+    with opened(hosts, root) as seen:
         seen.settled()
-        assert messages(seen) == []
+        yield cluster, seen
+
+
+def test_restart_is_refused_while_files_or_settings_would_keep_a_member_out(hosts, tmp_path):
+    n1, _, n3 = hosts.nodes
+    with with_peer_tls(hosts, tmp_path) as (cluster, seen):
         assert read_facts(seen.provider, seen.session.state(), 60).unchecked == ()
         assert "PRIVATE" not in repr(seen.provider.node_config("n1"))
 
         cluster.issue(n3, days=-1)
         assert f"the peer certificate of n3 ({PEER}/peer.pem) expired" in refusal(seen, "restart-node", "n1")
+        cluster.issue(n3)
+        original = n1.run("cat", ENV_FILE)
+        n1.write(ENV_FILE, f"{original}\nETCD_DATA_DIR=/var/lib/etcd/other\n")
+        assert "has no member data" in refusal(seen, "rolling-restart")
+        n1.write(ENV_FILE, original)
+        assert "allow a restart" in " ".join(
+            seen.session.prepare("restart-node", seen.row("n1")).consequences
+        )
+
+
+@pytest.mark.long
+def test_further_faults_of_files_and_settings_are_named(hosts, tmp_path):
+    n1, n2, n3 = hosts.nodes
+    with with_peer_tls(hosts, tmp_path) as (cluster, seen):
+        assert messages(seen) == []
         cluster.issue(n3, usages=[SERVER])
         assert "clientAuth" in refusal(seen, "rolling-restart")
         cluster.issue(n3)
@@ -88,7 +111,6 @@ def test_restart_is_refused_while_files_or_settings_would_keep_a_member_out(host
         for line, text in (
             ("ETCD_QUOTA_BACKEND_BYTES=8GB", f"quota-backend-bytes=8GB ({ENV_FILE}) is not an integer"),
             ("ETCD_LISTEN_METRICS_URLS=http://192.0.2.1:2382", "does not have the address 192.0.2.1"),
-            ("ETCD_DATA_DIR=/var/lib/etcd/other", "has no member data"),
             (f"ETCD_PEER_TRUSTED_CA_FILE={PEER}/gone.pem", "gone.pem) does not exist"),
         ):
             n1.write(ENV_FILE, f"{original}\n{line}\n")
@@ -101,10 +123,7 @@ def test_restart_is_refused_while_files_or_settings_would_keep_a_member_out(host
         unit = "/etc/systemd/system/kvstore.service"
         n2.run("sh", "-c", f"sed -i 's/--heartbeat-interval/--heartbeat/' {unit}; systemctl daemon-reload")
         assert "flag provided but not defined: -heartbeat" in refusal(seen, "restart-node", "n2")
-
-        assert "allow a restart" in " ".join(
-            seen.session.prepare("restart-node", seen.row("n1")).consequences
-        )
+        # The fault of another member does not block this restart.
         seen.done("restart-node", "n1")
 
 

@@ -89,6 +89,7 @@ def test_additional_host_is_set_up_like_its_sibling(lab: Lab, mixed: LabCluster,
             assert lab["n4"].run("pgrep", "-x", "etcd", check=False) == ""
 
 
+@pytest.mark.long
 def test_member_with_a_lost_disk_is_replaced_on_the_same_host(
     lab: Lab, mixed: LabCluster, tmp_path: Path
 ) -> None:

@@ -35,10 +35,21 @@ def test_add_member_is_refused_without_etcd_or_disk_space(hosts: Lab, tmp_path: 
         spare.run("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", "/srv")
         refused("only 1.0 MB free for /srv/kv")
         spare.run("umount", "/srv")
-        with opened(hosts, tmp_path / "other", hosts=("n1", "n2", "n3", "n4")) as other:
-            other.settled()
-            seen.done("add-member")
-            # The other console has seen only the unused unit of Debian's package there.
-            watched = other.provider.hosts()["n4"]
-            assert watched.probe(full=True).processes and watched.etcd.unit == "kvstore.service"
+        assert seen.session.prepare("add-member").steps
+
+
+@pytest.mark.long
+def test_another_console_finds_the_unit_of_an_added_member(hosts: Lab, tmp_path: Path) -> None:
+    LabCluster(hosts, ("unit",) * 3).up()
+    names = ("n1", "n2", "n3", "n4")
+    with (
+        opened(hosts, tmp_path, hosts=names) as seen,
+        opened(hosts, tmp_path / "other", hosts=names) as other,
+    ):
+        seen.settled()
+        other.settled()
+        seen.done("add-member")
+        # The other console has seen only the unused unit of Debian's package there.
+        watched = other.provider.hosts()["n4"]
+        assert watched.probe(full=True).processes and watched.etcd.unit == "kvstore.service"
         assert len(seen.session.fresh(5).voters) == 4

@@ -29,7 +29,8 @@ def log_in(place: Place, folder: Path, number: int, seconds: float | None) -> No
     (folder / "new").rename(folder / "credential")
 
 
-@pytest.mark.parametrize("seconds", [None, pytest.param(10.0, marks=pytest.mark.long)])
+@pytest.mark.long
+@pytest.mark.parametrize("seconds", [None, 10.0])
 def test_expired_token_is_renewed_without_a_visible_error(
     three: Place, tmp_path: Path, seconds: float | None
 ) -> None:

@@ -14,6 +14,7 @@ from tests.support.kube import Place, wait_until
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(500)]
 
 
+@pytest.mark.long
 def test_self_registering_set_is_scaled_and_repaired(place: Place, tmp_path: Path) -> None:
     place.self_managed(3)
     place.wait_ready(3)

@@ -57,8 +57,15 @@ def save_with_cronjob_command(cli):
     return cli.json(*args, "-o", "json")["file"]
 
 
-@pytest.mark.slow
-def test_snapshots_of_a_busy_cluster_match_etcdutl_and_restore(any_s3, cli, tmp_path):
+@pytest.mark.parametrize(
+    "restored",
+    [
+        pytest.param(("file.db", ".age"), marks=pytest.mark.slow, id="some"),
+        pytest.param((".db", ".age"), marks=pytest.mark.long, id="all"),
+    ],
+)
+def test_snapshots_of_a_busy_cluster_match_etcdutl_and_restore(any_s3, cli, tmp_path, restored):
+    """etcdutl judges every snapshot. Those whose names end as in `restored` are also restored."""
     pyrage = pytest.importorskip("pyrage")
     if (installed := find()) is None:
         pytest.skip("there is no etcdutl to compare with")
@@ -96,6 +103,8 @@ def test_snapshots_of_a_busy_cluster_match_etcdutl_and_restore(any_s3, cli, tmp_
             judged = json.loads(subprocess.run(status, capture_output=True, check=True).stdout)
             assert (record.revision, record.hash) == (judged["revision"], judged["hash"]), location
             revisions.append(record.revision)
+            if not name.endswith(restored):
+                continue
             done = cli(
                 "restore", location, "demo", "--identity", str(identity), "--yes", "--override", "demo"
             )

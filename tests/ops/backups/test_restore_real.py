@@ -24,6 +24,7 @@ from tests.support.object_storage import BUCKET
 __all__ = ["cli", "demo"]
 
 
+@pytest.mark.slow
 def test_restore_and_verify_trust_the_file_over_its_record(demo: Cli, tmp_path: Path) -> None:
     """Earlier versions recorded a revision from a free page, and counted the keys at that revision."""
     etcdctl(attach_demo(demo.demo), "put", "color", "blue")

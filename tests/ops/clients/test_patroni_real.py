@@ -54,6 +54,7 @@ def test_quorum_is_followed_through_the_steps(size, down, steps, interrupts):
     assert interrupts_quorum(plan, simple(size, down)) is interrupts
 
 
+@pytest.mark.slow
 def test_review_depends_on_quorum_pause_and_failsafe_mode(tmp_path):
     with (
         cluster(tmp_path / "c", 3, OLD, ("--enable-v2=true",)) as provider,

@@ -40,6 +40,7 @@ def serves(session: Session, names: list[str]) -> None:
 
 
 @pytest.mark.timeout(90)
+@pytest.mark.slow
 def test_stale_add_member_plan_does_not_touch_a_newer_member(tmp_path: Path) -> None:
     """The new n2 has the same name as the first one, and possibly the same peer URL."""
     with lab(tmp_path, 1) as session:
@@ -108,6 +109,7 @@ def test_plans_of_another_cluster_with_the_same_name_are_not_offered(tmp_path: P
 
 
 @pytest.mark.timeout(60)
+@pytest.mark.slow
 def test_resumed_free_space_starts_over_if_the_database_is_full_again(tmp_path: Path) -> None:
     with lab(tmp_path, 1, "--quota-backend-bytes=16000000") as session:
         fill(session.provider, 100, until_full=True)
@@ -124,6 +126,7 @@ def test_resumed_free_space_starts_over_if_the_database_is_full_again(tmp_path: 
 
 
 @pytest.mark.timeout(120)
+@pytest.mark.slow
 def test_undo_of_a_stale_restore_does_not_touch_a_later_restore(tmp_path: Path) -> None:
     """While all nodes are down, only their data shows that they now belong to another cluster."""
     with cluster(tmp_path / "c", 1) as provider:

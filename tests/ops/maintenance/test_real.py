@@ -62,6 +62,7 @@ def free_bytes(session: Session) -> list[int]:
 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
+@pytest.mark.slow
 def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> None:
     with cluster(tmp_path / "c", version=version) as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -129,6 +130,7 @@ def test_compaction_without_a_response_has_an_unknown_outcome(
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
+@pytest.mark.slow
 def test_physical_compaction_waits_for_every_member(tmp_path: Path, version: str) -> None:
     """Defragmenting a lagging member that still has the history would reclaim nothing."""
     with cluster(tmp_path / "c", version=version) as provider, console(provider, tmp_path) as session:

@@ -31,6 +31,7 @@ def no_tool(_binary):
 
 
 @pytest.mark.usefixtures("patched_etcd")
+@pytest.mark.slow
 def test_replay_raises_no_alarm_below_the_quota_of_the_node(tmp_path, monkeypatch):
     monkeypatch.setattr(data_dir, "restore_tool", no_tool)
     with cluster(tmp_path, 1, options=(f"--quota-backend-bytes={8 << 30}",)) as provider:

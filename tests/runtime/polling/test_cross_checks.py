@@ -47,6 +47,7 @@ class Cluster:
         return PollerState(readings, tuple(Member(member) for member in order), members_known=True)
 
 
+@pytest.mark.slow
 def test_busy_healthy_members_never_look_diverged():
     suspected = 0
     for seed in range(1500):

@@ -49,12 +49,18 @@ def directory(tmp_path_factory):
         yield provider.directory
 
 
-@pytest.mark.slow
-def test_delay_changes_no_plan_and_no_finding(directory, tmp_path):
+@pytest.mark.parametrize(
+    "names",
+    [
+        pytest.param(("nodes", "one status"), marks=pytest.mark.slow, id="some"),
+        pytest.param(("every status", "member list"), marks=pytest.mark.long, id="others"),
+    ],
+)
+def test_delay_changes_no_plan_and_no_finding(directory, tmp_path, names):
     def open_session():
         return session_on(LocalProvider(directory), tmp_path)
 
-    assert_delays_change_nothing(open_session, "n3", STAGES, seconds=1)
+    assert_delays_change_nothing(open_session, "n3", {name: STAGES[name] for name in names}, seconds=1)
 
 
 class Hindered(LocalProvider):

@@ -161,6 +161,7 @@ def test_foreign_data_and_configuration_are_not_overwritten(stage: Stage) -> Non
     assert (stage.root / "etc/m2.yaml").read_text() == "name: somebody's\n"
 
 
+@pytest.mark.slow
 def test_preflight_is_retried_after_a_lost_connection(stage: Stage) -> None:
     (stage.root / "etc").mkdir()
     (stage.root / "etc/m2.yaml").write_text("name: somebody's\n")
@@ -349,6 +350,7 @@ def test_missing_data_dir_is_both_a_warning_and_a_finding() -> None:
 
 
 @pytest.mark.timeout(120)
+@pytest.mark.slow
 def test_wizard_backend_checks_hosts_and_saves_the_profile(stage: Stage, tmp_path: Path) -> None:
     """Tests the wizard's backend without its UI: preflight checks, preview and the saved profile."""
     values = {

@@ -296,6 +296,7 @@ def said(plan: Plan | str, state: ClusterState) -> str:
 
 
 @pytest.mark.parametrize("stopped", [0, 1, SIZE])
+@pytest.mark.slow
 def test_no_plan_is_harmful_for_any_pair_of_deviations(
     offline: Any, stopped: int, request: pytest.FixtureRequest
 ) -> None:
