@@ -118,7 +118,7 @@ class Machine:
         for generator in (self.root / "lib/systemd/system-generators").glob("systemd-*"):
             if generator.name != "systemd-fstab-generator":
                 (etc / "systemd" / "system-generators" / generator.name).symlink_to(os.devnull)
-        # Many Go programs share the cores, so further threads would only add overhead.
+        # Many Go processes share the cores, so further threads would only add overhead.
         (etc / "systemd" / "system.conf").write_text("[Manager]\nDefaultEnvironment=GOMAXPROCS=1\n")
         for name in old_tools.TOOLS:
             tool = self.root / "usr/local/bin" / name

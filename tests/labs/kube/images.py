@@ -20,7 +20,7 @@ AS_IN_THE_WILD = "docker.io/cnych/etcd:v3.4.13"
 BUSYBOX = Path("/bin/busybox")
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 ENV = (f"PATH={PATH}", "GOMAXPROCS=1")
-"""Many Go programs share the cores, so further threads would only add overhead."""
+"""Many Go processes share the cores, so further threads would only add overhead."""
 DIRS = (
     "bin", "dev", "etc", "home", "lib", "lib64", "proc", "root", "run", "sys", "tmp", "usr", "usr/bin",
     "usr/local", "usr/local/bin", "var", "var/lib", "var/lib/etcd", "var/run", "var/run/etcd",
