@@ -71,6 +71,11 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         items[:] = wanted
 
 
+def pytest_collection_finish() -> None:
+    """Keep the garbage collector from scanning all modules and tests again and again."""
+    gc.freeze()
+
+
 @pytest.fixture
 def patched_etcd() -> None:
     """Skip a test that expects no warnings if the only available etcd has known issues."""

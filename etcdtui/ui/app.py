@@ -190,8 +190,9 @@ class EtcdtuiApp(AppActions):
         if not self.is_headless:
             # This affects only threads that start later.
             use_single_malloc_arena()
-            # This keeps about 4,000 allocations of garbage, but a collection would delay the first poll.
-            gc.freeze()
+
+        # This keeps about 4,000 allocations of garbage, but a collection would delay the first poll.
+        gc.freeze()
         gc.enable()
         self._cleanups = [
             self.exit_on_signal(),
