@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import itertools
 import uuid
 
 import pytest
 
+from etcdtui.errors import NodeError
 from etcdtui.ops.arguments.settings import Restart
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Outcome
@@ -22,6 +24,21 @@ def _secret(node, _args, _context):
 @verifier("test.not-n2")
 def _not_n2(node, _args, _context):
     return CheckResult(node != "n2", f"{node} was checked", lost=node == "n2")
+
+
+_crashes = itertools.cycle((True, False))
+
+
+@verifier("test.crash-loop")
+def _crash_loop(node, _args, _context):
+    """No state lasts, so only the number of crashes can end the wait before its timeout."""
+    lost = next(_crashes)
+    return CheckResult(not lost, f"{node} crashed", lost=lost, stable_for=60, counts_as_crash=True)
+
+
+@verifier("test.raises")
+def _raises(_node, _args, _context):
+    raise NodeError("the handshake failed")
 
 
 def _request(session):
@@ -50,3 +67,20 @@ def test_failed_node_is_rolled_back_and_undo_restores_the_others(tmp_path):
         steps = change_steps(request, changes[:1], Restart.OFFLINE)
         done(session.execute(make_plan(request, "test", "test", steps, (), ())))
         assert session.fresh(5).node("n1").pid not in (None, pid)
+
+
+@pytest.mark.parametrize(
+    ("check", "timeout", "reason"),
+    [("test.crash-loop", 30, "n1 crashed"), ("test.raises", 0.2, "after 0.2 s: the handshake failed")],
+)
+def test_change_is_rolled_back_if_its_check_never_passes(tmp_path, check, timeout, reason):
+    with cluster(tmp_path, nodes=1) as provider, console(provider, tmp_path) as session:
+        ready(session, 1)
+        (file := provider.directory / "n1.key").write_text("old")
+        request = _request(session)
+        change = NodeChange("n1", "n1", ("n1.key",), "test.secret", check, timeout=timeout)
+        steps = change_steps(request, [change], Restart.NONE)
+        result = session.execute(make_plan(request, "test", "test", steps, (), ()))
+        assert f"{reason}; rolled back: restored n1.key" in result.message
+        assert "after 30 s" not in result.message
+        assert file.read_text() == "old"
