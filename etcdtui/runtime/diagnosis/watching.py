@@ -9,6 +9,7 @@ from functools import partial
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.findings.settings import uncompacted_history
 from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.runtime.diagnosis.evidence import collect
@@ -28,9 +29,13 @@ class EarlyResults(NamedTuple):
 
 
 def outline(state: ClusterState) -> object:
-    """Return a value that changes when a member restarts, fails, joins or leaves, or another one leads."""
+    """Return a value that changes when a member restarts, fails, joins or leaves, or another one leads.
+
+    It also changes when the metrics show an uncompacted store, because only then is Kubernetes looked for.
+    """
     rows = [(row.key, row.state, row.node and (row.node.run_state, row.node.pid)) for row in state.rows]
-    return rows, state.members, state.leadership, state.alarms, state.revision_gaps, state.data_loss
+    store = state.alarms, state.revision_gaps, state.data_loss, uncompacted_history(state) is None
+    return rows, state.members, state.leadership, store
 
 
 def read_while_watching(

@@ -292,7 +292,7 @@ def test_quota_of_old_versions_comes_from_the_metrics(cli, tmp_path, version):
         assert "% of its quota" in message and "of 4.0 MB" in message
 
 
-@pytest.mark.long
+@pytest.mark.slow
 def test_store_that_nothing_compacts(cli, tmp_path):
     """A few keys are updated all the time: github.com/etcd-io/etcd/issues/11352"""
     with running(tmp_path / "c", 1, extra=["--quota-backend-bytes=16000000"]) as cluster:
