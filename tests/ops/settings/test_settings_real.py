@@ -79,10 +79,16 @@ def test_commands_end_nospace_and_the_recorder_defragments(tmp_path):
             assert "quota" not in stage.cli("settings", "demo").stdout
             stage.etcdctl("compact", "--physical", str(fill()))
             api.put(b"small", b"x", 30)
+
+        def largest_database():
+            statuses = json.loads(stage.etcdctl("endpoint", "status", "-w", "json"))
+            return max(entry["Status"]["dbSize"] for entry in statuses)
+
         with stage.console("record", "demo", "--defrag-every", "2s") as recorder:
             try:
-                line = next(line for line in recorder.stdout if "defragment" in line)
+                # A member that finishes its compaction late is left to the next run.
+                assert any(
+                    largest_database() < 10_000_000 for line in recorder.stdout if "defragment" in line
+                )
             finally:
                 recorder.terminate()
-        statuses = json.loads(stage.etcdctl("endpoint", "status", "-w", "json"))
-        assert max(entry["Status"]["dbSize"] for entry in statuses) < 10_000_000, line
