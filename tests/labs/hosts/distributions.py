@@ -65,8 +65,10 @@ say info 'Starting rke2 v1.33.4+rke2r1'
 mkdir -p $root/server/db/etcd $root/agent/{logs,pod-manifests}
 cp $state/config $root/server/db/etcd/config; cp $state/*.yaml $root/agent/pod-manifests
 sh /usr/local/lib/before-kubelet
-child containerd &>/dev/null &
-until ctr version &>/dev/null; do sleep 0.1; done
+: >$root/agent/logs/containerd.log
+child containerd &>>$root/agent/logs/containerd.log &
+# The kubelet exits if the CRI server is not ready, which takes longer than containerd's own API.
+until grep -q 'Start streaming server' $root/agent/logs/containerd.log; do sleep 0.1; done
 if [ -e /root/images.tar ]; then ctr -n k8s.io images import --no-unpack /root/images.tar; fi
 rm -f /root/images.tar
 child kubelet --config=$root/agent/etc/kubelet.conf --pod-manifest-path=$root/agent/pod-manifests \
