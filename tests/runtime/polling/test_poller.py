@@ -315,6 +315,8 @@ def test_list_of_nodes_is_not_reused_if_a_member_died_while_it_was_read(slow_nod
         del provider.nodes
         killed = time.monotonic()
         follower.kill()
+        # The follower may have answered this poll already, and a paused poller starts no other.
+        poller._workers[follower.client_url].wake(again=True)
         watch.until(lambda state: len(state.answers) == 1, since=killed)
         return ()
 
