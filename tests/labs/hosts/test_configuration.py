@@ -124,6 +124,9 @@ def test_further_faults_of_files_and_settings_are_named(hosts, tmp_path):
         n2.run("sh", "-c", f"sed -i 's/--heartbeat-interval/--heartbeat/' {unit}; systemctl daemon-reload")
         assert "flag provided but not defined: -heartbeat" in refusal(seen, "restart-node", "n2")
         # The fault of another member does not block this restart.
+        assert "allow a restart" in " ".join(
+            seen.session.prepare("restart-node", seen.row("n1")).consequences
+        )
         seen.done("restart-node", "n1")
 
 
