@@ -31,7 +31,8 @@ class EarlyResults(NamedTuple):
 def outline(state: ClusterState) -> object:
     """Return a value that changes when a member restarts, fails, joins or leaves, or another one leads.
 
-    It also changes when the metrics show an uncompacted store, because only then is Kubernetes looked for.
+    It also changes when the metrics show an uncompacted store. Only then do the facts say whether
+    kube-apiserver compacts it.
     """
     rows = [(row.key, row.state, row.node and (row.node.run_state, row.node.pid)) for row in state.rows]
     store = state.alarms, state.revision_gaps, state.data_loss, uncompacted_history(state) is None
