@@ -9,9 +9,8 @@ import pytest
 
 from etcdtui.providers.local.demo import open_demo
 from tests.cli.command import Cli
+from tests.providers.local.support import QUICK
 from tests.support.tools import etcd
-
-FAST = ("--election-timeout=500",)
 
 
 @pytest.fixture
@@ -22,7 +21,7 @@ def cli(tmp_path: Path) -> Cli:
 @pytest.fixture
 def demo(cli: Cli) -> Iterator[Cli]:
     """The CLI with three healthy members already running in the ``etcdtui demo`` directory."""
-    provider = open_demo(cli.demo, options=FAST, binary=etcd(), settle=0)
+    provider = open_demo(cli.demo, options=QUICK, binary=etcd(), settle=0)
     try:
         wait_healthy(cli)
         yield cli

@@ -19,7 +19,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.diagnosis import facts
 from etcdtui.runtime.session import Session
 from tests.cli.incidents import problems, resolve_incident
-from tests.providers.local.support import wait_until
+from tests.providers.local.support import QUICK, wait_until
 from tests.support.authority import SERVER, Authority
 from tests.support.etcd import (
     FLUSH_EVERY_WRITE,
@@ -33,7 +33,6 @@ from tests.support.etcd import (
 from tests.support.tools import etcd
 
 pytestmark = pytest.mark.usefixtures("patched_etcd")
-FAST = ("--election-timeout=500",)
 PEER_TLS = ("--peer-cert-file=peer.pem", "--peer-key-file=peer-key.pem", "--peer-trusted-ca-file=ca.pem")
 
 
@@ -100,7 +99,7 @@ def local(cli, tmp_path):
     directory.mkdir(mode=0o700)
 
     def start(size=3, ca=None):
-        spec = bootstrap_spec("lab", "token", free_ports(2 * size), (*FAST, *(PEER_TLS if ca else ())))
+        spec = bootstrap_spec("lab", "token", free_ports(2 * size), (*QUICK, *(PEER_TLS if ca else ())))
         if ca:
             ca.write(directory, "peer")
             nodes = (

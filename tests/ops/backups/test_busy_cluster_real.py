@@ -16,7 +16,8 @@ from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.providers.endpoints import target
 from etcdtui.providers.local.demo import open_demo
 from tests.cli.commands.test_cronjob import rendered
-from tests.cli.conftest import FAST, cli, etcd, wait_healthy
+from tests.cli.conftest import cli, etcd, wait_healthy
+from tests.providers.local.support import QUICK
 from tests.support.object_storage import BUCKET
 from tests.support.writer import Writer
 
@@ -73,7 +74,7 @@ def test_snapshots_of_a_busy_cluster_match_etcdutl_and_restore(any_s3, cli, tmp_
     identity.write_text(str(key))
     bucket, public = f"s3://{BUCKET}/{tmp_path.name}", str(key.to_public())
     cli.env["XDG_CACHE_HOME"] = str(tmp_path / "cache")
-    provider = open_demo(cli.demo, nodes=1, options=FAST, binary=etcd(), settle=0)
+    provider = open_demo(cli.demo, nodes=1, options=QUICK, binary=etcd(), settle=0)
     try:
         wait_healthy(cli)
         (url,) = provider.seeds()
