@@ -202,7 +202,7 @@ def compaction(state: ClusterState) -> Iterator[Finding]:
         for name, own in facts.settings.items()
     )
     if old and reason and facts.kubernetes_compacts is None:
-        yield not_checked(COMPACTION, "could not read whether Kubernetes compacts the store")
+        yield not_checked(COMPACTION, "it is not known whether Kubernetes compacts the store")
     elif old and reason:
         yield report(
             Code.NOT_COMPACTED,

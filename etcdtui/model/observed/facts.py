@@ -274,8 +274,8 @@ class ClusterFacts:
     unchecked: tuple[Unchecked, ...] = ()
     certificate_count: int = 0
     """The number of different certificates that were read. `condensed` preserves it."""
-    kubernetes_compacts: bool | None = False
-    """Whether kube-apiserver's compaction key exists in an uncompacted store; None if the read failed."""
+    kubernetes_compacts: bool | None = None
+    """Whether kube-apiserver's compaction key exists; None if unknown. Read only in an uncompacted store."""
     valid_since: float | None = None
     """Unix time since which no certificate has had a fatal problem; None while one has."""
     storage: Mapping[str, NodeStorage] = field(default_factory=dict)

@@ -41,5 +41,4 @@ def with_storage(provider: Provider, state: ClusterState) -> ClusterState:
     is_well = state.data_loss is None and all(row.reading.answered for row in state.rows)
     if state.facts or is_well or not (storage := read_storage(provider, state)):
         return state
-    # Whether Kubernetes compacts the store has not been read.
-    return replace(state, facts=ClusterFacts(storage=storage, kubernetes_compacts=None))
+    return replace(state, facts=ClusterFacts(storage=storage))

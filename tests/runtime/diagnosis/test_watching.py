@@ -1,11 +1,17 @@
 """The nodes are read while the members are watched, and read again if the cluster has changed since."""
 
 import time
+from dataclasses import replace
 
 import pytest
 
+from etcdtui.etcd.kubernetes import COMPACTION_KEY
+from etcdtui.model.findings.settings import compaction
+from etcdtui.model.monitoring.measures import Measures
+from etcdtui.model.state.events import Severity
 from etcdtui.runtime.diagnosis import sources, watching
 from tests.support.consoles import cluster, console, ready
+from tests.support.provider import READ_TIMEOUT
 
 
 @pytest.mark.slow
@@ -28,3 +34,16 @@ def test_early_results_are_used_only_for_an_unchanged_cluster(tmp_path, monkeypa
         report = session.diagnose(watch_until=time.monotonic() + 600)
         assert reads[:2] == ["early", "late"]
         assert not report.healthy
+
+
+def test_facts_from_before_the_store_grew_give_no_verdict_on_compaction(tmp_path):
+    """The console keeps its facts for some seconds, while the metrics go on."""
+    with cluster(tmp_path / "demo", 1) as provider, console(provider, tmp_path) as session:
+        (row,) = (state := ready(session, 1)).rows
+        session.reader(row.endpoint).put(COMPACTION_KEY, b"1", timeout=READ_TIMEOUT)
+        facts = session._read_facts(state)
+        reading = replace(row.reading, status=replace(row.reading.status, revision=200_000))
+        measures = {row.endpoint: Measures(state.taken_at, compact_revision=0, keys=1)}
+        grown = replace(state, rows=(replace(row, reading=reading),), measures=measures)
+        assert [f.severity for f in compaction(replace(grown, facts=facts))] == [Severity.NOT_CHECKED]
+        assert list(compaction(replace(grown, facts=session._read_facts(grown)))) == []
