@@ -92,8 +92,7 @@ class KubeProviderBase(LoggedIn):
     def reader(self) -> StatefulSetReader:
         """Return the reader, connecting on first use. Raises ProviderError."""
         with self._lock:
-            if self._closed:
-                raise ProviderError(f"{self.name}: the connection is closed")
+            self._check_open()
             if self._ambiguous is not None:
                 raise self._ambiguous
             if self._reader is None:
@@ -104,7 +103,15 @@ class KubeProviderBase(LoggedIn):
                 except AmbiguousTarget as error:
                     self._ambiguous = error
                     raise
+                self._check_open()
             return self._reader
+
+    def _check_open(self) -> None:
+        """Raise ProviderError after `close`, which misses a reader that is still being created."""
+        if self._closed:
+            if self._reader is not None:
+                self._reader.close()
+            raise ProviderError(f"{self.name}: the connection is closed")
 
     def refresh(self) -> StatefulSetState:
         """Read the state again. Raises ProviderError."""
