@@ -17,6 +17,9 @@ import grpc
 from etcd3 import etcdrpc as pb
 
 from etcdtui.etcd.salvage import read_wal
+from etcdtui.etcd.salvage.pages import DamagedFile
+from etcdtui.etcd.salvage.read_database import load_database
+from etcdtui.etcd.salvage.store import Store
 from tests.support import tools
 from tests.support.etcd import make_cluster, raise_alarm, running
 
@@ -216,6 +219,16 @@ def wal_ends_at_a_sector_boundary(data_dir):
         return max(end for *_, end in records) % read_wal.BLOCK == 0
 
 
+def was_killed_in_a_commit(data_dir, scratch):
+    """A commit reuses the pages of the last transaction but one. A torn meta page is then a second fault."""
+    with (data_dir / "member/snap/db").open("rb") as stream:
+        file = DamagedFile(stream)
+        del file.roots[0]
+        store, damage = load_database(file, lambda: Store(scratch), lambda _after, _last: False)
+    store.close()
+    return damage.no_meta_page or any(damage.severity)
+
+
 def make_sample(root, version, age, writes=400):
     """Write to a new member, and kill it while its database is behind its WAL."""
     with contextlib.ExitStack() as stack:
@@ -251,7 +264,7 @@ def make_sample(root, version, age, writes=400):
         writer.channel.close()
     data_dir = cluster.procs[0].data_dir
     # Check only after etcd has exited, because it can append records after the last write.
-    if wal_ends_at_a_sector_boundary(data_dir):
+    if wal_ends_at_a_sector_boundary(data_dir) or was_killed_in_a_commit(data_dir, root / "scratch"):
         (root / "again").mkdir()
         return make_sample(root / "again", version, age, writes + 1)
     assert {key: value for key, value, *_ in dump[0]} == writer.values
