@@ -5,12 +5,11 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Any
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NotPermitted, UsageError
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.model.notes import Note, warning
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.state import client_access
 from etcdtui.model.state.client_access import ROOT, ApiClient
@@ -55,7 +54,7 @@ def plan_allow(request: Request) -> Plan:
     # The same settings may reject etcdtui, which then cannot see the quorum.
     restart = Restart.ROLLING if quorum_status(state).has_quorum else Restart.OFFLINE
     steps = change_steps(request, node_changes, restart) if changes else ()
-    notes: list[Note | str] = list(review_lines(provider, edits))
+    notes = list(review_lines(provider, edits))
     if changes and restart is Restart.OFFLINE:
         notes.insert(0, warning("the members are restarted without checking their health in between"))
         steps = (replace(steps[0], guards=checks(QuorumAfterLoss(nodes=tuple(changes)))), *steps[1:])
@@ -78,7 +77,7 @@ def _settings_changes(request: Request, client: ApiClient) -> Changes:
     return changes
 
 
-def _grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note | str]) -> Step | None:
+def _grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note]) -> Step | None:
     """Return the step for the clients that lack a user, if there are any. Adds to `notes`."""
     if not request.state.answers and not any(row.endpoint for row in request.state.rows):
         raise UsageError(f"{sanitize(request.state.name)}: no member responds")
@@ -91,7 +90,7 @@ def _grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note
     return grant_step(request, clients, notes, is_root=users is not None)
 
 
-def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Any], *, is_root: bool) -> Step:
+def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note], *, is_root: bool) -> Step:
     """Return the step that gives the API servers' users the role root. Raises GuardRefused.
 
     Args:
@@ -113,7 +112,7 @@ def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Any],
         dict.fromkeys((*(client.user or "" for client in clients), *_kubeadm_users(provider, clients)))
     )
     names = sanitize(", ".join(users), 300)
-    notes.append(f"clients with a certificate for {names} get full access, as without authentication")
+    notes.append(effect(f"clients with a certificate for {names} get full access, as without authentication"))
     args = GrantRoot(users)
     call = f"Auth.UserAdd(no password) and Auth.UserGrantRole(root) for {names}, unless they exist"
     if password := request.options.get("password"):

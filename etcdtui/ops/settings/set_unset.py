@@ -232,7 +232,7 @@ def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes:
     return (warning("v2 keys were not checked: clients lose access to any that exist"),) * (keys is None)
 
 
-def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note | str]:
+def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:
     """Yield a diff for each file, and the provider's remarks."""
     yield from diff_notes(edits)
     remarks = (managed(provider).settings_remarks(node, own) for node, own in sorted(edits.items()))
