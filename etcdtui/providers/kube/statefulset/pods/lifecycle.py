@@ -237,13 +237,17 @@ class Lifecycle:
             f"(podManagementPolicy OrderedReady of StatefulSet {state.etcd.name})"
         )
 
-    def plan_halt(self, node: str) -> Operation:
+    def plan_halt(self, node: str, *, has_started: bool = False) -> Operation:
         """Stop a pod's etcd container until the pod is deleted, and wait for that.
 
         A StatefulSet recreates deleted pods and scales down only from the end. But a pod's image can be
         changed: with an invalid image name, the kubelet stops the container and does not start it again.
+
+        Args:
+            has_started: its etcd has answered. The pod's status can still say that it is starting.
         """
         etcd, reader = self._client.state().etcd, self._client.reader()
+        running = (RunState.RUNNING, RunState.STARTING) if has_started else (RunState.RUNNING,)
         containers = [{"name": etcd.container, "image": etcd.image + HALTED_SUFFIX}]
         request = ApiRequest("PATCH", self._client.pod_path(node), {"spec": {"containers": containers}})
 
@@ -252,7 +256,7 @@ class Lifecycle:
                 reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
             for _ in attempts(etcd.grace + KUBELET_TIMEOUT, OBJECT_POLL_INTERVAL):
                 pod = reader.pods().get(node)
-                if pod is None or pod_state(pod, etcd.container).run_state is not RunState.RUNNING:
+                if pod is None or pod_state(pod, etcd.container).run_state not in running:
                     return f"halted {node}"
             raise NodeError(f"{node}: the kubelet has not stopped its container")
 
@@ -275,7 +279,7 @@ class Lifecycle:
         # A halted pod would run again after an eviction, so scale down as well where that keeps the data.
         can_scale = node in etcd.wanted[-1:] and not etcd.deletes_pvcs and not state.loss_with_pod(node)
         try:
-            self.plan_halt(node).perform()
+            self.plan_halt(node, has_started=True).perform()
         except ProviderError:
             if not can_scale:
                 raise

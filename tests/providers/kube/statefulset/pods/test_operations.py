@@ -10,6 +10,7 @@ import pytest
 from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.provider import KubeProvider
+from etcdtui.providers.kube.statefulset.pods import lifecycle
 from etcdtui.providers.operation import Operation
 from tests.providers.kube.sets import SIZE, checked, shape_of
 from tests.providers.kube.statefulset.pods.test_generated_plans import Json, Objects
@@ -86,3 +87,18 @@ def test_start_out_of_order_is_refused_when_it_is_planned_and_when_it_runs(offli
         with pytest.raises(ProviderError, match="starts its pods in order"):
             attempt()
     assert api.sent == []
+
+
+def test_quarantine_waits_for_a_pod_whose_status_lags_behind_its_etcd(offline: Any, monkeypatch) -> None:
+    provider = offline(api := Recorder(0))
+    pod = next(each for path, each in api.objects.items() if path.endswith("/pods/etcd-1"))
+    states = [{"waiting": {"reason": "ContainerCreating"}}, {"running": {}}, {"terminated": {"exitCode": 0}}]
+
+    def attempts(*_args):
+        while states:
+            pod["status"]["containerStatuses"][0]["state"] = states.pop(0)
+            yield
+
+    monkeypatch.setattr(lifecycle, "attempts", attempts)
+    assert "its etcd is stopped" in provider.lifecycle.quarantine_node("etcd-1")
+    assert not states
