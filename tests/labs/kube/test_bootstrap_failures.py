@@ -72,7 +72,7 @@ CASES: dict[str, tuple[dict[str, Any], str, tuple[str, ...]]] = {
     "admission": (
         {"memory_limit": "64Mi"},
         "limit",
-        ("etcd-0: no pod: ", "maximum memory usage per Container is 8Mi"),
+        (': no pod: pods "etcd-0" is forbidden: ', "maximum memory usage per Container is 8Mi"),
     ),
 }
 """For each case: the plan changes, the object to create first, and the expected message fragments."""
