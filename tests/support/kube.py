@@ -88,6 +88,17 @@ class Place:
         parsed: dict[str, Any] = json.loads(self.run("get", *words, "-o", "json"))
         return parsed
 
+    def delete_pods(self, *words: str) -> None:
+        """Delete pods and wait until they are gone. kubectl's own wait can hang if a pod is recreated."""
+
+        def uids() -> set[str]:
+            pods = self.get("pods")["items"]
+            return {pod["metadata"]["uid"] for pod in pods if pod["metadata"]["name"] in words}
+
+        old = uids()
+        self.run("delete", "pod", *words, "--wait=false")
+        wait_until(lambda: not old & uids(), f"{words} are deleted", 180, 0.5)
+
     def manifests(self, folder: str) -> list[dict[str, Any]]:
         """Load the objects from a directory of manifests."""
         files = sorted((MANIFESTS / folder).glob("*.yaml"))

@@ -56,7 +56,7 @@ def test_tls_from_a_secret_verifies_each_pods_hostname(kube: Kube, place: Place,
         before = place.pods()["etcd-0"]["metadata"]["uid"]
         place.run("delete", "secret", "etcd-tls")
         make_secret(place, tmp_path / "renewed")
-        place.run("delete", "pod", "etcd-0")
+        place.delete_pods("etcd-0")
         wait_until(lambda: renewed(place, before), "another pod runs", 60)
         console.from_now()
         console.until(told)

@@ -89,7 +89,7 @@ def test_renewal_works_after_expiry(place, tmp_path):
     ca = Authority()
     certs = deploy(place, tmp_path, ca, "variables", "3.5")
     write_secrets(place, ca, -DAY)
-    place.run("delete", "pod", *PODS, "--grace-period=1")
+    place.delete_pods(*PODS, "--grace-period=1")
     place.run("wait", "pod", *PODS, "--for=create")
     place.run("wait", "pod", *PODS, "--for=jsonpath={.status.phase}=Running", "--timeout=90s")
     print(certs(code=1), certs("renew", "--yes", f"--ca-key={tmp_path}/ca.key"), certs())

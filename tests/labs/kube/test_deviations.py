@@ -95,7 +95,7 @@ def written(console: Console) -> Iterator[None]:
 def lose_data(place: Place, console: Console, pod: str) -> None:
     """Delete a pod and its PVC, and wait until etcd fails on the new empty volume."""
     place.run("delete", "pvc", f"data-{pod}", "--wait=false")
-    place.run("delete", "pod", pod)
+    place.delete_pods(pod)
     console.from_now()
     wanted = "already been bootstrapped"
     console.until(lambda shot: any(n.name == pod and wanted in n.detail for n in shot.nodes), 120)

@@ -89,7 +89,7 @@ def test_healthy_member_and_lost_volume_are_replaced(helm, variant):
     helm.do("replace-member", "db-etcd-1")
     helm.assert_intact(3)
     shutil.rmtree(helm.volume("db-etcd-0") / "data")
-    helm.place.run("delete", "pod", "db-etcd-0")
+    helm.place.delete_pods("db-etcd-0")
     follow_diagnosis(helm, "db-etcd-0")
     assert [name for name, _ in before.items() & member_ids(helm).items()] == ["db-etcd-2"]
     assert_template_lists(helm, 3)

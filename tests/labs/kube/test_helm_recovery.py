@@ -119,7 +119,7 @@ def test_pod_with_the_only_copy_is_not_restarted(helm, variant):
     keeper = PODS[2]
     for pod in PODS[:2]:
         shutil.rmtree(helm.volume(pod) / "data")
-    helm.place.run("delete", "pod", *PODS[:2])
+    helm.place.delete_pods(*PODS[:2])
     wait_until(lambda: set(PODS[:2]) <= helm.client.ready().keys(), "the empty majority is ready", 300, 1)
     # The operator's machine has never seen this cluster.
     shutil.rmtree(helm.root / "state", ignore_errors=True)
@@ -149,7 +149,7 @@ def test_plans_do_not_trigger_the_disaster_recovery_of_the_chart(helm):
 def test_advice_for_an_outdated_member_id_file_works(helm):
     helm.install("leaving")
     (helm.volume(PODS[1]) / "data/member_id").write_text("1234abcd\n")
-    helm.place.run("delete", "pod", PODS[1])
+    helm.place.delete_pods(PODS[1])
     wait_for_crash(helm, PODS[1])
     assert f"etcdtui replace-member {PODS[1]}" in output_of(helm, "diagnose")
     helm.do("replace-member", PODS[1])

@@ -189,7 +189,7 @@ class Case:
         if self.shape.volume:
             return
         self.place.run("delete", "pvc", f"data-{pod}", "--wait=false")
-        self.place.run("delete", "pod", pod)
+        self.place.delete_pods(pod)
         self.console.from_now()
         self.console.until(
             lambda shot: any(n.name == pod and "already been bootstrapped" in n.detail for n in shot.nodes),

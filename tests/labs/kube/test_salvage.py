@@ -21,7 +21,7 @@ def test_member_in_a_crash_loop_is_salvaged(place, tmp_path):
         place.etcdctl("put", f"/app/{number}", f"value {number}")
     before = place.etcdctl("get", "--prefix", "/")
     place.run("exec", "etcd-0", "--", "sh", "-c", DAMAGE)
-    place.run("delete", "pod", "etcd-0")
+    place.delete_pods("etcd-0")
 
     def crashes():
         pods = place.get("pods")["items"]

@@ -71,7 +71,9 @@ def test_settings_are_changed_pod_by_pod(place, tmp_path, source, version):
                 assert place.get("statefulset", "etcd")["spec"]["template"] == before
             elif source in ("envFrom", "script"):
                 rows = settings_report(session, session.state()).rows()
-                assert ("election-timeout", "1500", "", "all") in [row[:4] for row in rows]
+                assert ("election-timeout", "1500", "", ("etcd-0", "etcd-1", "etcd-2")) in [
+                    row[:4] for row in rows
+                ]
                 done(session.execute(console.prepare("settings-unset", names="heartbeat-interval")))
                 assert "heartbeat" not in str(place.get("configmap", "etcd-config")["data"]).lower()
             tally = writer.verify(console.endpoints())

@@ -143,7 +143,7 @@ class HelmRelease:
     def restart(self, pod):
         """Delete a pod with kubectl, and wait until its successor is ready."""
         old = self.client.ready().get(pod)
-        self.place.run("delete", "pod", pod)
+        self.place.delete_pods(pod)
         wait_until(lambda: self.client.ready().get(pod, old) != old, f"{pod} is ready again", 300, 0.5)
 
     def assert_manageable(self, count, *flags):
