@@ -7,7 +7,8 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import RunState
 
-IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName")
+INVALID_IMAGE = "InvalidImageName"
+IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", INVALID_IMAGE)
 HALTED_SUFFIX = "::halted-by-etcdtui"
 """Makes a pod's image name invalid, so that the kubelet cannot run its container."""
 HALTED = "Halted"

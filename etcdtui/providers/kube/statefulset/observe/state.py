@@ -44,7 +44,7 @@ def pod_state(pod: Json, container: str) -> PodState:
         state = RunState.STARTING if state is RunState.FAILED else state
     elif state is RunState.RUNNING:
         summary += ", ready" if ready else ", not ready"
-    waiting, machine = _waiting_reason(pod, container), pod["spec"].get("nodeName") or ""
+    waiting, machine = waiting_reason(pod, container), pod["spec"].get("nodeName") or ""
     ended = current.get("terminated") or (container_status.get("lastState") or {}).get("terminated") or {}
     waiting, is_oom = HALTED if is_halted else waiting, ended.get("reason") == "OOMKilled"
     return PodState(state, summary, phase, ready, restarts, last, waiting, machine, deleted_at, is_oom)
@@ -93,7 +93,7 @@ def _exit_reason(ended: Json | None) -> str:
     return f"{ended.get('reason') or 'exit'} {code if code is not None else ''}".strip()
 
 
-def _waiting_reason(pod: Json, container: str) -> str:
+def waiting_reason(pod: Json, container: str) -> str:
     """Return the reason why the etcd container is not running, e.g. ``ImagePullBackOff``."""
     for condition in (pod.get("status") or {}).get("conditions") or ():
         if (condition.get("type"), condition.get("status")) == ("PodScheduled", "False"):

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import contextlib
 import re
+import time
 from collections.abc import Mapping
 from functools import partial
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import read_annotations, with_format
-from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX
+from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX, INVALID_IMAGE
 from etcdtui.model.notes import Note, StepResult, effect
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.text import plural, sanitize
@@ -25,7 +26,7 @@ from etcdtui.providers.kube.statefulset.bitnami.pre_stop import PreStop
 from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.observe.resources import Json, mentions_etcd
 from etcdtui.providers.kube.statefulset.observe.spec import DATA_DIR, FOREIGN_VOLUMES, STOPPED_FROM, EtcdSet
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state, waiting_reason
 from etcdtui.providers.kube.statefulset.provider_base import (
     MAX_PATCH_ATTEMPTS,
     OBJECT_POLL_INTERVAL,
@@ -37,6 +38,8 @@ from etcdtui.providers.orchestrated import RECOVER_HINT
 
 KUBELET_TIMEOUT = 20.0
 """Seconds beyond the grace period to wait until the kubelet reports that the container has stopped."""
+STATUS_LAG = 10.0
+"""Seconds for which a pod's status may miss that its container has started."""
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
 
 
@@ -237,26 +240,27 @@ class Lifecycle:
             f"(podManagementPolicy OrderedReady of StatefulSet {state.etcd.name})"
         )
 
-    def plan_halt(self, node: str, *, has_started: bool = False) -> Operation:
+    def plan_halt(self, node: str) -> Operation:
         """Stop a pod's etcd container until the pod is deleted, and wait for that.
 
         A StatefulSet recreates deleted pods and scales down only from the end. But a pod's image can be
         changed: with an invalid image name, the kubelet stops the container and does not start it again.
-
-        Args:
-            has_started: its etcd has answered. The pod's status can still say that it is starting.
         """
         etcd, reader = self._client.state().etcd, self._client.reader()
-        running = (RunState.RUNNING, RunState.STARTING) if has_started else (RunState.RUNNING,)
         containers = [{"name": etcd.container, "image": etcd.image + HALTED_SUFFIX}]
         request = ApiRequest("PATCH", self._client.pod_path(node), {"spec": {"containers": containers}})
 
         def perform() -> str:
             if node in reader.pods():
                 reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
+            trusted_at = time.monotonic() + STATUS_LAG
             for _ in attempts(etcd.grace + KUBELET_TIMEOUT, OBJECT_POLL_INTERVAL):
                 pod = reader.pods().get(node)
-                if pod is None or pod_state(pod, etcd.container).run_state not in running:
+                if pod is None or waiting_reason(pod, etcd.container) == INVALID_IMAGE:
+                    return f"halted {node}"
+                # The kubelet does not get to the image if it is down, or the pod is stuck in its setup.
+                is_running = pod_state(pod, etcd.container).run_state is RunState.RUNNING
+                if not is_running and time.monotonic() >= trusted_at:
                     return f"halted {node}"
             raise NodeError(f"{node}: the kubelet has not stopped its container")
 
@@ -279,7 +283,7 @@ class Lifecycle:
         # A halted pod would run again after an eviction, so scale down as well where that keeps the data.
         can_scale = node in etcd.wanted[-1:] and not etcd.deletes_pvcs and not state.loss_with_pod(node)
         try:
-            self.plan_halt(node, has_started=True).perform()
+            self.plan_halt(node).perform()
         except ProviderError:
             if not can_scale:
                 raise

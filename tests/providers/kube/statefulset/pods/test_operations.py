@@ -89,16 +89,28 @@ def test_start_out_of_order_is_refused_when_it_is_planned_and_when_it_runs(offli
     assert api.sent == []
 
 
-def test_quarantine_waits_for_a_pod_whose_status_lags_behind_its_etcd(offline: Any, monkeypatch) -> None:
-    provider = offline(api := Recorder(0))
+CREATING, RUNNING = {"waiting": {"reason": "ContainerCreating"}}, {"running": {}}
+EXITED, REJECTED = {"terminated": {"exitCode": 1}}, {"waiting": {"reason": "InvalidImageName"}}
+
+
+@pytest.mark.parametrize(
+    ("states", "lag"),
+    [
+        ([CREATING, RUNNING, REJECTED], 600),
+        ([EXITED, RUNNING, EXITED, REJECTED], 600),
+        ([RUNNING, CREATING], 0),
+    ],
+)
+def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch, states, lag) -> None:
+    provider, left = offline(api := Recorder(0)), list(states)
     pod = next(each for path, each in api.objects.items() if path.endswith("/pods/etcd-1"))
-    states = [{"waiting": {"reason": "ContainerCreating"}}, {"running": {}}, {"terminated": {"exitCode": 0}}]
 
     def attempts(*_args):
-        while states:
-            pod["status"]["containerStatuses"][0]["state"] = states.pop(0)
+        while left:
+            pod["status"]["containerStatuses"][0]["state"] = left.pop(0)
             yield
 
     monkeypatch.setattr(lifecycle, "attempts", attempts)
-    assert "its etcd is stopped" in provider.lifecycle.quarantine_node("etcd-1")
-    assert not states
+    monkeypatch.setattr(lifecycle, "STATUS_LAG", lag)
+    assert provider.plan_halt("etcd-1").perform() == "halted etcd-1"
+    assert not left
