@@ -13,7 +13,6 @@ import pytest
 from etcdtui.errors import GuardRefused
 from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.offline.archive import Restore
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.bare import bare, console, plan_for, tarball
@@ -324,8 +323,9 @@ def test_snapshot_is_restored_with_a_host_powered_off(
                     provider, args, machine = session.provider, step.args, hosts[step.args["node"]]
                     assert isinstance(provider, SshProvider)
                     data = provider.hosts()[args["node"]].data_dir.locate()
-                    members = provider._by_member(args["initial_cluster"])
-                    restore = Restore(str(file), members, args["token"], args["bump"])
+                    restore = provider._restore(
+                        str(file), args["initial_cluster"], args["token"], args["bump"]
+                    )
                     shutil.copy(file, machine.root / "root")
                     upload = data.snapshot_path(str(file))
                     machine.run("install", "-D", f"/root/{file.name}", upload)

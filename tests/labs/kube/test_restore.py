@@ -164,7 +164,7 @@ def test_quorum_is_recovered_from_a_running_pod_and_from_a_pvc(place: Place, tmp
         assert [step.verb for step in plan.steps] == [
             "restore.rehearse", "nodes.stop", "data.salvage", *["data.shelve"] * 3, *["node.restore"] * 3,
             "nodes.start", "wait", "dependents.wait", "alarm.clear", "hash.compare", "write.prove",
-            "closing.check",
+            "dependents.wait",
         ]  # fmt: skip
         assert plan.consequences[0].startswith("writes that never reached etcd-0 will be lost")
         carried_out(console.session, plan)
