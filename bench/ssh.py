@@ -112,6 +112,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             work = f"`status` behind a jump host with a round trip of {ROUND_TRIP * 1000:.0f} ms, first use"
             peer = "`ssh -J JUMP HOST etcdctl`, in parallel"
             yield Row(work, peer, "s", 1.2, *interleave(first_status, with_ssh, rounds))
+            rounds = 1 if quick else 21  # with 7, these ratios vary by more than their distance to the goal
             yield Row("the same, later uses", "the same", "s", 1, *interleave(status, with_ssh, rounds))
             figures = interleave(first_grid, with_ssh, rounds, warm_up=not quick)
             yield Row("the console's first full grid there, later uses", "the same", "s", 1, *figures)
