@@ -26,7 +26,7 @@ from etcdtui.providers.local.cluster_file import (
     locked,
     save_spec,
 )
-from etcdtui.providers.local.node import LocalNode, describe_exit
+from etcdtui.providers.local.node import LocalNode, describe_exit, search_process
 from etcdtui.providers.local.ports import port_of
 from etcdtui.providers.offline.data_dir import LocalFiles, find_gap, inspect, is_outvoted
 from etcdtui.suggestions import Command
@@ -198,6 +198,8 @@ class LocalCluster:
             lost = self._lost_data(names, alone=node is not None)
             if node is None and len(result.ran_before) < len(self.nodes):
                 lost |= self._old_data(lost, result.ran_before)
+            # An etcd without a run file is adopted, not started. Its files changed while they were read.
+            lost = {name: why for name, why in lost.items() if not search_process(self.node(name).data_dir)}
             names = tuple(name for name in names if name not in lost)
             if node is None:
                 result.lost_data = tuple(lost.values())

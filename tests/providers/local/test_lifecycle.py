@@ -25,6 +25,7 @@ from etcdtui.providers.base import HasLogs, HasNodes, Killable, Provider, StartS
 from etcdtui.providers.local import node as local_node
 from etcdtui.providers.local.demo import attach_demo, open_demo
 from etcdtui.providers.local.ports import is_taken, port_of
+from etcdtui.providers.offline.data_dir import Gap
 from tests.providers.local.support import (
     QUICK,
     demo,
@@ -223,6 +224,20 @@ def test_process_without_a_run_file_is_adopted(tmp_path: Path) -> None:
         other = open_demo(tmp_path)
         assert node(other, "n1").pid == pid
         assert other.started_here == ()
+
+
+def test_process_without_a_run_file_is_adopted_although_its_data_looks_old(
+    tmp_path: Path, monkeypatch
+) -> None:
+    """The files of a running etcd change while they are read."""
+    with demo(tmp_path, 1) as provider:
+        pid = node(provider, "n1").pid
+        (tmp_path / "n1.run.json").unlink()
+        monkeypatch.setattr(
+            "etcdtui.providers.local.cluster.find_gap", lambda *_: Gap("n1", {"n1": 1}, False)
+        )
+        other = open_demo(tmp_path)
+        assert (node(other, "n1").pid, other.notes) == (pid, ())
 
 
 def test_process_without_a_run_file_is_adopted_before_it_listens(tmp_path: Path) -> None:
