@@ -38,7 +38,7 @@ from etcdtui.providers.orchestrated import RECOVER_HINT
 
 KUBELET_TIMEOUT = 20.0
 """Seconds beyond the grace period to wait until the kubelet reports that the container has stopped."""
-STATUS_LAG = 10.0
+STATUS_TIMEOUT = 10.0
 """Seconds for which a pod's status may miss that its container has started."""
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
 
@@ -253,7 +253,7 @@ class Lifecycle:
         def perform() -> str:
             if node in reader.pods():
                 reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
-            trusted_at = time.monotonic() + STATUS_LAG
+            trusted_at = time.monotonic() + STATUS_TIMEOUT
             for _ in attempts(etcd.grace + KUBELET_TIMEOUT, OBJECT_POLL_INTERVAL):
                 pod = reader.pods().get(node)
                 if pod is None or waiting_reason(pod, etcd.container) == INVALID_IMAGE:

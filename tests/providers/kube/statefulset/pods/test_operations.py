@@ -111,6 +111,6 @@ def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch,
             yield
 
     monkeypatch.setattr(lifecycle, "attempts", attempts)
-    monkeypatch.setattr(lifecycle, "STATUS_LAG", lag)
+    monkeypatch.setattr(lifecycle, "STATUS_TIMEOUT", lag)
     assert provider.plan_halt("etcd-1").perform() == "halted etcd-1"
     assert not left
