@@ -1,0 +1,49 @@
+"""The answers of a probe: present, absent, or unknown with a reason.
+
+A probe returns `Presence` for a yes-or-no question, and ``T | Unknown`` for a value. mypy rejects both the
+use of such a value and a plain ``if`` on a `Presence`, so each caller has to decide what unknown means.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from enum import Enum
+from typing import Final, TypeVar
+
+from etcdtui.errors import OutcomeUnknown, ProviderError
+
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True)
+class Unknown:
+    """A fact that could not be read. It confirms no cause and passes no guard."""
+
+    reason: str
+    """Untrusted text."""
+
+
+class Known(Enum):
+    PRESENT = "present"
+    ABSENT = "absent"
+    """The source has answered that there is no such thing, as with ENOENT or HTTP 404."""
+
+
+PRESENT: Final = Known.PRESENT
+ABSENT: Final = Known.ABSENT
+Presence = Known | Unknown
+
+
+def attempt(probe: Callable[[], T]) -> T | Unknown:
+    """Run a provider's probe, and return its failure as a value."""
+    try:
+        return probe()
+    except (ProviderError, OutcomeUnknown) as error:
+        return Unknown(error.message)
+
+
+def split(facts: Mapping[str, T | Unknown]) -> tuple[dict[str, T], dict[str, Unknown]]:
+    """Return the facts that were read, and those that were not."""
+    known = {name: fact for name, fact in facts.items() if not isinstance(fact, Unknown)}
+    return known, {name: fact for name, fact in facts.items() if isinstance(fact, Unknown)}
