@@ -417,7 +417,7 @@ _READ_ONLY_CALLS = (
     "findings", "check_permissions", "profile_keys", "place", "credential_files", "renew_credentials",
     "connect_now", "discover", "use_timeout", "reach_hint",
     "node_config", "tls_layout", "running_settings", "dependents", "offer_login", "node_access",
-    "node_storage", "api_client",
+    "node_storage", "api_client", "traits", "nodes_reusing", "mark_terminating",
 )  # fmt: skip
 
 

@@ -9,7 +9,7 @@ from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.model.cluster import BackupState, ClusterState
 from etcdtui.model.state.events import Severity
 from etcdtui.ops.engine.executors import Context
-from etcdtui.providers.base import HasLogs
+from etcdtui.providers.base import HasLogs, Provider
 from etcdtui.runtime.diagnosis.data_loss import Depth
 
 
@@ -19,6 +19,14 @@ class OpenCluster(Context, Protocol):
     @property
     def read_only(self) -> bool:
         """Whether changes are disabled."""
+
+    @property
+    def changes_forbidden(self) -> bool:
+        """Whether the operator forbids changes. False if only the command, like `diagnose`, is read-only."""
+
+    @property
+    def whole_provider(self) -> Provider:
+        """The unrestricted provider, even in a read-only session."""
 
     @property
     def logs(self) -> HasLogs | None:
