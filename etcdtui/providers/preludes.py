@@ -4,6 +4,37 @@ from __future__ import annotations
 
 from etcdtui.providers.script import Script
 
+EXISTS = Script(
+    r"""
+is_absent() {
+    unread=''
+    [ ! -e "$1" ] || return 1
+    unread=$(LC_ALL=C stat -L -- "$1" 2>&1 >/dev/null) || case $?:${unread##*: } in
+        '1:No such file'* | '1:Not a directory'*) unread=''; return 0;;
+        *) unread=${unread:-$1 cannot be read};;
+    esac
+    return 1
+}
+exists() {
+    ! is_absent "$1" || return 1
+    [ -z "$unread" ] || { printf '%s\n' "$unread" >&2; exit 1; }
+}
+""",
+    needs="stat",
+)
+"""Replaces ``test -e``, which is also false after an I/O error or without permission.
+
+``exists PATH`` exits the script with the error if the answer is unknown. ``is_absent PATH`` is false then,
+and sets ``unread`` to the error.
+"""
+
+LISTABLE = Script(
+    EXISTS,
+    """listable() { ! exists "$1" || LC_ALL=C ls -- "$1/" >/dev/null || exit 1; }\n""",
+    needs="ls",
+)
+"""``listable DIRECTORY`` exits the script if a glob there would match nothing because of an error."""
+
 BECOME = Script(
     r"""
 become() {

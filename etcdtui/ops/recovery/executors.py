@@ -5,6 +5,7 @@ from __future__ import annotations
 from etcdtui.errors import NodeError
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
     CopyData,
@@ -36,7 +37,7 @@ def _archive(args: ArchiveData, context: Context) -> Operation:
 @executor(UnarchiveData)
 def _unarchive(args: UnarchiveData, context: Context) -> StepResult:
     result = managed(context.provider).plan_unarchive(args.node, args.shelf).run()
-    if held := stored_data(context.provider, args.node):
+    if not isinstance(held := stored_data(context.provider, args.node), Unknown):
         # The undo has replaced the newer data that the node was last seen with.
         # Allow it to start with the older data.
         accept(args.node, held)
@@ -77,9 +78,9 @@ def _restore(args: RestoreNode, context: Context) -> StepResult:
     return _with_initial_revision(result, stored_data(provider, node))
 
 
-def _with_initial_revision(result: StepResult, data: StoredData | None) -> StepResult:
+def _with_initial_revision(result: StepResult, data: StoredData | Unknown) -> StepResult:
     """Attach the new cluster's initial revision to the result. The undo guard needs it."""
-    return result if data is None else result.with_args(revision=data.revision)
+    return result if isinstance(data, Unknown) else result.with_args(revision=data.revision)
 
 
 @executor(CopyData)
@@ -88,7 +89,7 @@ def _copy(args: CopyData, context: Context) -> StepResult:
     result = offline_tools(provider).plan_copy(node, args.shelf, keep=args.keep, bump=args.bump).run()
     if args.v2:
         add_saved_keys(provider, node, args.v2)
-    if held := stored_data(provider, node):
+    if not isinstance(held := stored_data(provider, node), Unknown):
         # The raft log starts over, so the next start must not mistake it for rolled-back data.
         accept(node, held)
     return _with_initial_revision(result, held)
@@ -108,8 +109,8 @@ def _update_sole_member(args: UpdateSoleMember, context: Context) -> str:
 def _force_new(args: ForceNewCluster, context: Context) -> Operation:
     provider, node = context.provider, args.node
     held = stored_data(provider, node)
-    if held is None or held.members != 1:
-        shelf = f"copied-{held.member_id:x}" if held is not None and not held.empty else "copied"
+    if isinstance(held, Unknown) or held.members != 1:
+        shelf = "copied" if isinstance(held, Unknown) or held.empty else f"copied-{held.member_id:x}"
         managed(provider).plan_archive(node, shelf).run()
         _copy(CopyData(node, shelf, keep=False), context)
     return startable(provider).plan_start(node)

@@ -16,6 +16,7 @@ from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import plural
+from etcdtui.model.unknown import split
 from etcdtui.ops.arguments.maintenance import CountKeys
 from etcdtui.ops.arguments.nodes import StartAll, StartNode
 from etcdtui.ops.arguments.recovery import (
@@ -31,7 +32,7 @@ from etcdtui.ops.arguments.recovery import (
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.engine.safety.data_checks import read_data, stored_data
+from etcdtui.ops.engine.safety.data_checks import read_data
 from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.traits import traits
@@ -70,9 +71,9 @@ def guard_undo(
         if not started and traits(provider).has_volumes:
             # Someone else may have started the pods, but reading their data would require helper pods.
             return undo
-        stored = [data for name in names if (data := stored_data(provider, name)) is not None]
-        if first and len(stored) == len(names):
-            changes = max(_stored_changes(data, first) for data in stored)
+        stored, unread = split(read_data(provider, names))
+        if first and not unread:
+            changes = max(_stored_changes(data, first) for data in stored.values())
         elif not started:
             return undo
     return replace(
@@ -169,7 +170,9 @@ def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -
         return rest
     term, revision = entry.began_at
     old_data = [
-        data for data in read_data(provider, names).values() if data.cluster_id in entry.plan.clusters
+        data
+        for data in split(read_data(provider, names))[0].values()
+        if data.cluster_id in entry.plan.clusters
     ]
     # Require a quorum with a higher term. The last node to be stopped may have raised its term alone.
     later = [data.latest_revision - revision for data in old_data if data.raft_term > term]

@@ -13,6 +13,7 @@ from etcdtui.model.settings.effective import moved_peer_urls
 from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import split
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
@@ -112,9 +113,8 @@ def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData
     """Inspect the data of the nodes whose members do not respond. Unreadable nodes are omitted."""
     answers = {node.name: row and row.reading.answer for row, node in pairs}
     # With authentication and no leader, a status comes from the metrics, and has no cluster ID and term.
-    return read_data(
-        provider, [name for name, status in answers.items() if not (status and status.cluster_id)]
-    )
+    silent = [name for name, status in answers.items() if not (status and status.cluster_id)]
+    return split(read_data(provider, silent))[0]
 
 
 def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tuple[int, ...]:

@@ -15,6 +15,7 @@ from etcdtui.model.settings.effective import listen_addresses
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import split
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
 from etcdtui.ops.certs.actions import CA_KEY_FIELD
@@ -375,9 +376,9 @@ def _no_quorum(_args: NoQuorum, state: ClusterState) -> Answer:
 @executor(CheckNewestData)
 def _check_newest(args: CheckNewestData, context: Context) -> str:
     """A running etcd may not have flushed its commit index, so the choice at planning time can be wrong."""
-    held = read_data(context.provider, args.nodes)
+    held, unread = split(read_data(context.provider, args.nodes))
     indexes = {name: data.committed for name, data in held.items()}
-    if unread := [name for name in args.nodes if name not in indexes]:
+    if unread:
         raise NodeError(f"the data of {', '.join(unread)} cannot be read")
     newest = max(indexes, key=indexes.__getitem__)
     # As in an election, the most up-to-date log has every committed entry.

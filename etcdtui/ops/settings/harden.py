@@ -11,6 +11,7 @@ from etcdtui.model.notes import effect, warning
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.state.membership import hardening_changes, initial_cluster_flag
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.settings import Restart
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
@@ -43,7 +44,7 @@ def _preview(request: Request, node: Node) -> tuple[Changes, tuple[FileEdit, ...
     if not is_identified and len(request.state.rows) > 1:
         raise GuardRefused(f"{node.name}: name or initial-advertise-peer-urls is not set or not readable")
     has_run = row is not None and row.member is not None and row.member.client_urls
-    if not has_run and ((data := stored_data(provider, node.name)) is None or data.empty):
+    if not has_run and (isinstance(data := stored_data(provider, node.name), Unknown) or data.empty):
         raise GuardRefused(f"{node.name} may still need its initial-cluster to join", "start it first")
     if _needs_stop(edits) and not node.run_state.has_ended and not request.options.get("restart"):
         raise GuardRefused(f"{node.name}: a change of {edits[0].path} requires a restart", "use --restart")

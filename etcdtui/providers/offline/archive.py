@@ -23,7 +23,7 @@ from etcdtui.model.state.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.data_dir import restore_timeout
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.preludes import LIKE
+from etcdtui.providers.preludes import EXISTS, LIKE
 from etcdtui.providers.script import Script, script
 
 SHELF, ASIDE = "shelf", "aside"
@@ -45,9 +45,10 @@ synced() { sync "$@" 2>/dev/null || sync; }
 # An empty file named `member` is no data: it only keeps etcd from starting. The target of `mv` is the parent,
 # so that it fails instead of moving the data into a `member` that has appeared since the check.
 MOVE = Script(
+    EXISTS,
     SYNCED,
     f"""\
-holds() {{ [ -d "$1/member" ] || [ -s "$1/member" ]; }}
+holds() {{ exists "$1/member" && {{ [ -d "$1/member" ] || [ -s "$1/member" ]; }}; }}
 require_empty() {{ rmdir -- "$1/member" 2>/dev/null || ! holds "$1" || exit {OCCUPIED}; }}
 move() {{
     require_empty "$2"; mkdir -p -m 700 -- "$2"
@@ -69,14 +70,14 @@ _SAVE_NOTE = Script(
     DATA,
     """\
 ! holds "$other" || require_empty "$data"
-[ ! -e "$3" ] || exit 0
+! exists "$3" || exit 0
 mkdir -p -m 700 -- "${3%/*}"; head -c "$4" >"$3.part"
 [ "$(wc -c <"$3.part")" -eq "$4" ] || { rm -f -- "$3.part"; echo "only a part of $3 arrived" >&2; exit 1; }
 synced -- "$3.part"; mv -- "$3.part" "$3"; synced -- "${3%/*}"
 """,
     needs="head wc",
 )
-_READ_NOTE = Script(DATA, f'[ -e "$3" ] || exit {NOTHING}; cat -- "$3"', needs="cat")
+_READ_NOTE = Script(DATA, f'exists "$3" || exit {NOTHING}; cat -- "$3"', needs="cat")
 _DELETE_NOTE = Script(DATA, 'rm -f -- "$3"; rmdir -- "$other" "${3%/*}" 2>/dev/null || :')
 _REQUIRE_EMPTY = Script(DATA, 'require_empty "$data"')
 _DELETE = f'case $other in *{PART}) rm -rf -- "$other";; *) exit 1;; esac'

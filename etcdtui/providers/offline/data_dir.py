@@ -33,6 +33,7 @@ from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record,
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.offline.raft_log import FIRST_WAL, LogStart, count_writes, read_start
+from etcdtui.providers.preludes import LISTABLE
 from etcdtui.providers.script import Script, script
 from etcdtui.suggestions import Command
 
@@ -338,19 +339,19 @@ class LocalFiles:
         self._member = data_dir / "member"
 
     def list(self) -> Mapping[str, tuple[int, int]]:
+        # `Path.glob` and `Path.exists` would hide other errors too.
+        if_present = contextlib.suppress(FileNotFoundError, NotADirectoryError)
+        names, listing = [DATABASE], {}
         with file_errors(NodeError, "cannot be read"):
-            stats = {
-                p: p.stat()
-                for p in (
-                    self._member / DATABASE,
-                    *self._member.glob("snap/*.snap"),
-                    *self._member.glob("wal/*.wal"),
-                )
-                if p.exists()
-            }
-        return {
-            str(p.relative_to(self._member)): (info.st_size, int(info.st_mtime)) for p, info in stats.items()
-        }
+            for kind in ("snap", "wal"):
+                with if_present:
+                    files = (self._member / kind).iterdir()
+                    names += (f"{kind}/{file.name}" for file in files if file.suffix == f".{kind}")
+            for name in names:
+                with if_present:
+                    status = (self._member / name).stat()
+                    listing[name] = status.st_size, int(status.st_mtime)
+        return listing
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
         path = self._member / name
@@ -370,20 +371,24 @@ class LocalFiles:
 # A request has its method, the tag and the length of its path, and the path. The length can be a line break.
 # Without -a, grep takes zeros for line ends, and so needs little time and memory for a preallocated file.
 _FIND_V2 = Script(
+    LISTABLE,
     r"""
+listable "$1/member/snap"; listable "$2"
 pattern=$(printf '(PUT|POST)\032..?/[12]/|^/[12]/|"Path":"/[12]/')
 for file in "$1"/member/snap/*.snap "$2"/*.wal; do
-    [ ! -e "$file" ] || { LC_ALL=C grep -qE "$pattern" "$file"; [ $? = 1 ] || exit 0; }
+    is_absent "$file" || { LC_ALL=C grep -qE "$pattern" "$file"; [ $? = 1 ] || exit 0; }
 done
 echo none
 """,
     needs="grep",
 )
 _LIST = Script(
+    LISTABLE,
     """
-[ -e "$1/member" ] || exit 0
+exists "$1/member" || exit 0
+listable "$1/member/snap"; listable "$2"
 for file in "$1/member/snap/db" "$1"/member/snap/*.snap "$2"/*.wal; do
-    [ ! -e "$file" ] || stat -c "%s %Y %n" -- "$file" || exit 1
+    ! exists "$file" || stat -c "%s %Y %n" -- "$file" || exit 1
 done
 """,
     needs="stat",
@@ -393,7 +398,10 @@ _READ = Script(
     """
 file=$1; shift
 # shellcheck disable=SC2086
-for operands; do dd if="$file" $operands 2>/dev/null || exit 1; done
+for operands; do
+    { error=$(LC_ALL=C dd if="$file" $operands 2>&1 >&3); } 3>&1 && continue
+    printf '%s\\n' "${error%%[[:cntrl:]]*}" >&2; exit 1
+done
 """,
     needs="dd",
 )

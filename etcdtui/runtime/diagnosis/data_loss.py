@@ -14,6 +14,7 @@ from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, RunState
+from etcdtui.model.unknown import Unknown
 from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.providers.traits import traits
 from etcdtui.runtime.diagnosis import held_before
@@ -180,7 +181,7 @@ class DataLossWatcher:
 
         def read(name: str) -> None:
             UNATTENDED.set(depth == "quiet" or voting_rows(state)[name].reading.answered)
-            if (data := stored_data(self._provider, name)) is not None:
+            if not isinstance(data := stored_data(self._provider, name), Unknown):
                 disks[name] = data
 
         deadline = time.monotonic() + timeout

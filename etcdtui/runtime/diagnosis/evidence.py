@@ -29,6 +29,7 @@ from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import without_credentials
 from etcdtui.model.state.advertised import is_loopback
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.safety.data_checks import stored_data
 from etcdtui.providers.inspection import TIMEOUT, CanInspect, NodeAccess
 from etcdtui.providers.inspection.node import read_firewall, read_node
@@ -171,15 +172,15 @@ class _Node:
             self._try_settings(node)
 
     def _read_data(self, node: str) -> None:
-        if data := stored_data(self._session.provider, node):
+        if not isinstance(data := stored_data(self._session.provider, node), Unknown):
             numbers = data.cluster_id, data.member_id, data.raft_index, data.latest_revision
             self.evidence.data = DataSummary(*numbers, data.has_writes, data.ahead)
 
     def _try_settings(self, node: Node) -> None:
         """Ask etcd whether it still rejects its settings. A trial has its own directory and ports."""
-        provider, settings = self._session.provider, self._settings
+        provider, settings = self._session.whole_provider, self._settings
         is_needed = settings.is_verified and not settings.problems and not self.evidence.has_crashed
-        if is_needed and not self._session.read_only and isinstance(provider, CanTrySettings):
+        if is_needed and not self._session.changes_forbidden and isinstance(provider, CanTrySettings):
             self.evidence.trial = without_credentials(provider.try_settings(node.name, {}))
 
     def read_firewall(self) -> None:

@@ -12,6 +12,7 @@ from typing import Any
 from etcdtui.errors import PlanStale
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import split
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.safety.data_checks import read_data
 from etcdtui.providers.base import Provider
@@ -66,7 +67,8 @@ def find_target(plan: Plan, state: ClusterState, provider: Provider) -> Endpoint
     if state.members_known or plan.members is None:
         raise PlanStale(f"{target} no longer exists", "make a new plan")
     # Without a member list, only its data shows which member a node runs.
-    for name, data in read_data(provider, list(filter(state.node, _nodes(plan)))).items():
+    held, _ = split(read_data(provider, list(filter(state.node, _nodes(plan)))))
+    for name, data in held.items():
         if f"{data.member_id:x}" == plan.target and (row := state.row_of_node(name)):
             return row
     raise PlanStale(f"no reachable node of the plan has the data of member {target}", "make a new plan")

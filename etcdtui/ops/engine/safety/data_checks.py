@@ -19,6 +19,7 @@ from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.state.quorum import TRANSFER_LAG, is_responding, quorum_of
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, DataProblem
 from etcdtui.ops.engine.guards import Answer, guard
@@ -35,19 +36,17 @@ UNDO = "if a restore or recovery was interrupted, resume or undo it on the machi
 START_OTHERS = "start the others first; if they cannot form a quorum, recover the quorum from one of them"
 
 
-def stored_data(provider: Provider, node: str) -> StoredData | None:
-    """Inspect a stopped node's data. Returns None if it cannot be read."""
-    try:
-        return provider.inspect_data(node) if isinstance(provider, DataInspectable) else None
-    except (ProviderError, OutcomeUnknown):
-        return None
+def stored_data(provider: Provider, node: str) -> StoredData | Unknown:
+    """Inspect a stopped node's data. The content of damaged data is unknown too."""
+    if not isinstance(provider, DataInspectable):
+        return Unknown(f"{node}: this connection cannot read data directories")
+    return attempt(lambda: provider.inspect_data(node))
 
 
-def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData]:
-    """Inspect the data of several nodes in parallel, omitting the nodes that cannot be read."""
+def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData | Unknown]:
+    """Inspect the data of several nodes in parallel."""
     with ThreadPoolExecutor() as pool:
-        results = pool.map(lambda name: (name, stored_data(provider, name)), names)
-        return {name: data for name, data in results if data is not None}
+        return dict(pool.map(lambda name: (name, stored_data(provider, name)), names))
 
 
 def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefused]:
@@ -273,7 +272,8 @@ def data_without_leader(
         if row.node and row.reading.answered and (status := row.reading.status)
     }  # fmt: skip
     names = [row.node.name for row in rows if row.node]
-    held = {**reported, **read_data(provider, [name for name in names if name not in known]), **known}
+    on_disk, _ = split(read_data(provider, [name for name in names if name not in known]))
+    held = {**reported, **on_disk, **known}
     return {name: held[name] for name in names if name in held}
 
 

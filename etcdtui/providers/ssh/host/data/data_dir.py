@@ -26,7 +26,7 @@ from etcdtui.providers.offline.archive import NOTHING, Archive, Output, RestoreT
 from etcdtui.providers.offline.data_dir import Disk, ShellFiles, StoredData, inspect, measure
 from etcdtui.providers.offline.sole_member import RecoverableData, RecoveryTools
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.preludes import LIKE
+from etcdtui.providers.preludes import EXISTS, LIKE
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_config import settings_or_unknown
 from etcdtui.providers.ssh.connection.shell import checked
@@ -47,6 +47,7 @@ _LOCATION_TTL = 3.0
 """Seconds for which the location of the data is cached. A plan asks for it several times."""
 # Prints the real path, whether it is a mount point, and the archives that older versions put next to a link.
 _LOCATE = Script(
+    EXISTS,
     r"""
 set -e; data=${1:?} rest='' links=0 mount=''
 # The end of the path may not exist, and BusyBox has no `readlink -m`.
@@ -55,7 +56,7 @@ until [ -e "$data" ]; do
         [ $((links += 1)) -le 40 ] || { echo "$1: too many levels of symlinks" >&2; exit 1; }
         link=$(readlink -- "$data")
         case $link in /*) data=$link;; *) data=${data%/*}/$link;; esac
-    else
+    elif ! exists "$data"; then
         rest=/${data##*/}$rest data=${data%/*}
         data=${data:-/}
     fi
@@ -68,16 +69,17 @@ if [ -d "$data" ]; then
 fi
 printf '%s\0' "$data" "$mount"
 for old in "$1".shelf-*; do
-    [ -e "$old/member" ] || continue
+    exists "$old/member" || continue
     [ -z "$mount" ] && [ "$old" -ef "$data${old#"$1"}" ] || printf '%s\0' "$old"
 done
 """,
     needs="readlink stat",
 )
 _ROOM = Script(
+    EXISTS,
     """
 set -e
-if [ -e "$1/member" ]; then echo "$1 holds a member's data: move it elsewhere first" >&2; exit 1; fi
+if exists "$1/member"; then echo "$1 holds a member's data: move it elsewhere first" >&2; exit 1; fi
 [ ! -d "$1" ] || exit 0
 mkdir -p -m 755 -- "$(dirname "$1")"; mkdir -m 700 -- "$1"
 [ -z "$2" ] || chown -- "$2" "$1"
@@ -108,7 +110,7 @@ _WRITE_FILE = Script(
     """set -e; [ ! -L "$1" ] || fail "$1 is a symlink"
 stage "$1" "$2" 600; commit "$1.etcdtui-part" "$1"; flush "${1%/*}\"""",
 )
-_HOLDS_MEMBER = Script('[ ! -e "$1/member" ] || echo yes')
+_HOLDS_MEMBER = Script(EXISTS, '! exists "$1/member" || echo yes')
 _HOME = Script("cd && pwd")
 
 
