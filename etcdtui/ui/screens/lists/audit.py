@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import math
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -24,16 +25,16 @@ _SIGNS = {
 
 
 class Change(NamedTuple):
-    """The records of one plan, oldest first."""
+    """The records of one plan or direct change, oldest first."""
 
     key: str
     records: Records
 
     @property
     def title(self) -> str:
-        """Return the planned command, else the name of the action."""
+        """Return the planned command or the direct request, else the name of the action."""
         first = self.records[0]
-        planned = first.get("call") if first.get("phase") == "plan" else ""
+        planned = first.get("call") if first.get("phase") == "plan" or not first.get("plan") else ""
         return sanitize(str(planned or first.get("action") or "-"))
 
     @property
@@ -43,16 +44,41 @@ class Change(NamedTuple):
         phase, outcome = str(last.get("phase")), str(last.get("outcome") or "")
         if phase in ("refused", "cancelled"):
             return phase
+        if last.get("total") == 0:
+            return "done"
         ended = phase == "end" and (outcome != "done" or last.get("step") == last.get("total"))
         return outcome if ended and outcome else "interrupted"
 
 
 def changes(records: Records) -> list[Change]:
-    """Group audit records into changes, newest first."""
-    plans: dict[object, list[Mapping[str, Any]]] = {}
+    """Group audit records into changes, newest first.
+
+    A direct change, such as `put`, has no plan ID. Its end belongs to an open begin of the same request.
+    """
+    groups: dict[str, list[Mapping[str, Any]]] = {}
+    begun: dict[str, list[int]] = {}
     for number, record in enumerate(records):
-        plans.setdefault(record.get("plan") or number, []).append(record)
-    return [Change(repr(plan), records) for plan, records in reversed(plans.items())]
+        key = record.get("plan") or number
+        if not record.get("plan"):
+            request = [_user(record), *map(record.get, ("profile", "cluster", "action", "call"))]
+            candidates = begun.setdefault(repr(request), [])
+            if record.get("phase") == "begin":
+                candidates.append(number)
+            elif record.get("phase") == "end" and candidates:
+                # Equal requests can overlap, and an earlier one may have been killed.
+                gaps = {at: _gap(records[at], record) for at in reversed(candidates)}
+                candidates.remove(key := min(gaps, key=gaps.__getitem__))
+        groups.setdefault(repr(key), []).append(record)
+    return [Change(key, records) for key, records in reversed(groups.items())]
+
+
+def _gap(begin: Mapping[str, Any], end: Mapping[str, Any]) -> float:
+    """Return by how many seconds the time between two records differs from the recorded duration."""
+    try:
+        elapsed = datetime.fromisoformat(end["time"]) - datetime.fromisoformat(begin["time"])
+        return abs(elapsed.total_seconds() - float(end["duration"]))
+    except (KeyError, TypeError, ValueError):
+        return math.inf
 
 
 def clock(record: Mapping[str, Any], time_format: str = "%Y-%m-%d %H:%M:%S") -> str:
@@ -65,7 +91,11 @@ def clock(record: Mapping[str, Any], time_format: str = "%Y-%m-%d %H:%M:%S") -> 
 
 
 def _operator(change: Change) -> str:
-    who = change.records[0].get("who")
+    return _user(change.records[0])
+
+
+def _user(record: Mapping[str, Any]) -> str:
+    who = record.get("who")
     return sanitize(str(who.get("user") or ""), 40) if isinstance(who, dict) else ""
 
 
