@@ -8,6 +8,7 @@ import unicodedata
 from collections.abc import Iterable, Sequence
 
 _UNITS = ("B", "kB", "MB", "GB", "TB", "PB", "EB")
+_SYMBOLS = {"\n": "↵", "\r": "␍", "\t": "→"}
 _PLAIN_WORD = re.compile(r"[A-Za-z][a-z'-]*[,:;.]?(\s|$)")
 _PRODUCT = re.compile(
     r"(etcd\w*|kube\w*|systemd|sudo|ssh|Kubernetes|Kubespray|Helm|Bitnami|Patroni|Prometheus)\b"
@@ -29,6 +30,18 @@ def sanitize(text: str, limit: int = 0) -> str:
     """
     out = text if text.isprintable() else "".join(map(_harmless, text))
     return out if not limit or len(out) <= limit else out[: max(0, limit - 1)] + "…"
+
+
+def visible(text: str) -> str:
+    """Sanitize text so that each unprintable character can be identified, by a symbol or its code point."""
+    if text.isprintable():
+        return text
+    hidden = (ch for ch in set(text) if not ch.isprintable())
+    return text.translate({ord(ch): _SYMBOLS.get(ch) or code_point(ch) for ch in hidden})
+
+
+def code_point(character: str) -> str:
+    return f"<U+{ord(character):04X}>"
 
 
 def si_bytes(size: int | None) -> str:

@@ -244,7 +244,8 @@ def decode(value: bytes) -> KubernetesObject | None:
         if value.startswith(ENVELOPE):
             return _object(_unwrapped(value))
         if _is_document(value) and (value.startswith(CBOR) or b'"kind"' in value):
-            return _object(_document(value))
+            body = _document(value)
+            return _object(body) if "apiVersion" in body and "kind" in body else None
     except (ValueError, TypeError, AttributeError, RecursionError):
         pass
     return None

@@ -12,13 +12,12 @@ from etcdtui.model.views.value_syntax import (
     Syntax,
     find_mistake,
     fold,
-    is_one_line,
-    starts_like_json,
+    is_json,
     syntax_of,
     unfold,
 )
 
-MAX_UNFOLDED = 512 << 10
+MAX_UNFOLDED, _MAX_LINES = 512 << 10, 50_000
 """Longer one-line JSON stays on one line, because the editor is slow with more lines."""
 _CONTROL_PICTURES = 0x2400
 
@@ -26,8 +25,8 @@ _CONTROL_PICTURES = 0x2400
 class Draft:
     """The rules for editing one value. Raises UsageError if the value is not text.
 
-    Editors split lines at characters such as CR or U+2028, and drop others. So the text has only LF, and
-    each control character is replaced with a stand-in that the value does not contain.
+    The console's text area splits lines at characters such as CR or U+2028, and drops others. So its text has
+    only LF, and each control character is replaced with a stand-in. Stand-ins never leave the text area.
     """
 
     def __init__(self, value: bytes) -> None:
@@ -36,59 +35,63 @@ class Draft:
         text = _decoded(value)
         self.syntax = syntax_of(text)
         self.has_crlf = _has_only_crlf(text)
-        self.is_unfolded = self.syntax is Syntax.JSON and is_one_line(text) and len(text) <= MAX_UNFOLDED
+        self.is_unfolded = _unfolded(text) is not None
         """Whether the value is one line of JSON, which is edited on several lines."""
-        present = set(text)
-        self._unused = (chr(code) for code in range(0x10FFFD, 0x3FFFF, -1) if chr(code) not in present)
-        self._stand_ins = {
-            code: chr(_CONTROL_PICTURES + code)
-            for code in range(32)
-            if chr(code) in present - {"\n", "\t"} and chr(_CONTROL_PICTURES + code) not in present
-        }
-        text = text.replace("\r\n", "\n") if self.has_crlf else text
-        self.text = self.hide(unfold(text) if self.is_unfolded else text)
+        self._used = set[str]()
+        self._unused = (chr(code) for code in range(0x10FFFD, 0x3FFFF, -1) if chr(code) not in self._used)
+        self._stand_ins: dict[int, str] = {}
+        self.text = self._editable(text)
         """The value as the editor's first text."""
 
+    def _editable(self, text: str) -> str:
+        text = text.replace("\r\n", "\n") if self.has_crlf else text
+        return self.hide((_unfolded(text) or text) if self.is_unfolded else text)
+
     def hide(self, text: str) -> str:
-        """Replace control characters other than LF and tab with their stand-ins."""
-        for character in sorted(set(text) - {"\n", "\t"}):
+        """Replace control characters other than LF and tab, and characters that serve as stand-ins."""
+        characters, stand_ins = set(text) - {"\n", "\t"}, set(self._stand_ins.values())
+        self._used |= characters
+        for character in sorted(characters):
             is_control = unicodedata.category(character) in ("Cc", "Cf", "Zl", "Zp")
-            if is_control and ord(character) not in self._stand_ins:
-                self._stand_ins[ord(character)] = next(self._unused)
+            if (is_control or character in stand_ins) and (code := ord(character)) not in self._stand_ins:
+                has_picture = code < 32 and chr(_CONTROL_PICTURES + code) not in self._used
+                self._stand_ins[code] = chr(_CONTROL_PICTURES + code) if has_picture else next(self._unused)
         return text.translate(self._stand_ins)
 
-    def _reveal(self, text: str) -> str:
+    def reveal(self, text: str) -> str:
+        """Undo `hide`."""
         return text.translate({ord(stand_in): code for code, stand_in in self._stand_ins.items()})
-
-    def _with_line_ends(self, text: str) -> bytes:
-        return (text.replace("\n", "\r\n") if self.has_crlf else text).encode("utf-8", "surrogateescape")
 
     def value_of(self, text: str) -> bytes:
         """Return the value to store for the editor's text."""
-        text = self._reveal(text)
-        return self._with_line_ends(fold(text) if self.is_unfolded and starts_like_json(text) else text)
+        text = self.reveal(text)
+        text = fold(text) if self.is_unfolded and is_json(text) else text
+        return (text.replace("\n", "\r\n") if self.has_crlf else text).encode("utf-8", "surrogateescape")
 
     def mistake_in(self, text: str, syntax: Syntax) -> Mistake | None:
-        """Return the first syntax error of the value to store, at its place in the editor's text."""
-        stored = find_mistake(self.value_of(text).decode(errors="replace"), syntax)
-        return stored and (find_mistake(self._reveal(text), syntax) or stored)
+        """Return the first syntax error in the editor's text."""
+        return find_mistake(self.reveal(text), syntax)
 
-    def to_file(self, text: str) -> bytes:
-        """Return the content of a file for an external editor."""
-        return self._with_line_ends(text)
-
-    def from_file(self, content: bytes, before: str) -> str:
-        """Return the text of the edited file, and adopt its line ends. Raises UsageError.
+    def from_file(self, content: bytes, before: bytes) -> str:
+        """Return the text of a file from an external editor, and adopt its line ends. Raises UsageError.
 
         Args:
-            before: the text that was passed to `to_file`.
+            before: the content of the file before the editor ran.
         """
         text = _decoded(content)
+        # A CR that the text area shows as a character must not become part of a line end.
+        is_crlf = _has_only_crlf(text) and (self.has_crlf or b"\r" not in before)
+        if not before.endswith(b"\n"):
+            # Editors such as vi end every file with a line break.
+            text = text.removesuffix("\r\n" if is_crlf else "\n")
         if "\n" in text:
-            self.has_crlf = _has_only_crlf(text)
-        text = text.replace("\r\n", "\n") if self.has_crlf else text
-        # Editors such as vi end every file with a line break.
-        return self.hide(text if before.endswith("\n") else text.removesuffix("\n"))
+            self.has_crlf = is_crlf
+        return self._editable(text)
+
+
+def _unfolded(text: str) -> str | None:
+    unfolded = unfold(text) if len(text) <= MAX_UNFOLDED else None
+    return unfolded if unfolded and unfolded.count("\n") < _MAX_LINES else None
 
 
 def _decoded(value: bytes) -> str:
@@ -109,8 +112,9 @@ def merge_values(base: bytes, ours: bytes, theirs: bytes) -> bytes | None:
     except UnicodeDecodeError:
         return None
     syntaxes = {syntax_of(text) for text in texts}
-    is_unfolded = syntaxes == {Syntax.JSON} and all(map(is_one_line, texts))
-    lines = merge(*(split_lines(unfold(text) if is_unfolded else text) for text in texts))
+    unfolded = list(filter(None, map(unfold, texts)))
+    is_unfolded = len(unfolded) == len(texts)
+    lines = merge(*map(split_lines, unfolded if is_unfolded else texts))
     if lines is None:
         return None
     merged = fold("".join(lines)) if is_unfolded else "".join(lines)

@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
-import contextlib
-import difflib
-import json
+import re
 from typing import NamedTuple
 
-from etcdtui.model.kubernetes.objects import ENVELOPE, KubernetesObject, decode, encryption, yaml_lines
-from etcdtui.model.untrusted import read_json
-from etcdtui.model.wire import readable
+from etcdtui.model.kubernetes.objects import CBOR, ENVELOPE, KubernetesObject, decode, encryption, yaml_lines
+from etcdtui.model.text import visible
+from etcdtui.model.views.value_syntax import (
+    LimitError,
+    check_limits,
+    indent_json,
+    parses_exactly,
+    starts_like_json,
+)
 
 MAX_HEXDUMP_BYTES = 64 << 10
 MAX_FORMATTED_JSON_BYTES = 2 << 20
 """Larger JSON values are shown unformatted."""
-MAX_DIFF_LINES = 20_000
-"""The limit applies to each side of a diff."""
+_BINARY = re.compile(r"[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\udc80-\udcff]")
+"""Control characters other than tab and line ends, and bytes that are not UTF-8."""
 _ONE_LINE_LENGTH, _ONE_LINE_BYTES = 120, 16
 
 
@@ -26,26 +30,32 @@ class StoredValue(NamedTuple):
     """Untrusted text."""
     object: KubernetesObject | None = None
     is_dump: bool = False
+    limit: str = ""
+    """The limit that has prevented formatting, if any."""
 
 
 def describe(value: bytes) -> StoredValue:
     """Return a value as text, pretty-printed if its format is recognized."""
     if not value:
         return StoredValue("empty", [])
-    decoded = decode(value)
-    if decoded is not None:
-        form = "YAML, decoded from protobuf" if value.startswith(ENVELOPE) else "YAML, stored as JSON"
-        return StoredValue(form, yaml_lines(decoded.body), decoded)
     if cipher := encryption(value):
-        return StoredValue(f"encrypted by Kubernetes' API server ({cipher})", _dump(value), is_dump=True)
-    text = readable(value)
-    if text is None:
-        return StoredValue("binary", _dump(value), is_dump=True)
-    if text.lstrip()[:1] in ("{", "[") and len(value) <= MAX_FORMATTED_JSON_BYTES:
-        with contextlib.suppress(ValueError, RecursionError):
-            formatted = json.dumps(read_json(text), indent=2, ensure_ascii=False)
-            return StoredValue("JSON", formatted.split("\n"))
-    return StoredValue("text", text.removesuffix("\n").split("\n"))
+        return StoredValue(f"encrypted by Kubernetes' API server ({cipher})", hex_dump(value), is_dump=True)
+    decoded, text, limit = decode(value), value.decode(errors="surrogateescape"), ""
+    is_binary = _BINARY.search(text) is not None
+    try:
+        if decoded is not None and (value.startswith((ENVELOPE, CBOR)) or parses_exactly(text)):
+            check_limits(decoded.body)
+            stored = "stored as CBOR" if value.startswith(CBOR) else "stored as JSON"
+            form = f"YAML, {'decoded from protobuf' if value.startswith(ENVELOPE) else stored}"
+            return StoredValue(form, yaml_lines(decoded.body), decoded)
+        if len(value) > MAX_FORMATTED_JSON_BYTES:
+            limit = f"larger than {MAX_FORMATTED_JSON_BYTES >> 20} MiB" if starts_like_json(text) else ""
+        elif not is_binary and (indented := indent_json(text)):
+            return StoredValue("JSON", indented.split("\n"), decoded)
+    except LimitError as error:
+        limit = str(error)
+    lines = hex_dump(value) if is_binary else text.removesuffix("\n").split("\n")
+    return StoredValue("binary" if is_binary else "text", lines, decoded, is_binary, limit)
 
 
 def is_secret(key: bytes, value: bytes) -> bool:
@@ -62,25 +72,19 @@ def one_line(key: bytes, value: bytes) -> str:
         return "(hidden)"
     # The cut can split a character, which has up to 4 bytes.
     start = value[: 4 * _ONE_LINE_LENGTH + 4].decode(errors="surrogateescape")[:_ONE_LINE_LENGTH]
-    text = " ".join(start.split())
-    is_text = text.isprintable()
+    text = visible(re.sub(r"[ \t\r\n]+", " ", start).strip(" "))
+    is_text = not _BINARY.search(start)
     is_cut = len(value) > (len(start.encode()) if is_text else _ONE_LINE_BYTES)
     return (text if is_text else value[:_ONE_LINE_BYTES].hex(" ")) + "…" * is_cut
 
 
-def _dump(data: bytes) -> list[str]:
-    """Format bytes like `hexdump -C`."""
-    lines = []
-    for at in range(0, min(len(data), MAX_HEXDUMP_BYTES), 16):
+def hex_dump(data: bytes, start: int = 0) -> list[str]:
+    """Format bytes like `hexdump -C`, from the offset `start`."""
+    lines, end = [], start + MAX_HEXDUMP_BYTES
+    for at in range(start, min(len(data), end), 16):
         part = data[at : at + 16]
         text = "".join(chr(byte) if 32 <= byte < 127 else "." for byte in part)
         lines.append(f"{at:08x}  {part[:8].hex(' '):<23}  {part[8:].hex(' '):<23}  |{text}|")
-    if len(data) > MAX_HEXDUMP_BYTES:
-        lines.append(f"... {len(data) - MAX_HEXDUMP_BYTES} more bytes")
+    if len(data) > end:
+        lines.append(f"... {len(data) - end} more bytes")
     return lines
-
-
-def compare(old: bytes, new: bytes) -> list[str]:
-    """Return a unified diff of two values, without the file name headers."""
-    before, after = (describe(value).lines[:MAX_DIFF_LINES] for value in (old, new))
-    return list(difflib.unified_diff(before, after, lineterm=""))[2:]

@@ -1,17 +1,19 @@
-"""Recognizes JSON and YAML in untrusted text, and spreads one-line JSON over several lines."""
+"""Recognizes JSON and YAML in untrusted text, and indents JSON without changing its tokens."""
 
 from __future__ import annotations
 
 import json
 import re
+from collections.abc import Mapping
 from enum import StrEnum
 from typing import Any, NamedTuple
 
 import yaml
 
-MAX_DEPTH = 200
-"""YAML is only checked up to this depth, because the parser's time grows with its square."""
-_MAX_INDENT = 16
+MAX_DEPTH = 100
+"""Deeper values are not indented. Deeper YAML is not checked: the parser's time grows with the square."""
+MAX_LINES, MAX_INDENTATION = 200_000, 4_000_000
+"""The limits of an indented value: its lines, and the spaces that start them."""
 JSON_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*+"?|[{}\[\],:]|[^\s"{}\[\],:]+')
 _BOM = "\ufeff"
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
@@ -31,13 +33,79 @@ class Mistake(NamedTuple):
     """May quote the text."""
 
 
+_TOO_DEEP = Mistake(1, 1, "nested too deeply")
+
+
+class LimitError(ValueError):
+    """A value is too deep or too large to indent. The message names the limit."""
+
+
+class _Budget:
+    """Counts indented lines. Raises LimitError at the first limit."""
+
+    def __init__(self) -> None:
+        self._lines = self._spaces = 0
+
+    def spend(self, depth: int, lines: int = 1) -> None:
+        self._lines += lines
+        self._spaces += 2 * depth * lines
+        if depth > MAX_DEPTH:
+            raise LimitError(f"nested more than {MAX_DEPTH} levels deep")
+        if self._lines > MAX_LINES:
+            raise LimitError(f"more than {MAX_LINES:,} lines")
+        if self._spaces > MAX_INDENTATION:
+            raise LimitError(f"more than {MAX_INDENTATION // 10**6} MB of indentation")
+
+
+def check_limits(body: Mapping[str, Any]) -> None:
+    """Raise LimitError if a decoded object is too deep or too large to write as YAML."""
+    budget = _Budget()
+
+    def visit(value: Any, depth: int) -> None:
+        budget.spend(depth, 1 + value.count("\n") if isinstance(value, str) else 1)
+        if isinstance(value, dict | list):
+            for item in value.values() if isinstance(value, dict) else value:
+                visit(item, depth + 1)
+
+    visit(dict(body), 0)
+
+
 def starts_like_json(text: str) -> bool:
     return text.removeprefix(_BOM).lstrip()[:1] in ("{", "[")
 
 
+def is_json(text: str) -> bool:
+    """Return whether a text is a valid JSON object or list."""
+    return starts_like_json(text) and _json_mistake(text) is None
+
+
+def parses_exactly(text: str) -> bool:
+    """Return whether parsing JSON keeps every member, and the spelling of every number."""
+
+    def check_number(token: str) -> None:
+        if repr(json.loads(token)) != token:
+            raise ValueError(token)
+
+    def check_members(pairs: list[tuple[str, Any]]) -> None:
+        if len(dict(pairs)) < len(pairs):
+            raise ValueError("duplicate member")
+
+    try:
+        json.loads(
+            text,
+            parse_int=check_number,
+            parse_float=check_number,
+            parse_constant=check_number,
+            object_pairs_hook=check_members,
+        )
+    except (ValueError, RecursionError):
+        return False
+    return True
+
+
 def syntax_of(text: str) -> Syntax | None:
     """Return the syntax of a valid object or list. A scalar does not count: almost any text is one."""
-    if starts_like_json(text) and _json_mistake(text) is None:
+    if is_json(text):
         return Syntax.JSON
     return Syntax.YAML if _yaml_mistake(text) is None else None
 
@@ -64,7 +132,7 @@ def _json_mistake(text: str) -> Mistake | None:
     except json.JSONDecodeError as error:
         return _at(text, error.pos, error.msg)
     except RecursionError:
-        return Mistake(1, 1, "nested too deeply")
+        return _TOO_DEEP
     return None
 
 
@@ -102,20 +170,36 @@ def is_one_line(text: str) -> bool:
     return "\n" not in text.rstrip()
 
 
-def unfold(text: str) -> str:
-    """Insert a line break and indentation before each member of one-line JSON. `fold` is the inverse."""
-    depth, previous = 0, ""
+def unfold(text: str) -> str | None:
+    """Indent one-line JSON, so that `fold` is the inverse. None for other text, and beyond the limits."""
+    if not is_one_line(text):
+        return None
+    try:
+        return indent_json(text, keeps_spaces=True)
+    except LimitError:
+        return None
 
-    def place(match: re.Match[str]) -> str:
-        nonlocal depth, previous
+
+def indent_json(text: str, *, keeps_spaces: bool = False) -> str | None:
+    """Start a line at each member of a JSON object or list; None for other text. Raises LimitError.
+
+    Args:
+        keeps_spaces: keep the whitespace between the tokens, instead of writing one space after each colon.
+    """
+    if not starts_like_json(text) or (mistake := _json_mistake(text)) not in (None, _TOO_DEEP):
+        return None
+    budget, parts, depth, previous, end = _Budget(), list[str](), 0, "", 0
+    for match in JSON_TOKEN.finditer(text):
         token, is_first = match[0], previous in ("{", "[")
         is_closing = token in ("}", "]")
         depth += is_first - is_closing
-        starts_line = is_first != is_closing or previous == ","
-        previous = token
-        return f"\n{'  ' * min(depth, _MAX_INDENT)}{token}" if starts_line else token
-
-    return JSON_TOKEN.sub(place, text)
+        space = text[end : match.start()] if keeps_spaces else " " * (previous == ":")
+        if is_first != is_closing or previous == ",":
+            budget.spend(depth)
+            space += "\n" + "  " * depth
+        parts.append(space + token)
+        previous, end = token, match.end()
+    return None if mistake else "".join(parts) + text[end:] * keeps_spaces
 
 
 def fold(text: str) -> str:

@@ -18,6 +18,7 @@ from etcdtui.errors import UsageError, file_errors
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.objects import KubernetesObject, decode, encryption
 from etcdtui.model.text import plural
+from etcdtui.model.views.value_syntax import LimitError, check_limits
 from etcdtui.ops.undelete.objects import field
 
 FIRST = "%first"
@@ -46,6 +47,7 @@ _NOTES = {
     "Job": "{} written. Every Job runs again when it is applied, even if it had finished",
     "RoleBinding": "{} written. Applying grants these permissions again",
     "ClusterRoleBinding": "{} written. Applying grants these permissions again",
+    "very deep or large object": "{} written unchanged to .value files instead of YAML",
     "encrypted object": "{} written to .value files, which kubectl cannot apply",
 }
 
@@ -67,6 +69,10 @@ def write_files(keys: Iterable[KeyValue], directory: Path) -> Written:
         for kv in keys:
             decoded = decode(kv.value)
             kind = decoded.kind if decoded else "encrypted object" if encryption(kv.value) else ""
+            try:
+                check_limits(decoded.body if decoded else {})
+            except LimitError:
+                decoded, kind = None, "very deep or large object"
             path = path_of(kv.key, "value" if decoded is None else "yaml")
             if kind in ("Namespace", "CustomResourceDefinition"):
                 path = FIRST / path

@@ -202,10 +202,8 @@ class EditScreen(Sheet[bool]):
         area, before = self._area, self._value
         draft = area.draft
         try:
-            edited = await edit_externally(
-                self.app, draft.to_file(area.text), (draft.syntax or "txt").lower()
-            )
-            had_crlf, text = draft.has_crlf, draft.from_file(edited.content, area.text)
+            edited = await edit_externally(self.app, before, (draft.syntax or "txt").lower())
+            had_crlf, text = draft.has_crlf, draft.from_file(edited.content, before)
         except UsageError as error:
             self._say(f"{error}; your text is unchanged")
             return
@@ -343,4 +341,5 @@ def _syntax_warnings(base: KeyValue | None, draft: Draft, text: str) -> list[Not
         return []
     place = f"line {mistake.line}, column {mistake.column}"
     verdict = f"the value is {'no longer' if base else 'not'} valid {syntax}: {place}"
+    verdict += "; it is stored with the editor's line breaks" if draft.is_unfolded else ""
     return [Note(NoteKind.WARNING, verdict, lines=(sanitize(mistake.reason, 200),))]

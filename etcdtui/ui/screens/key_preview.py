@@ -9,7 +9,7 @@ from typing import Any
 from textual.timer import Timer
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import sanitize, visible
 from etcdtui.model.views.key_tree import Entry, Size
 from etcdtui.model.views.stored_values import is_secret
 from etcdtui.runtime.keys.browser import KeyReader
@@ -149,8 +149,8 @@ class PreviewPane(Lines):
                 max(0, line.lower().find(wanted) - width // 2) if at == first and len(line) > width else 0
             )
             text = ("…" if skipped or at == start > 0 else "") + line[skipped : skipped + room].expandtabs(4)
-            pieces = [text] if preview.value.is_dump or at < first else chopped(text, width)
-            yield from (_highlighted(sanitize(piece), wanted) for piece in pieces)
+            pieces = [text] if preview.value.is_dump or at < first else chopped(visible(text), width)
+            yield from (_highlighted(visible(piece), wanted) for piece in pieces)
 
 
 def _highlighted(text: str, wanted: str) -> Line:

@@ -12,7 +12,7 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.values import KeyEvent
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.key_names import key_name
-from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.model.text import plural, sanitize, si_bytes, visible
 from etcdtui.model.views.key_tree import Usage, Writes
 from etcdtui.model.views.stored_values import describe, is_secret
 from etcdtui.ops.keys.changes import to_text
@@ -195,7 +195,7 @@ def change_lines(event: KeyEvent) -> list[Line]:
         return diff_lines(old.value, new.value) or [(Span("The same value was written again", "dim"),)]
     sign, tone = ("-", "bad") if event.deleted else ("+", "ok")
     values = describe((old or new).value).lines[:MAX_LINES]
-    lines: list[Line] = [(Span(f"{sign} {sanitize(line, 2000)}", tone),) for line in values]
+    lines: list[Line] = [(Span(f"{sign} {sanitize(visible(line), 2000)}", tone),) for line in values]
     if old is None and new.version != 1:
         lines.insert(0, (Span("The previous value has been compacted", "warn"),))
     return lines or [(Span("The value is empty", "dim"),)]

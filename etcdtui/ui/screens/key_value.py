@@ -14,17 +14,19 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.model.views.draft import Draft
-from etcdtui.model.views.stored_values import StoredValue, compare, describe, is_secret
+from etcdtui.model.views.stored_values import StoredValue, describe, is_secret
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.keys.changes import kubernetes_warning, parse_ttl, plan_delete, to_bytes, to_text
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span
+from etcdtui.ui.rendering.value_diff import diff_lines
 from etcdtui.ui.screens.key_editor import EditScreen, NewKeyForm
 from etcdtui.ui.screens.key_reports import WatchScreen
 from etcdtui.ui.screens.text import Sheet, TextView
 from etcdtui.ui.threads import run
+from etcdtui.ui.widgets.listing import text_of
 
 HIDDEN = "This Secret is hidden. x: show it"
 GONE = "the key no longer exists"
@@ -59,7 +61,12 @@ def about_lines(shown: DecodedKey) -> list[Line]:
     if shown.ttl is not None:
         left = "expired" if shown.ttl < 0 else f"expires in {duration(shown.ttl)}"
         parts.append(f"lease {kv.lease:x} {left}")
-    lines: list[Line] = [(Span(" · ".join([*parts, si_bytes(len(kv.value)), shown.value.form]), "dim"),)]
+    parts += [si_bytes(len(kv.value)), shown.value.form]
+    if kv.value.endswith(b"\n") and not (shown.value.is_dump or kube_object):
+        parts.append("final newline")
+    lines: list[Line] = [(Span(" · ".join(parts), "dim"),)]
+    if shown.value.limit:
+        lines.append((Span(f"Not formatted: {shown.value.limit}", "warn"),))
     if kube_object is not None:
         name = f"{kube_object.namespace}/{kube_object.name}" if kube_object.namespace else kube_object.name
         spans = [Span(f"{sanitize(kube_object.kind, 60)} ", "title"), Span(sanitize(name, 120), "strong")]
@@ -260,7 +267,7 @@ class ValueScreen(Sheet[bool]):
             if other is None:
                 return None
             old, new = sorted((other, shown.kv), key=lambda kv: kv.mod_revision)
-            return other.mod_revision, compare(old.value, new.value)
+            return other.mod_revision, list(map(text_of, diff_lines(old.value, new.value, is_full=True)))
 
         def done(diff: tuple[int, list[str]] | None) -> None:
             if diff is None:
@@ -353,7 +360,7 @@ def edit_key(console: Console, session: Session, key: bytes, ended: Callable[[by
         if latest is None:
             raise UsageError("the key no longer exists")
         draft = Draft(latest.value)
-        if DecodedKey(latest, describe(latest.value), None).is_secret:
+        if is_secret(key, latest.value):
             raise UsageError("this Secret is hidden", "open it with Enter, then press x and e")
         return draft
 

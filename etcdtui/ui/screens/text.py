@@ -16,7 +16,7 @@ from textual.scroll_view import ScrollView
 from textual.strip import Strip
 from textual.widgets import Input, Static
 
-from etcdtui.model.text import has_words, sanitize
+from etcdtui.model.text import has_words, sanitize, visible
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span, prose, width_of
 from etcdtui.ui.screens.help import HelpScreen
@@ -88,7 +88,7 @@ class TextView(ScrollView, can_focus=True):
             # Leave room for the scroll bar.
             rows, width = list[str](), max(10, (self.size.width or 80) - 1)
             for line in self.lines:
-                pieces = chopped(line.expandtabs(4), width)
+                pieces = chopped(visible(line.expandtabs(4)), width)
                 self._first_rows += [len(rows)] * len(pieces)
                 rows += pieces
             self._rows = rows

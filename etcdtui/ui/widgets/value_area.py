@@ -54,16 +54,31 @@ class ValueArea(TextArea):
         self, insert: str, start: Location, end: Location, *, maintain_selection_offset: bool = True
     ) -> EditResult:
         """Insert typed or pasted text. Terminals paste line breaks as CR."""
-        text = self.draft.hide(re.sub(r"\r\n?", "\n", insert))
-        if not _can_wrap(text):
-            self.soft_wrap = False
+        if insert != self.app.clipboard:
+            insert = re.sub(r"\r\n?", "\n", insert)
+        text = self.draft.hide(insert.replace("\r\n", "\n") if self.draft.has_crlf else insert)
+        self.soft_wrap = self.soft_wrap and _can_wrap(text)
         return super().replace(text, start, end, maintain_selection_offset=maintain_selection_offset)
 
     def replace_all(self, text: str) -> None:
-        """Replace the text as one edit that can be undone."""
+        """Replace the text with another text of the draft, as one edit that can be undone."""
+        self.soft_wrap = self.soft_wrap and _can_wrap(text)
         self.history.checkpoint()
-        self.replace(text, self.document.start, self.document.end)
+        super().replace(text, self.document.start, self.document.end)
         self.history.checkpoint()
+
+    def action_copy(self) -> None:
+        super().action_copy()
+        self._reveal_clipboard()
+
+    def action_cut(self) -> None:
+        if not self.read_only:
+            super().action_cut()
+            self._reveal_clipboard()
+
+    def _reveal_clipboard(self) -> None:
+        if (text := self.draft.reveal(self.app.clipboard)) != self.app.clipboard:
+            self.app.copy_to_clipboard(text)
 
     def find(self, words: str) -> bool:
         """Select the next occurrence after the cursor, ignoring case. Return whether there is one."""

@@ -42,11 +42,29 @@ def test_untouched_bytes_stay_the_same() -> None:
         text = Document(draft.text).text
         assert draft.value_of(text) == value
         assert draft.value_of(text.replace("MARK", "new")) == wanted
-        saved = draft.to_file(text).replace(b"MARK", b"new")
+        saved = wanted
         if not saved.endswith(b"\n"):
             # As vi does.
-            saved += b"\r\n" if b"\r\n" in saved else b"\n"
-        assert draft.value_of(Document(draft.from_file(saved, text)).text) == wanted
+            saved += b"\r\n" if 0 < saved.count(b"\r\n") == saved.count(b"\n") else b"\n"
+        assert draft.value_of(Document(draft.from_file(saved, value)).text) == wanted
+
+
+def test_any_file_of_an_external_editor_is_stored_as_it_is() -> None:
+    rng = random.Random(78)
+    for _ in range(1000):
+        value, saved = (f"x{random_text(rng)}\n".encode() for _ in range(2))
+        draft = Draft(value)
+        assert draft.value_of(Document(draft.from_file(saved, value)).text) == saved
+
+
+@pytest.mark.parametrize("text", ["[section]\n  a=1", "[1\n2]", '{"a":"x\n y"}', "{a: 1, # one\n b: 2}"])
+def test_invalid_json_is_not_joined_into_one_line(text: str) -> None:
+    assert Draft(b'{"a":1}').value_of(text) == text.encode()
+
+
+def test_deep_or_long_json_is_edited_as_it_is() -> None:
+    for text in ("[" * 101 + "1" + "]" * 101, str([1] * 50_000)):
+        assert Draft(text.encode()).text == text
 
 
 def test_one_line_json_is_edited_on_several_lines() -> None:
@@ -60,7 +78,7 @@ def test_one_line_json_is_edited_on_several_lines() -> None:
 def test_external_editor_can_convert_line_ends() -> None:
     draft = Draft(b"a\r\nb\r\n")
     assert draft.value_of(draft.text + "c\n") == b"a\r\nb\r\nc\r\n"
-    assert draft.value_of(draft.from_file(b"a\nb\n", draft.text)) == b"a\nb\n"
+    assert draft.value_of(draft.from_file(b"a\nb\n", b"a\r\nb\r\n")) == b"a\nb\n"
 
 
 @pytest.mark.parametrize("value", [b"a\xff", b"\xed\xa0\x80", POD, b"k8s\0text"])

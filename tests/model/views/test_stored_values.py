@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import random
 import time
 from typing import Any
 
@@ -12,7 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from etcdtui.model.kubernetes.objects import decode, last_write, rfc3339, yaml_lines
-from etcdtui.model.views.stored_values import compare, describe
+from etcdtui.model.views.stored_values import describe, is_secret
 from etcdtui.model.wire import MAX_PROTOBUF_FIELDS
 from tests.etcd.test_newer_fields import number, text
 
@@ -95,21 +96,62 @@ def test_custom_resource_is_stored_as_json() -> None:
 
 
 def test_empty_text_json_binary_and_encrypted_values_are_described() -> None:
-    assert describe(b"") == ("empty", [], None, False)
-    assert describe(b"one\ntwo\n") == ("text", ["one", "two"], None, False)
+    assert describe(b"") == ("empty", [], None, False, "")
+    assert describe(b"one\ntwo\n") == ("text", ["one", "two"], None, False, "")
     assert describe(b'{"b":1,"a":[2]}').lines == ["{", '  "b": 1,', '  "a": [', "    2", "  ]", "}"]
     assert describe(b"{broken").form == "text"
     assert describe(b"\0\1abc").lines == [
         f"{'00000000  00 01 61 62 63':<58}  |..abc|".replace("  |", "  |", 1)
     ]
     assert describe(b"k8s:enc:aescbc:v1:key1:\xff\xfe").form == "encrypted by Kubernetes' API server (aescbc)"
-    assert compare(b'{"a":1,"b":2}', b'{"a":1,"b":3}')[1:] == [
-        " {",
-        '   "a": 1,',
-        '-  "b": 2',
-        '+  "b": 3',
-        " }",
-    ]
+
+
+def custom(spec: str, kind: str = "Widget") -> bytes:
+    return f'{{"apiVersion":"x.io/v1","kind":"{kind}","spec":{spec}}}'.encode()
+
+
+def test_json_keeps_its_tokens() -> None:
+    rng = random.Random(78)
+    scalars = ["1.10", "1e400", "-0", "1E+2", "9" * 5000, "null", r'"\u00e9\/\"[,"', '"\u200c\xa0\u2028"']
+
+    def tokens(depth: int) -> list[str]:
+        if rng.randrange(4) < depth:
+            return [rng.choice(scalars)]
+        start, name, end = rng.choice([("[", [], "]"), ("{", ['"same"', ":"], "}")])
+        members = [token for _ in range(rng.randrange(4)) for token in (",", *name, *tokens(depth + 1))]
+        return [start, *members[1:], end]
+
+    for _ in range(300):
+        wanted = tokens(0)
+        shown = describe("".join(token + rng.choice(["", " ", "\r\n\t"]) for token in wanted).encode())
+        assert (shown.form, "".join(shown.lines).replace(" ", "")) == ("JSON", "".join(wanted))
+
+
+@pytest.mark.parametrize("spec", ["1.10", "0.12345678901234567890", "1e400", "-0", '{"a":1,"a":2}', "NaN"])
+def test_object_is_not_shown_as_yaml_if_that_would_change_it(spec: str) -> None:
+    shown = describe(custom(spec))
+    assert shown.object is not None and "".join(shown.lines).replace(" ", "") == custom(spec).decode()
+
+
+def test_json_that_only_contains_an_object_is_not_one() -> None:
+    assert decode(b'{"status":1,"item":' + custom("1") + b"}") is None
+
+
+@pytest.mark.parametrize("line", ["[NaN, 1]", "[INFO] a, b", '{"a":1} {"a":2}', "a\u200cb\xa0c"])
+def test_other_text_is_not_reformatted(line: str) -> None:
+    assert describe(line.encode())[:2] == ("text", [line])
+
+
+@pytest.mark.parametrize(
+    ("depth", "items", "limit"),
+    [(101, 1, "100 levels"), (600, 1, "100 levels"), (90, 30_000, "4 MB"), (1, 200_001, "200,000 lines")],
+)
+def test_value_beyond_a_limit_is_plain_text(depth: int, items: int, limit: str) -> None:
+    spec = "[" * depth + ",".join(['""'] * items) + "]" * depth
+    for value in (spec.encode(), custom(spec, "Secret")):
+        shown = describe(value)
+        assert shown.lines == [value.decode()] and limit in shown.limit
+    assert is_secret(b"k", value)
 
 
 HOSTILE = {

@@ -73,3 +73,9 @@ def test_strings_that_kubectl_reads_as_other_types_are_quoted(tmp_path):
     assert yaml.safe_load(file.read_text())["data"] == data
     items = [line.strip() for line in file.read_text().splitlines() if line.strip().startswith("- ")]
     assert [item[2] in "'\"" for item in items] == [True] * len(texts)
+
+
+def test_deep_object_is_written_unchanged(tmp_path: Path) -> None:
+    value = b'{"apiVersion":"x.io/v1","kind":"Widget","spec":' + b"[" * 600 + b"]" * 600 + b"}"
+    _, warnings = write_files([KeyValue(b"/deep", value, 1, 1, 1, 0)], tmp_path / "out")
+    assert (tmp_path / "out" / "deep.value").read_bytes() == value and "unchanged" in warnings[0]

@@ -3,22 +3,28 @@
 from __future__ import annotations
 
 import json
+import random
 
 import pytest
 
 from etcdtui.ui.rendering.value_diff import MAX_LINES, diff_lines
 from etcdtui.ui.widgets.listing import text_of
-from tests.model.views.test_stored_values import POD
+from tests.model.views.test_draft import PIECES, random_text
+from tests.model.views.test_stored_values import POD, custom
 
 
-def diff(old: bytes, new: bytes) -> list[str]:
-    return [text_of(line) for line in diff_lines(old, new)]
+def diff(old: bytes, new: bytes, *, is_full: bool = False) -> list[str]:
+    return [text_of(line) for line in diff_lines(old, new, is_full=is_full)]
 
 
 @pytest.mark.parametrize(
     ("old", "new", "lines"),
     [
         (b"a", b"a", []),
+        (b"[INFO] a, b", b"[INFO] a, c", ["- [INFO] a, b", "+ [INFO] a, c"]),
+        (b"[1.0]", b"[1.00]", ["  [", "-   1.0", "+   1.00", "  ]"]),
+        ("\xe9".encode(), "e\u0301".encode(), ["- <U+00E9>", "+ e<U+0301>"]),
+        (b"a", "a\ufe0f".encode(), ["- a", "+ a<U+FE0F>"]),
         (b"", b"a\n", ["+ a"]),
         (b"a", b"a\n", ["- a", "+ a↵"]),
         (b"a\r\n", b"a\n", ["- a␍", "+ a"]),
@@ -63,4 +69,25 @@ def test_binary_values_are_compared_as_they_are_displayed() -> None:
         line[0] == "+" and "nginx:2" in line for line in diff(POD, POD.replace(b"nginx:1", b"nginx:2"))
     )
     assert "fe" in diff(b"\xff", b"\xfe")[1]
-    assert "not shown" in diff(b"\xff" * 70_000, b"\xff" * 69_999 + b"\xfe")[0]
+    assert "ff fe" in diff(b"\xff" * 70_000, b"\xff" * 69_999 + b"\xfe")[-1]
+    assert "not shown" in diff(b"\xff" * 70_000, b"\xfe" + b"\xff" * 69_998 + b"\xfe")[0]
+
+
+def test_viewer_compares_values_in_the_form_that_it_shows() -> None:
+    assert diff(custom("1"), custom("2"), is_full=True)[-2:] == ["- spec: 1", "+ spec: 2"]
+    assert diff(b'{"a":1,"b":2}', b'{"a":1,\n"b":3}', is_full=True) == [
+        "The line breaks differ too", "  {", '    "a": 1,', '-   "b": 2', '+   "b": 3', "  }",
+    ]  # fmt: skip
+
+
+@pytest.mark.parametrize("is_full", [False, True])
+def test_different_values_never_look_equal(is_full: bool) -> None:
+    rng = random.Random(78)
+    for _ in range(1000):
+        old = rng.choice([random_text(rng).encode(), POD, custom("[1.0]"), rng.randbytes(20)])
+        at = rng.choice([rng.randrange(len(old)), len(old)])
+        new = old[:at] + rng.choice([*PIECES, "0", ""]).encode() + old[at + rng.randrange(2) :]
+        lines = diff(old, new, is_full=is_full)
+        removed, added = ([line[2:].rstrip() for line in lines if line[0] == sign] for sign in "-+")
+        assert (removed == added) == (old == new), (old, new)
+        assert all(line.isprintable() for line in lines)

@@ -159,6 +159,32 @@ async def test_external_editor(session: Session, api: Any, monkeypatch: pytest.M
     assert len(files) == 3 and not any(file.parent.exists() for file in files)
 
 
+async def test_invisible_characters_are_shown_and_leave_the_console_unchanged(
+    session: Session, api: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    value, files = '["a\u200cb",1.10]\n'.encode(), list[bytes]()
+
+    async def editor(_: object, argv: list[str]) -> tuple[int, str]:
+        files.append(Path(argv[-1]).read_bytes())
+        Path(argv[-1]).write_bytes(files[-1].replace(b",1", b",\n  2"))
+        return 0, ""
+
+    monkeypatch.setattr("etcdtui.ui.external_editor.in_terminal", editor)
+    monkeypatch.setenv("VISUAL", "true")
+    api.put(b"/k", value[:-1], 20)
+    api.put(b"/k", value, 20)
+    async with console(session) as (app, pilot):
+        app.push_screen(screen := ValueScreen(session, KeyReader(session), b"/k", False))
+        await answer(app, pilot, "c", "a<U+200C>b", "1.10", "newline")
+        await answer(app, pilot, "e", "+ ]↵")
+        await answer(app, pilot, "down", "Ctrl+S")
+        await pilot.press("ctrl+x", "ctrl+v", "ctrl+o")
+        await answer(app, pilot, "y", "y: run")
+        await until(pilot, lambda: app.screen is screen)
+        assert app.clipboard == '  "a\u200cb",\n'
+    assert files == [value] and api.get(b"/k", 20).value == value.replace(b",1", b",2")
+
+
 async def test_value_screen_follows_the_key_and_edits_can_be_discarded(session: Session, api: Any) -> None:
     api.put(b"/k", b"first", 20)
     async with console(session) as (app, pilot):

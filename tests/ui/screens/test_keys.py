@@ -189,7 +189,7 @@ async def test_edit_is_refused_after_a_concurrent_write(
         await pilot.press("left_square_bracket")
         await shows(app, pilot, "an earlier revision", "version 2")
         await pilot.press("c")
-        await shows(app, pilot, "changes from revision", "-port: 80", "+theirs")
+        await shows(app, pilot, "changes from revision", "- port: 80", "+ theirs")
         assert "theirs" not in (tmp_path / "audit" / "audit.jsonl").read_text()
         await pilot.press("D")
         await shows(app, pilot, "Run (y)", "is deleted")
