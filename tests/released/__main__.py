@@ -53,7 +53,7 @@ WIZARD = r"""
 from pathlib import Path
 from etcdtui.config.draft import Draft
 from etcdtui.config.writer import with_profile
-from etcdtui.model import bootstrap
+from etcdtui.model.bootstrap import plan as bootstrap
 
 own = next(word for word in bootstrap.Tls if word in ("given", "provided"))
 common = {"tls": own, "auth": "yes", "data_dir": "/data", "unit": "db.service"}

@@ -180,7 +180,7 @@ def comparable(rows: list[dict[str, Any]]) -> list[dict[str, Any]]:
 
 
 def record(hosts: Hosts, checkout: str) -> list[dict[str, Any]]:
-    """Return a release's outputs, saved plans and interrupted plans, each with its profile and situation."""
+    """Return a release's outputs, saved and interrupted plans and SSH hints, each with its profile."""
     release, records = Release(Path(checkout), hosts.root), []
     for situation in hosts.situations():
         for profile, names in PROFILES.items():
@@ -202,4 +202,6 @@ def record(hosts: Hosts, checkout: str) -> list[dict[str, Any]]:
         hosts.start()
         stored = release.interrupt(1, "restart", names[0], *hosts.target(profile))
         records.append({"profile": profile, "command": f"restart {names[0]}", "interrupted": stored})
+    for file in release.state("hints/*"):
+        records.append({"profile": profile, "hints": json.loads(file.read_text())})
     return records

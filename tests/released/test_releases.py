@@ -36,6 +36,7 @@ from etcdtui.ops.engine.records.store import PlanStore, StepState, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan, undo_plan
 from etcdtui.providers.local.cluster_file import SpecFile
 from etcdtui.runtime.monitoring.history import History
+from etcdtui.suggestions import Command
 from etcdtui.ui.keymap import keymap_problems
 from etcdtui.ui.themes import load as load_theme
 from tests.released.__main__ import fields
@@ -130,6 +131,7 @@ def test_released_json_fields_keep_their_types(release: Path, capsys: pytest.Cap
     check = Check("quorum")
     step = Step("wait", {}, "", "", (check,), check, undo=Step("wait", {}, "", "", (check,), check))
     plan = Plan("1", "stop-node", "", "c", 1, (step,), ("so",), (1,), members=(1,), clusters=(1,))
+    plan = replace(plan, notes=(replace(task("so", Command("start", ("n1",))), lines=("a",)),))
     verdicts, summary = (
         [asdict(Verdict(check, True, ""))],
         Summary("", "", ("a",), (task("b"),), (task("c"),)).to_json(),

@@ -5,6 +5,7 @@ import shutil
 import zlib
 from base64 import b64decode
 from contextlib import closing
+from dataclasses import asdict
 from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import MagicMock
@@ -23,6 +24,8 @@ from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.statefulset.observe.spec import read_set
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.settings.reconfigure import _backup, _body
+from etcdtui.providers.ssh.connection.hints import HintFile
+from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.runtime.diagnosis import held_before
 from tests.ops.recovery.test_v2_real import v2_cluster
 from tests.released.test_releases import RELEASES, read
@@ -83,6 +86,15 @@ def test_record_of_held_data_equals_what_etcd_reported(release):
     )
     file.write_text(json.dumps({**lost, "format": 2}))
     assert held_before.load(state) == held_before.HeldBefore()
+
+
+@pytest.mark.parametrize("release", RELEASES[5:], ids=lambda path: path.name)
+def test_ssh_hints_are_found_for_their_host(release):
+    stored = json.loads((release / "hosts.jsonl").read_text().splitlines()[-1])["hints"]
+    paths.save_record(paths.of_profile("hints", "prod", ".json"), json.dumps(stored))
+    hints = HintFile("prod").of(Hop("etcd-a", "192.0.2.1", 2222, "root"))
+    assert hints.keys
+    assert asdict(hints).items() >= stored["root@etcd-a:2222 192.0.2.1"].items()
 
 
 def test_rotation_keeps_its_progress_and_cas(release, tmp_path, monkeypatch):
