@@ -6,15 +6,16 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState, State
-from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, warning
+from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, run, warning
 from etcdtui.model.findings.codes import DATA_IS_GONE, Code
 from etcdtui.model.findings.metrics import peers_see
-from etcdtui.model.health import Finding, HealthReport, Remedy
+from etcdtui.model.health import Finding, HealthReport, Remedy, Step
 from etcdtui.model.state.advertised import advertises_loopback, peer_hosts
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.membership import predict_promote
-from etcdtui.model.state.quorum import quorum_of, quorum_status, runs, views, waits_for_peers
+from etcdtui.model.state.quorum import may_return, quorum_of, quorum_status, runs, views, waits_for_peers
 from etcdtui.model.text import as_sentence, plural, sanitize
+from etcdtui.suggestions import Command
 
 
 def leader(state: ClusterState) -> Iterator[Finding]:
@@ -99,15 +100,18 @@ def _quorum_lost(state: ClusterState, message: str) -> Finding:
         cause += (
             f" Recover the quorum only if etcd is lost for good on {names(unseen)}, which was not checked."
         )
-    manual = (
-        f"start {names(started or silent)}. If too few can return, stop all members, back up the data "
-        "directory of the member with the highest raft index, and start it once with --force-new-cluster"
+    start = f"start {names(started or silent)}. If too few can return,"
+    manual: Step = (
+        f"{start} stop all members, back up the data directory of the member with the highest raft index, "
+        "and start it once with --force-new-cluster"
     )
+    if unseen:
+        manual = run(f"{start} run", Command("recover-quorum", flags=(f"--override={state.name}",)))
     return critical(Code.QUORUM_LOST, message, *quorum_remedies(state, {}), cause=cause, manual=manual)
 
 
 def quorum_remedies(state: ClusterState, broken: Mapping[str, str]) -> tuple[Remedy, ...]:
-    """Return the candidates for a lost quorum: start members if that is enough, otherwise recover.
+    """Return the candidates for a lost quorum: start members, or recover if too few can return.
 
     Args:
         broken: by row key, the check that explains why that member cannot start.
@@ -120,6 +124,8 @@ def quorum_remedies(state: ClusterState, broken: Mapping[str, str]) -> tuple[Rem
         return (*start_all, *_start(startable[0]))
     if not state.nodes or any(check not in DATA_IS_GONE for check in broken.values()):
         # Recovery can lose writes. A full disk or an expired certificate is fixed without it.
+        return ()
+    if sum(may_return(row) and row.key not in broken for row in state.voters) >= quorum_of(len(state.voters)):
         return ()
     # The guard of this action assumes that every stopped node can be started.
     return (Remedy("recover-quorum", override=bool(broken)),)

@@ -90,6 +90,11 @@ def is_responding(row: EndpointRow) -> bool:
     return status is not None and status.member_id == row.member_id
 
 
+def may_return(row: EndpointRow) -> bool:
+    """Return whether a member may vote again. Being out of reach does not prove that it is lost."""
+    return row.node is not None or row.member is None or row.member.started
+
+
 def runs(row: EndpointRow) -> bool:
     """Return whether a row's member responds or its process is running."""
     return is_responding(row) or (row.node is not None and row.node.run_state.may_serve)

@@ -491,6 +491,8 @@ def _writes_lost_by_recovery(
         if other[:2] > (term, index) and not is_keeper:
             position = f"raft index {other[1]} in term {other[0]}"
             yield warning(f"{sanitize(pair[1].name)} has newer data than {name}: {position}")
+        elif not any(other) and pair[1].name not in (*held, chosen[1].name):
+            yield effect(f"{sanitize(pair[1].name)}: its data could not be read, and may be newer")
     yield from (effect(f"{sanitize(node)}: {data.sentence()}") for node, data in held.items())
 
 

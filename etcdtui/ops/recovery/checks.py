@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.model.cluster import ClusterState, RunState
-from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
+from etcdtui.model.state.quorum import is_healthy_voter, may_return, quorum_of, quorum_status
 from etcdtui.model.text import count_are, plural, sanitize
 from etcdtui.ops.arguments.recovery import (
     NewClusterHealthy,
@@ -79,16 +79,16 @@ def _quorum_gone(args: QuorumLost, state: ClusterState) -> Answer:
     answering = sum(row.reading.answered for row in state.voters)
     if answering >= status.quorum:
         return Answer(False, f"{answering} of {status.voters} voters answer: wait for their election", True)
-    # An unresponsive voter can come back only if the provider can reach its node.
-    startable = [
-        row
-        for row in state.voters
-        if not row.reading.answered and row.node is not None
-        if row.node.run_state is not RunState.UNKNOWN and row.node.name not in args.old
-    ]
+    silent = [row for row in state.voters if not row.reading.answered and may_return(row)]
+    silent = [row for row in silent if row.node is None or row.node.name not in args.old]
+    startable = [row for row in silent if row.node and row.node.run_state is not RunState.UNKNOWN]
     if answering + len(startable) >= quorum_of(status.voters):
         names = ", ".join(sanitize(row.name) for row in startable)
         return Answer(
             False, f"starting {names} may restore the quorum without data loss: try that first", True
         )
+    if answering + len(silent) >= status.quorum:
+        names = ", ".join(sanitize(row.name) for row in silent if row not in startable)
+        text = f"the data of {names} could not be checked, and may restore the quorum without data loss"
+        return Answer(False, f"{text}: recover only if it is lost for good", True)
     return Answer(True, f"{status.sentence()}, and too few nodes are left to bring it back")

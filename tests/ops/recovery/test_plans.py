@@ -31,7 +31,8 @@ def test_recovery_is_allowed_only_if_quorum_is_permanently_lost() -> None:
     lost = tuple(replace(n, run_state=RunState.UNKNOWN) if n.pid is None else n for n in shot.nodes)
     away = {n.name: n for n in lost}
     rows = tuple(replace(r, node=away[r.node.name]) if r.node else r for r in shot.rows)
-    assert evaluate(gone, replace(shot, rows=rows, nodes=lost)).ok
+    unseen = evaluate(gone, replace(shot, rows=rows, nodes=lost))
+    assert (unseen.ok, unseen.overridable) == (False, True)
     unknown = evaluate(gone, replace(shot, members_known=False))
     assert (unknown.ok, unknown.overridable) == (False, True)
 

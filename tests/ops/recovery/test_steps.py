@@ -12,6 +12,8 @@ import pytest
 
 from etcdtui.errors import NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.findings import findings
+from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.notes import NoteKind, StepResult, Topic
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.action import Request
@@ -101,8 +103,8 @@ def test_recovery_verification_results(
         (says(seen(3, down=(3,)), leader=0), False, True, "2 of 3 voters answer: wait for their election"),
         (seen(3, down=(2, 3)), False, True, "starting n2, n3 may restore the quorum"),
         (hidden(seen(3, down=(2, 3)), 3), False, True, "starting n2 may restore the quorum"),
-        (hidden(seen(3, down=(2, 3)), 2, 3), True, False, "1 of 3 voters healthy, quorum 2"),
-        (hidden(seen(5, down=(2, 3, 4, 5)), 3, 4, 5), True, False, "1 of 5 voters healthy"),
+        (hidden(seen(3, down=(2, 3)), 2, 3), False, True, "the data of n2, n3 could not be checked"),
+        (hidden(seen(5, down=(2, 3, 4, 5)), 3, 4, 5), False, True, "the data of n3, n4, n5 could not"),
     ],
 )
 def test_quorum_gone_guard_passes_only_for_a_permanent_loss(
@@ -118,6 +120,15 @@ def test_quorum_gone_guard_ignores_nodes_with_rolled_back_data() -> None:
     one = seen(3, down=(2, 3))
     assert evaluate(Check("quorum-gone", {"old": ["n2"]}), one).reason.startswith("starting n3 may restore")
     assert evaluate(Check("quorum-gone", {"old": ["n2", "n3"]}), one).ok
+    five = hidden(seen(5, down=(2, 3, 4, 5)), 5)
+    assert evaluate(Check("quorum-gone", {"old": ["n2", "n3", "n4"]}), five).ok
+    assert not evaluate(Check("quorum-gone", {"old": ["n2", "n3"]}), five).ok
+
+
+def test_recovery_is_not_advised_for_hosts_that_are_only_unreachable() -> None:
+    (lost,) = (own for own in findings(hidden(seen(3, down=(2, 3)), 2, 3)) if own.check == "quorum")
+    assert not lost.remedies
+    assert manual_of(lost).startswith("start n2, n3. If too few can return, run `etcdtui recover-quorum")
 
 
 def asked(state: ClusterState) -> Request:
