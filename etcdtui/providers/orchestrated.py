@@ -51,7 +51,10 @@ class Orchestrated(RestartsInPlace, Protocol):
         """Describe the effect of a removal on the node's volumes."""
 
     def plan_halt(self, node: str) -> Operation:
-        """Stop a node's etcd and scripts until the node is recreated, and wait. Works for any node."""
+        """Stop a node's etcd and scripts until the node is recreated, and wait. Fails unless confirmed."""
+
+    def halt_doubt(self, node: str) -> str:
+        """Return the reason `plan_halt` would fail, such as an unconfirmed earlier halt; else empty."""
 
     def quarantine_node(self, node: str) -> str:
         """Stop a node that runs another cluster, wait, and protect its volumes from `plan_discard`."""
@@ -118,6 +121,12 @@ class Orchestrated(RestartsInPlace, Protocol):
 
     def has_old_data(self, node: str) -> bool:
         """Return whether a previous node of this name has left data."""
+
+    def former_nodes(self) -> tuple[str, ...]:
+        """Return the names that have a volume but no node. Scaling up would start etcd on that data."""
+
+    def plan_archive_former(self, node: str, archive_id: str) -> Operation:
+        """Archive the data of one of the `former_nodes`, and keep etcd from starting on its volume."""
 
     def plan_discard(self, node: str) -> Operation:
         """Delete the data of a removed node."""

@@ -106,6 +106,12 @@ class OrchestratedProvider(ManagingProvider, stubs(Orchestrated)):
     def registers_itself(self, node: str) -> bool:
         return False
 
+    def halt_doubt(self, node: str) -> str:
+        return ""
+
+    def former_nodes(self) -> tuple[str, ...]:
+        return ()
+
     def join_doubt(self, node: str) -> str:
         return ""
 

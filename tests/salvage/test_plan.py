@@ -7,8 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import GuardRefused
+from etcdtui.model.health import Remedy
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
+from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from tests.providers.local.support import etcdctl, wait_until
 from tests.salvage.damage import PAGE
 from tests.salvage.samples import wal_ends_at_a_sector_boundary
@@ -68,6 +71,11 @@ def test_best_member_is_taken_once_the_quorum_is_gone(tmp_path):
         done(do(session, "stop-all", override="demo"))
         refused = session.execute(prepare(session, "salvage", "n1"))
         assert "n2, n3 may be able to form a quorum" in refused.message
+        refused = session.execute(prepare(session, "salvage", "n1", {"only": True}))
+        assert "n2, n3 may be able to form a quorum" in refused.message
+        planner = RemedyPlanner(session.fresh(3), provider, Snapshots())
+        with pytest.raises(GuardRefused, match="n2, n3 may be able to form a quorum"):
+            planner.plan(Remedy("salvage", "n1"))
 
         damage_database(provider, "n2")
         damage_database(provider, "n3")

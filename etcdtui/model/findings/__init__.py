@@ -20,6 +20,7 @@ from etcdtui.model.findings import (
     mounts,
     settings,
     startup,
+    statefulset,
     storage,
     versions,
 )
@@ -57,7 +58,7 @@ def _relate(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, .
     linked = link_causes(mounts.subordinate(state, dict.fromkeys(_without_planned(state, results))))
     if state.data_loss is not None:
         return tuple(data_loss.subordinate(linked))
-    linked = certificates.link_kubeadm_expiry(state, linked)
+    linked = certificates.link_kubeadm_expiry(state, tuple(statefulset.subordinate(linked)))
     silent = {row.key for row in state.rows if not row.reading.answered}
     down = (finding for finding in linked if finding.check == "members" and finding.row in silent)
     broken = {finding.row: finding.follows for finding in down if finding.follows not in ("", "members")}

@@ -90,6 +90,7 @@ class Code(StrEnum):
     MEMBER_NOT_ADDED = "member-not-added", "startup"
     CRASHED = "crashed", "startup"
     START_FAILED = "start-failed", "startup"
+    SCALED_DOWN = "scaled-down", "replicas"
     CLIENT_URL_SILENT = "client-url-silent", "unknown cause"
     NOT_SERVING = "not-serving", "unknown cause"
     MEMBER_DOWN = "member-down", "members"

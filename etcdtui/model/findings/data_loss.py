@@ -15,7 +15,7 @@ from etcdtui.model.text import as_sentence, duration, sanitize
 CHECK = "data loss"
 _CONSEQUENCES = frozenset({
     "lost data", "data", "membership", "damaged data", "removed member", "cluster ID", "stuck member",
-    "startup", "members", "quorum", "leader agreement", "index lag", "network",
+    "startup", "members", "quorum", "replicas", "leader agreement", "index lag", "network",
 })  # fmt: skip
 
 

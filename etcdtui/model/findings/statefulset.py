@@ -3,17 +3,20 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
+from itertools import takewhile
 
 from etcdtui.model.cluster import ClusterState, RunState, State
-from etcdtui.model.findings.base import critical, ok, problem, warning
+from etcdtui.model.findings.base import critical, not_checked, ok, problem, run, warning
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.health import Finding, Remedy, Step
 from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, StatefulSet
 from etcdtui.model.state.events import Severity
-from etcdtui.model.state.quorum import is_healthy_voter, quorum_of
-from etcdtui.model.text import duration, name_list, sanitize
+from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
+from etcdtui.model.text import duration, name_list, plural, sanitize
+from etcdtui.model.unknown import ABSENT, PRESENT
 from etcdtui.suggestions import Command
 
 CHECK = "drift"
@@ -51,6 +54,8 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
             findings.append(critical(Code.STATEFULSET_DELETED, text, Remedy("snapshot-save")))
             continue
         findings += (
+            *(not_checked(CHECK, reason) for reason in workload.unread),
+            *_scaled_down(workload, state),
             *(_membership(workload, state) if state.members_known else ()),
             *_crash_loops(workload, state),
             *_stuck_pods(workload, now),
@@ -72,6 +77,57 @@ def _scale_to(voters: int) -> Remedy:
     return Remedy("scale", options=(("voters", str(voters)),))
 
 
+def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
+    """Report the members that another client has stopped by lowering the replicas."""
+    away, replicas = workload.scaled_away, len(workload.wanted)
+    if not away or state.pending:
+        return
+    lost = [pod for pod, data in away.items() if data is ABSENT]
+    # Pods start in order, and one that has lost its data must not start.
+    startable = list(takewhile(lambda pod: away[pod] is PRESENT, away))
+    remedies = [Remedy("start-node", pod) if lost else Remedy("start-all") for pod in startable[:1]]
+    text = f"StatefulSet {workload.name} was scaled to {plural(replicas, 'replica')}"
+    text += f", which stopped {name_list(away)}"
+    text += f"; the data of {name_list(lost)} is gone" if lost else ""
+    size = replicas + len(startable or away)
+    scale = f"kubectl -n {workload.namespace} scale sts {workload.name} --replicas={size}"
+    manual: Step = scale if startable else f"if the PVCs of {name_list(away)} still exist: {scale}"
+    voters = len(state.voters if state.members_known else state.nodes)
+    if quorum_status(state).has_quorum:
+        left = sum(workload.member_pods.get(row.member_id or 0) not in away for row in state.voters)
+        cause = f"Stopped members still count for the quorum. {Command('scale', (str(left),))} removes them."
+        remedies = [_scale_to(left)] if lost else remedies
+        yield warning(
+            Code.MEMBER_WITHOUT_NODE, text, *remedies, about=away, cause=cause, manual=() if lost else manual
+        )
+        return
+    if lost and voters - len(away) + len(startable) < quorum_of(voters):
+        remedies = [Remedy("recover-quorum", override=True)] if voters - len(lost) < quorum_of(voters) else []
+        recover = Command("recover-quorum", flags=(f"--override={state.name}",))
+        manual = run(
+            f"do not scale up: {lost[0]} would vote without its data. Bring its volume back, or run", recover
+        )
+    finding = critical(Code.SCALED_DOWN, text, *remedies, about=away, manual=manual)
+    if state.members_known:
+        yield replace(finding, proof=f"the member list still has {name_list(away)}")
+    else:
+        yield replace(finding, verify=f"make sure that the cluster had {plural(voters, 'member')}")
+
+
+def subordinate(findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Mark the outage as a consequence of a scale-down, if one is reported."""
+    findings = tuple(findings)
+    pods = {pod for finding in findings if finding.code is Code.SCALED_DOWN for pod in finding.members}
+    for finding in findings:
+        is_stopped = finding.code is Code.MEMBER_DOWN and not pods.isdisjoint(finding.members)
+        follows = finding.code is Code.QUORUM_LOST or finding.follows in (
+            "members",
+            "quorum",
+            "leader agreement",
+        )
+        yield finding.caused_by(Code.SCALED_DOWN.check) if pods and (is_stopped or follows) else finding
+
+
 def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
     """Report members without a replica, members that never started, and running pods without a member."""
     for member in state.members:
@@ -79,8 +135,13 @@ def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]
         label = f"member {sanitize(member.label)} ({member.hex_id})"
         left = sum(not other.is_learner and other is not member for other in state.members)
         if pod and pod not in (*workload.wanted, *workload.stopped, *workload.pods):
-            text = f"{label} has no pod and no StatefulSet replica: remove the member"
-            yield warning(Code.MEMBER_WITHOUT_NODE, text, _scale_to(left), about=[member.label])
+            text = f"{label} has no pod and no StatefulSet replica"
+            if member.started and state.answers and not quorum_status(state).has_quorum:
+                manual = f"if its PVC still exists, raise the replicas until {pod} runs"
+                yield warning(Code.MEMBER_WITHOUT_NODE, text, about=[member.label], manual=manual)
+            else:
+                text += ": remove the member"
+                yield warning(Code.MEMBER_WITHOUT_NODE, text, _scale_to(left), about=[member.label])
         elif not member.started and pod in workload.pods:
             text = f"{label} was added and has not started in {pod}: check its log"
             yield _of_pod(Code.POD_NOT_JOINED, pod, text)
@@ -195,7 +256,7 @@ def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
             why = f" ({workload.failures[name]})" if workload.failures.get(name) else ""
             text = f"{name} has no pod{why}: Kubernetes creates it once the cause is fixed"
             yield _of_pod(Code.POD_NOT_STARTING, name, text)
-    for left, name in enumerate(workload.stopped, len(workload.wanted)):
+    for left, name in enumerate(() if workload.scaled_away else workload.stopped, len(workload.wanted)):
         if state.members_known and name not in workload.member_pods.values():
             text = f"{name} is stopped and its member was removed: scale to {left} to decommission it"
             yield warning(Code.POD_WITHOUT_MEMBER, text, _scale_to(left), about=[name])
@@ -221,8 +282,8 @@ def _outdated_pods(workload: StatefulSet) -> Iterator[Finding]:
     for names in (kept, [name for name in workload.outdated if name not in kept]):
         if not names:
             continue
-        run = "runs" if len(names) == 1 else "run"
-        text = f"{name_list(names)} {run} an older template of StatefulSet {workload.name}"
+        verb = "runs" if len(names) == 1 else "run"
+        text = f"{name_list(names)} {verb} an older template of StatefulSet {workload.name}"
         if names is kept:
             # Lowering the partition would make Kubernetes replace the pods without checking etcd's health.
             patch = '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'

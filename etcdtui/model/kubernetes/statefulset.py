@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from etcdtui.model.cluster import RunState
+from etcdtui.model.unknown import Presence
 
 INVALID_IMAGE = "InvalidImageName"
 IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", INVALID_IMAGE)
@@ -53,6 +54,10 @@ class StatefulSet(NamedTuple):
     namespace: str
     wanted: Sequence[str]
     stopped: Sequence[str]
+    scaled_away: Mapping[str, Presence]
+    """The stopped pods whose replicas another client has removed, and whether each has its volume."""
+    unread: Sequence[str]
+    """The reasons why related objects could not be read."""
     pods: Mapping[str, PodState]
     member_pods: Mapping[int, str]
     """By member ID; empty for a member that has no pod here."""

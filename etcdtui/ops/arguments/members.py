@@ -199,6 +199,13 @@ class JoinIsCertain(CheckArgs, frozen=True):
     """The reason why the pod may bootstrap its own cluster, as found at planning time."""
 
 
+class HaltIsCertain(CheckArgs, frozen=True):
+    check = "halt-is-certain"
+    traits = Trait.UPFRONT
+    reason: str
+    """The reason why the pod cannot be halted, as found at planning time."""
+
+
 class NoMember(CheckArgs, frozen=True):
     check = "no-member"
     traits = Trait.FAILS_WHEN_DONE

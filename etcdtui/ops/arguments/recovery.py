@@ -39,6 +39,13 @@ class ArchiveData(_Archive, frozen=True):
     traits = Trait.NEEDS_STOPPED_NODE | Trait.NEEDS_CLUSTER_DATA
 
 
+class ArchiveFormerNode(_Archive, frozen=True):
+    """Archive the data on a volume that has no node. It may be from any earlier cluster."""
+
+    verb = "data.shelve-former"
+    traits = Trait.NOTHING_TO_UNDO
+
+
 class UnarchiveData(_Archive, frozen=True):
     verb = "data.unshelve"
     traits = Trait.REPLACES_DATA

@@ -15,10 +15,10 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import quorum_of
-from etcdtui.model.text import plural
+from etcdtui.model.text import name_list, plural
 from etcdtui.model.unknown import split
 from etcdtui.ops.arguments.maintenance import CountKeys
-from etcdtui.ops.arguments.nodes import StartAll, StartNode
+from etcdtui.ops.arguments.nodes import DataIsOlder, StartAll, StartNode
 from etcdtui.ops.arguments.recovery import (
     REVISION_BUMP,
     ArchiveData,
@@ -33,6 +33,7 @@ from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.safety.data_checks import read_data
+from etcdtui.ops.recovery.steps import maybe_intact
 from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.traits import traits
@@ -74,7 +75,7 @@ def guard_undo(
         stored, unread = split(read_data(provider, names))
         if first and not unread:
             changes = max(_stored_changes(data, first) for data in stored.values())
-        elif not started:
+        elif not started and not maybe_intact(provider, unread):
             return undo
     return replace(
         undo, steps=with_guard(undo.steps, NewClusterUnused(cluster_id, tuple(names), changes, now))
@@ -169,17 +170,18 @@ def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -
     if not names or entry.plan.undoes or entry.began_at is None or traits(provider).has_volumes:
         return rest
     term, revision = entry.began_at
-    old_data = [
-        data
-        for data in split(read_data(provider, names))[0].values()
-        if data.cluster_id in entry.plan.clusters
-    ]
+    stored, unread = split(read_data(provider, names))
+    old_data = [data for data in stored.values() if data.cluster_id in entry.plan.clusters]
     # Require a quorum with a higher term. The last node to be stopped may have raised its term alone.
     later = [data.latest_revision - revision for data in old_data if data.raft_term > term]
     others = {step.node for step in interrupted.done if step.is_a(ArchiveData)}
-    if len(later) < quorum_of(len(others.union(names))) or (since := max(later)) <= 0:
-        return rest
-    return replace(rest, steps=with_guard(rest.steps, OldClusterUnused(since)))
+    quorum = quorum_of(len(others.union(names)))
+    if len(later) >= quorum and (since := max(later)) > 0:
+        return replace(rest, steps=with_guard(rest.steps, OldClusterUnused(since)))
+    if (unknown := maybe_intact(provider, unread)) and len(later) + len(unknown) >= quorum:
+        text = f"the data of {name_list(unknown)} could not be read: the old cluster may have run again"
+        return replace(rest, steps=with_guard(rest.steps, DataIsOlder(unknown[0], text)))
+    return rest
 
 
 @guard(OldClusterUnused)

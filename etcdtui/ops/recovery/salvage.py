@@ -13,6 +13,7 @@ from pathlib import Path
 
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.findings import startup
 from etcdtui.model.health import Remedy
 from etcdtui.model.notes import suggestion
 from etcdtui.model.releases.versions import parse_version
@@ -77,6 +78,17 @@ def _stop_steps(provider: Provider, pairs: Sequence[Pair]) -> tuple[Step, ...]:
     )
 
 
+def _startable(pairs: Sequence[Pair], damaged: str) -> list[str]:
+    """Return the other nodes that have not failed, or whose failure has a repair that keeps their data."""
+    return [
+        node.name
+        for row, node in pairs
+        if node.name != damaged
+        if node.run_state is not RunState.FAILED
+        or (row and (failure := startup.reported_failure(row)) and failure.repair)
+    ]
+
+
 def plan_salvage(request: Request) -> Plan:
     """Plan to restore the readable data of the best node on all nodes, or first to stop the pods."""
     provider, name = request.provider, target(request, "salvage")[1].name
@@ -91,6 +103,8 @@ def plan_salvage(request: Request) -> Plan:
     )
     # A diagnosis has no reader. It only asks whether the action is possible, so it must not copy the data.
     if has_pods or request.state.leader_id is not None or request.reader is None:
+        if request.reader is None:
+            needed = SalvageNeeded(name, recovery_steps.maybe_intact(provider, _startable(pairs, name)))
         steps = (*statefulset.dry_run_steps(provider), *_stop_steps(provider, pairs))
         steps = steps or (nodes.bare_stop(*pairs[0]),)
         notes = (
@@ -126,8 +140,9 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         path = directory / f"salvaged-{rescued.revision}-{snapshots.check(database)[1][:8]}.db"
         salvage_file.save_snapshot(database, path)
 
-    failed = {node.name for _, node in pairs if node.run_state is RunState.FAILED}
-    intact = [name for name, result in results.items() if not result.damage and name not in {named, *failed}]
+    others = _startable(pairs, named)
+    intact = [name for name in others if name in results and not results[name].damage]
+    intact += recovery_steps.maybe_intact(provider, (name for name in others if name not in results))
     needed = SalvageNeeded(named, tuple(intact))
     source = restore_source(request, path, all_names, {})
     check = replace(source.check, guards=space_checks(provider, all_names, source.status.size))

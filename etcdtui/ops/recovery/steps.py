@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -13,7 +13,7 @@ from etcdtui.model.settings.effective import moved_peer_urls
 from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import sanitize
-from etcdtui.model.unknown import split
+from etcdtui.model.unknown import ABSENT, PRESENT, Presence, attempt, split
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
@@ -34,8 +34,15 @@ from etcdtui.ops.recovery.v2_keys import V2Transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, managed, on_hosts
-from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.capabilities import (
+    DataInspectable,
+    HasOfflineTools,
+    has_hosts,
+    is_managed,
+    managed,
+    on_hosts,
+)
+from etcdtui.providers.offline.data_dir import DataDamaged, StoredData
 from etcdtui.providers.settings.node_config import HasNodeConfig
 from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
@@ -115,6 +122,25 @@ def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData
     # With authentication and no leader, a status comes from the metrics, and has no cluster ID and term.
     silent = [name for name, status in answers.items() if not (status and status.cluster_id)]
     return split(read_data(provider, silent))[0]
+
+
+def _usable_data(provider: DataInspectable, node: str) -> Presence:
+    """Return whether a node has data that it can start with. Damage is a result, unlike a failed read."""
+
+    def probe() -> Presence:
+        try:
+            return ABSENT if provider.inspect_data(node).empty else PRESENT
+        except DataDamaged:
+            return ABSENT
+
+    return attempt(probe)
+
+
+def maybe_intact(provider: Provider, names: Iterable[str]) -> tuple[str, ...]:
+    """Return the nodes that are not known to be empty or damaged."""
+    if not isinstance(provider, DataInspectable):
+        return ()
+    return tuple(name for name in names if _usable_data(provider, name) is not ABSENT)
 
 
 def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tuple[int, ...]:
@@ -264,6 +290,7 @@ def rebuild(
         *start_steps(provider, pairs, token),
         wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, timeout),
         CLEAR_ALARMS,
+        *statefulset.archive_former_steps(provider, request.plan_id),
     )
     staging = tuple(_stage_step(provider, restore) for restore in restores.values() if staged)
     return ClusterRebuild(staging, steps, founds)

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from etcdtui.errors import GuardRefused, ProviderError, Refused
+from etcdtui.errors import GuardRefused, NodeError, ProviderError, Refused
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import Note
 from etcdtui.model.state.advertised import is_loopback
@@ -20,6 +20,7 @@ from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.members import (
     DiscardData,
+    HaltIsCertain,
     HaltNode,
     JoinedByScript,
     JoinIsCertain,
@@ -33,7 +34,7 @@ from etcdtui.ops.arguments.members import (
 )
 from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.engine.plan import Step, with_guard
 from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, check_voter, find, member_name_in
 from etcdtui.ops.rolling.checks import unhealthy_members
@@ -91,8 +92,17 @@ def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
     *before, remove = steps
     if not (remove.node and has_member_scripts(provider)):
         return steps
+    if doubt := halt_guard(provider, remove.node):
+        return list(with_guard(steps, doubt))
     remove = remove.with_args(RemoveMember(**OfMember.read(remove.args).ref, halt=True))
     return [*before, remove.with_call(joined((remove.call, orchestrated(provider).plan_halt(remove.node))))]
+
+
+def halt_guard(provider: Provider, node: str) -> HaltIsCertain | None:
+    """Return the guard that takes the place of a halt that would fail."""
+    doubt = orchestrated(provider).halt_doubt(node)
+    text = f"{node} cannot be halted, so it may still run and change the member list: {doubt}"
+    return HaltIsCertain(sanitize(text)) if doubt else None
 
 
 # -- executors and guards --------------------------------------------------------------------
@@ -100,11 +110,12 @@ def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
 
 @executor(HaltNode)
 def halt(args: HaltNode, context: Context) -> str:
-    """A failure does not stop the plan: the pod's machine may be down, and a later step deletes the pod."""
+    """Halt a pod. A failure is final, because only a new plan can continue without the halt."""
     try:
         orchestrated(context.provider).plan_halt(args.node).run()
     except ProviderError as error:
-        return f"{sanitize(args.node)} was not halted: {error}"
+        hint = "check the pod and its machine, then run the action again"
+        raise NodeError(f"{sanitize(args.node)} was not halted: {error.message}", hint, final=True) from None
     return f"halted {sanitize(args.node)}"
 
 
@@ -138,6 +149,11 @@ def _empty(args: ReplaceVolume, context: Context) -> Done:
 
 @guard(JoinIsCertain)
 def _join_is_certain(args: JoinIsCertain, _state: ClusterState) -> Answer:
+    return Answer(False, args.reason, True)
+
+
+@guard(HaltIsCertain)
+def _halt_is_certain(args: HaltIsCertain, _state: ClusterState) -> Answer:
     return Answer(False, args.reason, True)
 
 

@@ -259,15 +259,16 @@ def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, vot
         voters: the number of voters without this pod's member.
     """
     provider, state, node = request.provider, request.state, new_node.name
+    guards = checks(NoMember(node, (new_node.peer_url,)), OthersHealthy())
     if row.member is not None:
-        steps = pods.with_halt(provider, members_steps.remove_steps(state, row, row.member))
+        steps, guards = pods.with_halt(provider, members_steps.remove_steps(state, row, row.member)), ()
+    elif doubt := pods.halt_guard(provider, node):
+        steps, guards = [], checks(*guards, doubt)
     else:
-        guards = (NoMember(node, (new_node.peer_url,)), OthersHealthy())
-        call = orchestrated(provider).plan_halt(node)
-        steps = [Step.of(HaltNode(node), f"halt {sanitize(node)}", call, guards=guards)]
+        steps = [Step.of(HaltNode(node), f"halt {sanitize(node)}", orchestrated(provider).plan_halt(node))]
     steps += _rejoin_steps(request, new_node)
     steps += _resized_steps(provider, len(state.members) + (row.member is None))
-    steps[0] = replace(steps[0], guards=(*steps[0].guards, *_volume_guards(request, row, node)))
+    steps[0] = replace(steps[0], guards=(*guards, *steps[0].guards, *_volume_guards(request, row, node)))
     return pods.DisruptionBudget(provider).around_addition(voters, steps)
 
 

@@ -6,10 +6,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Node
+from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.backups import SaveStoppedNode
-from etcdtui.ops.arguments.recovery import DryRunRestore, NodesRunning, NodesStopped
+from etcdtui.ops.arguments.recovery import ArchiveFormerNode, DryRunRestore, NodesRunning, NodesStopped
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.executors import progress_reporter
 from etcdtui.ops.backups.store import SnapshotStore
@@ -49,6 +51,27 @@ def start_step(provider: Provider, pods: Sequence[Node]) -> Step:
 def _start_all(provider: Provider, awaited: Sequence[Node]) -> Step:
     running = Check.of(NodesRunning(tuple(pod.name for pod in awaited)))
     return replace(nodes.start_all_step(provider), verify=running)
+
+
+def archive_former_steps(provider: Provider, archive_id: str) -> Iterator[Step]:
+    """Yield a step for each volume without a pod, on which scaling up would start the old cluster."""
+    if isinstance(provider, Orchestrated):
+        for node in provider.former_nodes():
+            title = f"archive the data of the former pod {sanitize(node)}"
+            yield Step.of(
+                ArchiveFormerNode(node, archive_id), title, provider.plan_archive_former(node, archive_id)
+            )
+
+
+@executor(ArchiveFormerNode)
+def _archive_former(args: ArchiveFormerNode, context: Context) -> StepResult:
+    """Archive the data. The new cluster serves by now, so a failure is only a warning."""
+    try:
+        return orchestrated(context.provider).plan_archive_former(args.node, args.shelf).run()
+    except ProviderError as error:
+        text = f"{sanitize(args.node)} may still have its old data"
+        advice = "delete its PVC before you raise the replicas, or the old cluster can start again"
+        return StepResult(text, (warning(f"{text} ({sanitize(error.message, 200)}): {advice}"),))
 
 
 def save_database_step(request: Request, node: str, path: Path) -> Step:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import math
 import re
 import shlex
 import threading
@@ -22,11 +23,12 @@ from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
-from etcdtui.model.notes import Note
+from etcdtui.model.notes import Note, warning
 from etcdtui.model.observed.surroundings import public_variables
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.providers.base import LoginPrompter
 from etcdtui.providers.capabilities import managed
 from etcdtui.providers.endpoints import is_tls, target
@@ -70,6 +72,8 @@ FOLLOW_IDLE_TIMEOUT = 3600.0
 """A followed log stream is treated as broken after this many seconds without output."""
 CONNECT_TIMEOUT = 5.0
 """Default timeout in seconds for opening the port-forwards to all pods."""
+LOG_RETRY_INTERVAL = 30.0
+"""Seconds between attempts to read the log of a failed pod. An attempt can delay a poll."""
 _COLOR = re.compile(r"\x1b\[[\d;]*m")
 """Bitnami's scripts color their log lines."""
 
@@ -149,10 +153,10 @@ class KubePods(PodLogs):
 
     reading: Sequence[permissions.Permission] = permissions.READING
     prompter: LoginPrompter | None = None
-    _member_urls: Sequence[str] = ()
+    _members: Sequence[Member] = ()
 
     def discover(self, members: Sequence[Member]) -> None:
-        self._member_urls = [url for member in members for url in member.client_urls]
+        self._members = members
 
     def use_timeout(self, seconds: float) -> None:
         self.profile = replace(self.profile, timeout=seconds)
@@ -356,13 +360,16 @@ class KubePods(PodLogs):
             why = self._failure_reason(node)
         else:
             self.failures.pop(node.name, None)
+            self.unread_logs.pop(node.name, None)
             why = self._unbound_pvc_reason(node, state) if node.run_state is RunState.STARTING else ""
         return replace(node, detail=f"{why} · {node.detail}") if why else node
 
     def _unbound_pvc_reason(self, node: Node, state: StatefulSetState) -> str:
         """Return the reason why a pod's PVC is not bound. Empty if it is bound or the reason is unknown."""
+        if isinstance(state.pvcs, Unknown):
+            return ""
         for name in state.etcd.pvc_names(node.name):
-            phase = ((state.pvcs or {}).get(name, {}).get("status") or {}).get("phase")
+            phase = (state.pvcs.get(name, {}).get("status") or {}).get("phase")
             if phase == "Pending" and (why := self.events.unbound_reason(name)):
                 return f"PVC {name} is not bound: {why}"
         return ""
@@ -371,13 +378,14 @@ class KubePods(PodLogs):
         """Return the log line that best explains why etcd exited. The result is cached per container run."""
         run, why = self.failures.get(node.name, ("", ""))
         current = f"{node.run} {node.run_state}"
-        if run != current:
+        if run != current or time.monotonic() >= self.unread_logs.get(node.name, math.inf):
             is_running = node.run_state is RunState.RUNNING
             read = self.log_previous if is_running else self.log_tail
             try:
                 why = sanitize(exit_reason(read(node.name, EXIT_LOG_LINES), fatal_only=is_running), 200)
+                self.unread_logs.pop(node.name, None)
             except ProviderError:
-                why = ""
+                why, self.unread_logs[node.name] = "", time.monotonic() + LOG_RETRY_INTERVAL
             why = f"last exit: {why}" if why and is_running else why
             self.failures[node.name] = (current, why)
         return why
@@ -446,6 +454,7 @@ class KubeProvider(KubePods):
     registers_itself = _delegate(lambda kube: kube.scaling.registers_itself)
     join_doubt = _delegate(lambda kube: kube.scaling.join_doubt)
     plan_halt = _delegate(lambda kube: kube.lifecycle.plan_halt)
+    halt_doubt = _delegate(lambda kube: kube.lifecycle.halt_doubt)
     quarantine_node = _delegate(lambda kube: kube.lifecycle.quarantine_node)
     foreign_data_reason = _delegate(lambda kube: kube.scaling.foreign_data_reason)
     plan_size = _delegate(lambda kube: kube.scaling.plan_size)
@@ -468,6 +477,8 @@ class KubeProvider(KubePods):
     lock_nodes = _delegate(lambda kube: Lease(kube).lock_nodes)
 
     plan_archive = _delegate(lambda kube: kube.data_dir.plan_archive)
+    former_nodes = _delegate(lambda kube: kube.data_dir.former_nodes, concat_unique)
+    plan_archive_former = _delegate(lambda kube: kube.data_dir.plan_archive_former)
     inspect_data = _delegate(lambda kube: kube.data_dir.inspect_data)
     data_files = _delegate(lambda kube: kube.data_dir.data_files)
     scratch_etcd = _delegate(lambda kube: kube.data_dir.scratch_etcd)
@@ -555,11 +566,14 @@ class KubeProvider(KubePods):
 
     def nodes(self) -> tuple[Node, ...]:
         """Return the pods, followed by the pods of the other StatefulSets. Raises ProviderError."""
+        self.reader().use_members(self._members)
         nodes = super().nodes()
         self.siblings.look_for(self.state().peers)
-        for url in self._member_urls:
+        for url in (url for member in self._members for url in member.client_urls):
             with contextlib.suppress(ValueError):
                 self.siblings.at(urlsplit(url).hostname or "")
+        for sibling in self.siblings.found.values():
+            sibling.discover(self._members)
         return (*nodes, *(node for sibling in self.siblings.found.values() for node in sibling.nodes()))
 
     def close(self) -> None:
@@ -594,7 +608,10 @@ class KubeProvider(KubePods):
         for provider, workload in zip(providers, workloads, strict=True):
             absent = (name for name in workload.node_names if name not in workload.pods)
             failures |= {node: why for node, (_, why) in provider.failures.items()}
+            retrying = filter(workload.is_retrying, workload.pods.keys() & provider.unread_logs.keys())
+            failures |= dict.fromkeys(retrying, "its log could not be read")
             failures |= {name: provider.events.not_created_reason(name) for name in absent}
+        workloads[0] = replace(workloads[0], notes=(*workloads[0].notes, *self.siblings.forbidden))
         return drift(list(collect_facts(workloads, state, failures)), state, time.time())
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
@@ -632,7 +649,8 @@ class KubeProvider(KubePods):
 
     def resize_notes(self, members: int) -> tuple[Note, ...]:
         self.lifecycle.require_kept(members)
-        return self.owner_remarks()
+        unread = (warning(f"{why}: its members may be running") for why in self.siblings.forbidden)
+        return (*unread, *self.owner_remarks())
 
     def plan_resize(self, members: int) -> Operation | None:
         """Return None, because the profile has no node settings to update."""

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from typing import Any, Generic, TypeVar, cast
 
+from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection.api import ApiForbidden
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
@@ -72,6 +73,8 @@ class Siblings(Generic[OfSet]):
         self._none: set[tuple[str, str]] = set()
         self.found: dict[str, OfSet] = {}
         """Sibling providers by StatefulSet name."""
+        self.forbidden: tuple[str, ...] = ()
+        """A message for each StatefulSet that may be a sibling, but could not be read."""
 
     def all(self) -> tuple[OfSet, ...]:
         return (self._provider, *self.found.values())
@@ -123,6 +126,7 @@ class Siblings(Generic[OfSet]):
         try:
             return self._provider.reader().api.find(path) is not None
         except ApiForbidden:
+            self.forbidden += (sanitize(f"may not get StatefulSet {namespace}/{name}"),)
             return False
 
     def close(self) -> None:

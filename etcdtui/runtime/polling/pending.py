@@ -62,7 +62,11 @@ def _may_lack_nodes(known: PollerState) -> bool:
     """
     if known.listed_for == ():
         peer_urls = {url for node in known.nodes for url in node.peer_urls}
-        return any(peer_urls.isdisjoint(member.peer_urls) for member in known.members)
+        # Without the members, a provider can take the volume of a removed member for a stopped node.
+        has_extra = 0 < len(known.members) < len(known.nodes) and any(
+            n.run_state.has_ended for n in known.nodes
+        )
+        return has_extra or any(peer_urls.isdisjoint(member.peer_urls) for member in known.members)
     return known.listed_for != known.members
 
 

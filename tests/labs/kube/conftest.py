@@ -21,7 +21,7 @@ LONGEST = (
     "test_helm_owner.py", "test_helm_images.py",
     "test_upgrade.py", "test_evictions.py", "test_bootstrap_failures.py",
     "test_endpoints.py", "test_api_outages.py", "test_restore.py", "test_lifecycle.py", "test_bootstrap.py",
-    "test_self_registering.py", "test_undelete_volumes.py",
+    "test_self_registering.py", "test_undelete_volumes.py", "test_scaled_down.py",
     "test_login.py", "test_scaling.py", "test_deviations.py", "test_selection.py",
     "test_budget.py", "test_old_disks.py", "test_adopt.py", "test_replace.py", "test_full_volume.py",
     "test_quota.py", "test_certificates.py",

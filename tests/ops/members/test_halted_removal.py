@@ -1,12 +1,15 @@
 """Removing a member whose start script adds it again. The scripted cluster proves nothing about pods."""
 
+from types import SimpleNamespace
+
 import pytest
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.ops.arguments.members import RemoveMember
 from etcdtui.ops.engine.executors import execute
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.members import executors
+from etcdtui.ops.statefulset import members as pods
 from tests.ops.random_worlds import peer
 from tests.ops.scripted import Api, clock, cluster
 
@@ -61,3 +64,17 @@ def test_second_removal_is_refused_without_a_quorum(cluster):
     with pytest.raises(GuardRefused):
         remove(cluster)
     assert cluster.sent.count(REMOVE) == 1
+
+
+@pytest.mark.parametrize(("is_down", "sent"), [(True, []), (False, [REMOVE])])
+def test_failed_halt_ends_the_plan(cluster, monkeypatch, is_down, sent):
+    def plan_halt(_node):
+        raise NodeError("no confirmation")
+
+    monkeypatch.setattr(executors, "halt", pods.halt)
+    monkeypatch.setattr(pods, "orchestrated", lambda _: SimpleNamespace(plan_halt=plan_halt))
+    if is_down:
+        cluster.crash(3)
+    with pytest.raises(NodeError, match="n3 was not halted: no confirmation") as failure:
+        remove(cluster)
+    assert failure.value.final and cluster.sent == sent

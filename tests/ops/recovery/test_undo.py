@@ -9,7 +9,7 @@ from typing import cast
 
 import pytest
 
-from etcdtui.errors import Unreachable
+from etcdtui.errors import NodeError, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import KeyEvent, KeyEvents, KeyValue
 from etcdtui.model.cluster import ClusterState
@@ -18,7 +18,7 @@ from etcdtui.ops.arguments.recovery import REVISION_BUMP, RestoreNode
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.recovery import resume_guards
-from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.offline.data_dir import DataDamaged, StoredData
 from tests.model.state.test_membership import seen
 from tests.ops.engine.safety.test_data_checks import Disks, full
 from tests.ops.engine.test_resume_steps import left
@@ -261,3 +261,19 @@ def test_resume_is_guarded_only_if_a_quorum_has_accepted_writes(
     plan = Plan("p2", "test", "finish: test", "lab", CLUSTER, tuple(archives[1:]))
     found = resume_guards.guard_resume(plan, interrupted, Disks(**held))
     assert [guard.name for guard in found.steps[0].guards] == ["old-cluster-unused"] * guarded
+
+
+@pytest.mark.parametrize(
+    ("error", "guarded"), [(NodeError("I/O error"), True), (DataDamaged("torn", "", is_database=True), False)]
+)
+def test_unreadable_data_may_have_new_writes(error: NodeError, guarded: bool) -> None:
+    class Failing(Disks):
+        def inspect_data(self, node: str) -> StoredData:
+            raise error
+
+    plan = Plan("p2", "test", "test", "lab", CLUSTER, (BACK,))
+    undo = resume_guards.guard_undo(plan, left("d-", RESTORE, START, founds=CLUSTER), DOWN, Failing(), "lock")
+    interrupted = left("-", Step("data.shelve", {"node": "n1"}, "", ""), clusters=(CLUSTER,))
+    interrupted = replace(interrupted, entry=replace(interrupted.entry, began_at=(5, 10)))
+    for made in (undo, resume_guards.guard_resume(plan, interrupted, Failing())):
+        assert [guards.evaluate(check, DOWN).ok for check in made.steps[0].guards] == [False] * guarded

@@ -75,9 +75,10 @@ DELETE_PVC = Permission("delete", "", "persistentvolumeclaims", "delete the PVC 
 PATCH_BUDGET = Permission(
     "patch", "policy", "poddisruptionbudgets", "keep the disruption budget at the quorum"
 )
+PATCH_POD = Permission("patch", "", "pods", "halt a pod, and restore the update strategy without a rollout")
 RELABELING = (
     Permission("get", "apps", "controllerrevisions", "restore the update strategy without a rollout"),
-    Permission("patch", "", "pods", "restore the update strategy without a rollout"),
+    PATCH_POD,
 )
 _LOCK = "lock out other consoles while etcd is down"
 ACTING = (

@@ -82,6 +82,8 @@ class KubeProviderBase(LoggedIn):
         """The pods that etcdtui stopped most recently."""
         self.failures: dict[str, tuple[str, str]] = {}
         """Maps a node to its last failed run and the failure reason from its log."""
+        self.unread_logs: dict[str, float] = {}
+        """The failed nodes whose log could not be read, with the monotonic time of the next attempt."""
         self._runs: dict[str, str] = {}
         self._deleted_runs: dict[str, str] = {}
         """By pod name, the last run whose deletion the watch has reported."""

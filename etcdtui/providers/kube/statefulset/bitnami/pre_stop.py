@@ -8,6 +8,7 @@ whose redirection fails. So that file is replaced by a symbolic link that cannot
 from __future__ import annotations
 
 import contextlib
+import re
 from pathlib import PurePosixPath
 
 from etcdtui.errors import NodeError, ProviderError
@@ -18,6 +19,7 @@ from etcdtui.providers.kube.statefulset.bitnami.scripts import (
     BITNAMI_SCRIPTS,
     REMOVAL_LOG,
     changes_members,
+    file_at,
     hook,
     needs_removal_log,
     paths_in,
@@ -31,6 +33,10 @@ PRESTOP_HINT = "remove the preStop hook from its template first, and let the Sta
 STATUS_DELAY = 10.0
 """Seconds that the kubelet may take to report that a container has exited."""
 _TARGET = "/dev/null/etcdtui-keeps-the-member"
+_NO_SCRIPT = re.compile(
+    r"(/usr(/local)?)?/bin/((ba|da|a)?sh|env|sleep|etcdctl)|/(dev|proc|/).*|.*\.(pem|crt|key)"
+)
+"""Matches the usual commands, devices, URLs and certificates in a hook's command line."""
 BLOCK = Script(f'ln -sf {_TARGET} "$1"; ! (: >>"$1") 2>/dev/null', needs="ln")
 UNBLOCK = Script('[ ! -L "$1" ] || rm -f -- "$1"', needs="rm")
 
@@ -69,7 +75,12 @@ class PreStop:
             return f"{command}\n{self._scripts.read(container['image'], paths)}"
         except ProviderError as error:
             if BITNAMI_SCRIPTS not in command:
-                return command if changes_members(command) else None
+                if changes_members(command):
+                    return command
+                pod = self._client.state().pods[node]["spec"]
+                # `leaves_at_end` covers the scripts in ConfigMaps.
+                if all(_NO_SCRIPT.fullmatch(path) or all(file_at(path, pod, container)) for path in paths):
+                    return None
             if isinstance(error, NodeError) and self._exits(node):
                 return None
             text = f"{node}: cannot read its preStop script, which may remove its member: {error.message}"

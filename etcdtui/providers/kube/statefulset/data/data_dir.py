@@ -6,6 +6,7 @@ import contextlib
 import hashlib
 import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cached_property, partial
 from pathlib import Path
 from typing import Any
@@ -233,6 +234,24 @@ class DataDir:
 
     def plan_unarchive(self, node: str, archive_id: str) -> Operation:
         return self._data(node).plan_unarchive(archive_id)
+
+    def former_nodes(self) -> tuple[str, ...]:
+        state = self._client.state()
+        return tuple(pod for pod in state.pods_with_pvcs() if pod not in state.node_names)
+
+    def plan_archive_former(self, node: str, archive_id: str) -> Operation:
+        data = self._data(node)
+        # The node may have no configuration file in which to forbid a bootstrap.
+        data.archive_script = _ARCHIVE_AND_FENCE
+        archive = data.plan_archive_old_data(archive_id)
+
+        def perform() -> StepResult | str:
+            try:
+                return archive.perform()
+            finally:
+                self._client.delete_helpers(name_of(node), wait=False)
+
+        return replace(archive, perform=perform)
 
     def plan_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0,

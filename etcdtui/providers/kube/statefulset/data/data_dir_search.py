@@ -12,6 +12,8 @@ from etcdtui.errors import NotOffered, ProviderError
 from etcdtui.model.settings.config_file import load_or_empty, of_file
 from etcdtui.model.settings.scripts import of_script
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown, split
+from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.statefulset.observe.resources import (
     POD,
@@ -46,13 +48,14 @@ def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
 
     Raises:
         NotOffered: if the WAL is in a separate directory, or the pods use different data directories.
-        ProviderError: if the state cannot be read.
+        ProviderError: if no source names it, and one of them cannot be read.
     """
     state = client.state()
     if data_dir_of(state.etcd, state.config, state.etcd.pod(state.etcd.start)):
         return state
     reader = client.reader()
-    candidates = {dirs for pod in state.pods if (dirs := _dirs_from_pod(client, pod)) is not None}
+    by_pod, unread = split({pod: _dirs_from_pod(client, pod) for pod in state.pods})
+    candidates = {dirs for dirs in by_pod.values() if dirs is not None}
     if not candidates:
         candidates = set(_dirs_from_config_maps(client, reader.api.get(reader.set_path)))
     if any(dirs.own_wal for dirs in candidates):
@@ -62,12 +65,14 @@ def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
         several = ", ".join(sorted(sanitize(dirs.data, 80) for dirs in candidates))
         raise NotOffered(f"{state.etcd.name}: its pods have different data directories: {several}")
     if not candidates:
+        for pod, unknown in unread.items():
+            raise ProviderError(f"{pod}: its data directory is unknown: {unknown.reason}")
         return state
     reader.known_data_dir = candidates.pop().data
     return client.refresh_all()
 
 
-def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | None:
+def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | Unknown | None:
     """Detect a pod's directories from the files etcd has open, or else from the start of its log."""
     dirs = None
     with contextlib.suppress(ProviderError):
@@ -78,9 +83,12 @@ def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | None:
             "container": client.state().etcd.container,
             "limitBytes": _LOG_HEAD_BYTES,
         }
-        with contextlib.suppress(ProviderError):
+        try:
             lines = reader.api.lines(f"{reader.core}/pods/{pod}/log", query, _TIMEOUT)
             dirs = dirs_from_log(b"\n".join(lines).decode(errors="replace"))
+        except ApiError as error:
+            # The status is 400 if the container has not started, and so has no log.
+            return None if error.status in (400, 404) else Unknown(error.message)
     # Replace the pod name with a placeholder, so that the path also applies to the other pods.
     return dirs and dirs._replace(data=re.sub(rf"(?<![\w-]){re.escape(pod)}(?![\w-])", POD, dirs.data))
 

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.kubernetes.statefulset import Budget, Claim, StatefulSet
 from etcdtui.model.state.dependents import POD, Dependent, Readiness
+from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown, attempt
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.observe.state import (
     StatefulSetState,
@@ -30,12 +31,14 @@ def collect_facts(
         etcd, scaler = workload.etcd, workload.autoscaler
         first = etcd.initial_size if etcd.scripted else None
         joining = [pod for pod in workload.pods if first is not None and (etcd.ordinal(pod) or 0) >= first]
-        claims = () if workload.pvcs is None else tuple(_claims(workload, workload.pvcs))
+        claims = () if isinstance(workload.pvcs, Unknown) else tuple(_claims(workload, workload.pvcs))
         yield StatefulSet(
             name=etcd.name,
             namespace=etcd.namespace,
             wanted=etcd.wanted,
             stopped=etcd.stopped,
+            scaled_away={pod: _data_of(workload, pod) for pod in etcd.scaled_away},
+            unread=workload.notes,
             pods={name: pod_state(pod, etcd.container) for name, pod in workload.pods.items()},
             member_pods={member.id: _pod_of(workload, member, state) for member in state.members},
             failures=failures,
@@ -47,15 +50,24 @@ def collect_facts(
             claims=claims,
             budgets=None if workload.budgets is None else tuple(_budgets(workload, workloads)),
             autoscaler=(scaler.sentence(), scaler.way) if scaler else None,
-            ephemeral_reason=workload.loss_with_pod(etcd.wanted[0]) if etcd.wanted else "",
+            ephemeral_reason=workload.loss_with_pod(etcd.wanted[0])
+            if etcd.wanted and not workload.unread_files
+            else "",
             deletion_reason=workload.ending,
         )
 
 
+def _data_of(workload: StatefulSetState, pod: str) -> Presence:
+    """Return whether a stopped pod still has its volume."""
+    lost = attempt(lambda: workload.lost_data(pod))
+    if isinstance(lost, Unknown):
+        return lost
+    return workload.unread_files or (ABSENT if lost else PRESENT)
+
+
 def _claims(workload: StatefulSetState, pvcs: Mapping[str, Json]) -> Iterator[Claim]:
     etcd = workload.etcd
-    named = (name.removeprefix(f"{template}-") for template in etcd.pvcs for name in pvcs)
-    for pod in dict.fromkeys((*workload.pods, *(pod for pod in named if etcd.ordinal(pod) is not None))):
+    for pod in dict.fromkeys((*workload.pods, *workload.pods_with_pvcs())):
         for name in etcd.pvc_names(pod):
             if name in pvcs:
                 meta, status = pvcs[name].get("metadata", {}), pvcs[name].get("status") or {}

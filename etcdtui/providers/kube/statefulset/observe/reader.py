@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -13,13 +13,16 @@ from typing import Any
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import ClientTls
+from etcdtui.model.cluster import Member
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown, split
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.connection.api import Api, ApiError, ApiForbidden
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.statefulset.bitnami.scripts import Files
 from etcdtui.providers.kube.statefulset.observe.resources import matches, port_in
+from etcdtui.providers.kube.statefulset.observe.scaled_away import ScaledAway
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.ownership.owners import autoscaler_of
@@ -167,6 +170,7 @@ class StatefulSetReader:
         self._extra: StatefulSetState | None = None
         self._scripts: Files | None = None
         """The contents of the ConfigMaps with scripts that the pods run."""
+        self.scaled_away = ScaledAway()
         self.known_data_dir = ""
         """The data directory reported by the pods; see `EtcdSet`."""
         self.namespace, self.name = self._which(profile)
@@ -213,6 +217,14 @@ class StatefulSetReader:
 
     def read_set(self) -> EtcdSet:
         """Fetch the StatefulSet from the API server. Raises ProviderError."""
+        return self._with_scaled_away(self._fetch_set())
+
+    def _with_scaled_away(self, etcd: EtcdSet) -> EtcdSet:
+        if self._extra is None:
+            return etcd
+        return replace(etcd, scaled_away=self.scaled_away.find(replace(self._extra, etcd=etcd)))
+
+    def _fetch_set(self) -> EtcdSet:
         if (data := self.api.find(self.set_path)) is None:
             raise ProviderError(f"StatefulSet {self.namespace}/{self.name} no longer exists")
         return read_set(data, self._scripts)
@@ -267,7 +279,7 @@ class StatefulSetReader:
 
     def _read(self, changed: bool) -> StatefulSetState:
         try:
-            etcd = self.read_set()
+            etcd = self._fetch_set()
             pods = {name: pod for name, pod in self._watch.pods().items() if etcd.owns(pod)}
         except ProviderError:
             self._watch.live = False
@@ -278,14 +290,25 @@ class StatefulSetReader:
             self._extra_at = now
             self._extra = self._read_extra(etcd)
             if etcd.script_maps:
-                etcd = self.read_set()
-        extra = self._extra
+                etcd = self._fetch_set()
+        extra, etcd = self._extra, self._with_scaled_away(etcd)
         labels = [pod["metadata"].get("labels") or {} for pod in pods.values()] or [etcd.labels]
         budgets = extra.budgets and tuple(budget for budget in extra.budgets if _covers(budget, labels))
         ending = f"StatefulSet {sanitize(etcd.name)} is being deleted" if etcd.deleted else ""
         data_dir = self.known_data_dir or etcd.known_data_dir
         etcd = replace(_with_config(etcd, extra.config), known_data_dir=data_dir)
         return replace(extra, etcd=etcd, pods=pods, budgets=budgets, ending=extra.ending or ending)
+
+    def use_members(self, members: Sequence[Member]) -> None:
+        """Take the member list into account for `EtcdSet.scaled_away`."""
+        if members == self.scaled_away.members:
+            return
+        with self._reading:
+            self.scaled_away.members = members
+            if self._last is not None:
+                read_at, change, state = self._last
+                etcd = self._with_scaled_away(replace(state.etcd, scaled_away=()))
+                self._last = read_at, change, replace(state, etcd=etcd)
 
     def pods(self) -> dict[str, dict[str, Any]]:
         """Return the pods by name, from the watch's cache. Raises ProviderError."""
@@ -309,58 +332,49 @@ class StatefulSetReader:
         """Read the related objects as permitted. The result has no pods, and all budgets of the namespace."""
         notes = ["may not get secrets"] if self.lacking else []
 
-        def read(permission: str, path: str) -> Any:
+        def read(permission: str, path: str, *, is_optional: bool = False) -> Mapping[str, Any] | Unknown:
+            """Return an empty mapping if the object does not exist."""
             try:
                 return self.api.get(path)
             except ApiError as error:
-                if error.status not in (403, 404):
+                if error.status == 404:
+                    return {}
+                if error.status != 403:
                     # Retry on the next poll.
                     self._extra_at = float("-inf")
-                if error.status != 404:
-                    notes.append(
-                        f"may not {permission}" if error.status == 403 else f"{permission}: {error.message}"
-                    )
-                return None
+                reason = f"may not {permission}" if error.status == 403 else f"{permission}: {error.message}"
+                if not (is_optional and error.status == 403):
+                    notes.append(reason)
+                return Unknown(reason)
 
-        pvcs: Any = {"items": []}
-        if etcd.pvcs:
-            pvcs = read("list persistentvolumeclaims", f"{self.core}/persistentvolumeclaims")
+        pvcs = read("list persistentvolumeclaims", f"{self.core}/persistentvolumeclaims") if etcd.pvcs else {}
+        if not isinstance(pvcs, Unknown):
+            pvcs = {pvc["metadata"]["name"]: pvc for pvc in pvcs.get("items") or ()}
         budgets = read("list poddisruptionbudgets", self.budgets_path)
-        config: dict[str, str] = {}
-        immutable = False
-        if etcd.config_map and (
-            config_map := read("get configmaps", f"{self.core}/configmaps/{etcd.config_map}")
-        ):
-            config, immutable = config_map.get("data") or {}, bool(config_map.get("immutable"))
-        self._scripts = {
-            name: (read("get configmaps", f"{self.core}/configmaps/{name}") or {}).get("data") or {}
-            for name in etcd.script_maps
-        }
-        autoscalers = f"/apis/autoscaling/v2/namespaces/{self.namespace}/horizontalpodautoscalers"
+        names = dict.fromkeys(filter(None, (etcd.config_map, *etcd.script_maps)))
+        maps, unread = split(
+            {name: read("get configmaps", f"{self.core}/configmaps/{name}") for name in names}
+        )
+        config_map = maps.get(etcd.config_map, {})
+        self._scripts = {name: maps.get(name, {}).get("data") or {} for name in etcd.script_maps}
+        path = f"/apis/autoscaling/v2/namespaces/{self.namespace}/horizontalpodautoscalers"
+        scalers = read("list horizontalpodautoscalers", path, is_optional=True)
+        namespace = read("get namespaces", self.core, is_optional=True)
+        is_ending = not isinstance(namespace, Unknown) and "deletionTimestamp" in namespace.get(
+            "metadata", {}
+        )
         return StatefulSetState(
             etcd,
             {},
-            {c["metadata"]["name"]: c for c in pvcs["items"]} if pvcs is not None else None,
-            tuple(budgets["items"]) if budgets is not None else None,
+            pvcs,
+            None if isinstance(budgets, Unknown) or not budgets else tuple(budgets["items"]),
             tuple(dict.fromkeys(notes)),
-            config,
-            autoscaler_of(self._get_if_permitted(autoscalers).get("items") or (), self.name),
-            self._namespace_deletion_note(),
-            immutable,
+            config_map.get("data") or {},
+            None if isinstance(scalers, Unknown) else autoscaler_of(scalers.get("items") or (), self.name),
+            f"namespace {sanitize(self.namespace)} is being deleted" if is_ending else "",
+            bool(config_map.get("immutable")),
+            next(iter(unread.values()), None),
         )
-
-    def _namespace_deletion_note(self) -> str:
-        """Return a note if the namespace is being deleted; empty if it is not or cannot be read."""
-        namespace = self._get_if_permitted(self.core)
-        terminating = "deletionTimestamp" in (namespace.get("metadata") or {})
-        return f"namespace {sanitize(self.namespace)} is being deleted" if terminating else ""
-
-    def _get_if_permitted(self, path: str) -> Mapping[str, Any]:
-        """Return the object at an API path, or an empty mapping if it cannot be read."""
-        try:
-            return self.api.get(path)
-        except ApiError:
-            return {}
 
 
 def _covers(budget: Mapping[str, Any], labels: list[Mapping[str, str]]) -> bool:

@@ -66,6 +66,8 @@ class EtcdSet:
     updated: int
     stopped_from: int | None
     """The replica count before nodes were stopped; None if no node is stopped."""
+    scaled_away: tuple[str, ...]
+    """The pods that another client has stopped by lowering the replicas. The reader fills this in."""
     in_order: bool
     """Whether Kubernetes creates a pod only once all pods with lower ordinals are ready."""
     container: str
@@ -133,7 +135,7 @@ class EtcdSet:
     @property
     def size(self) -> int:
         """The number of nodes, including stopped nodes."""
-        return max(self.replicas, self.stopped_from or 0)
+        return max(self.replicas + len(self.scaled_away), self.stopped_from or 0)
 
     @property
     def end(self) -> int:
@@ -233,6 +235,7 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
         ready=status.get("readyReplicas") or 0,
         updated=status.get("updatedReplicas") or 0,
         stopped_from=int(annotation) if annotation.isdecimal() else None,
+        scaled_away=(),
         in_order=spec.get("podManagementPolicy") != "Parallel",
         container=container.get("name", ""),
         image=container.get("image", ""),

@@ -9,10 +9,12 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import ClassVar
 
+from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.kubernetes.statefulset import HALTED, HALTED_SUFFIX, IMAGE_PULL_ERRORS, PodState
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import plural
+from etcdtui.model.unknown import Unknown
 from etcdtui.providers.kube.statefulset.observe.resources import POD, Json, startup_signature
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet
 from etcdtui.providers.kube.statefulset.observe.volumes import loss_with_pod
@@ -22,6 +24,7 @@ MEMBERS = "etcdtui-members"
 """Key in a pod's configuration file that lists all members after `initial-cluster` has been reduced to the
 pod's own member. etcd ignores this key.
 """
+_NOT_READ = Unknown("not read yet")
 
 
 def pod_state(pod: Json, container: str) -> PodState:
@@ -126,8 +129,8 @@ class StatefulSetState:
     kind: ClassVar[str] = "StatefulSet"
     etcd: EtcdSet
     pods: Mapping[str, Json]
-    pvcs: Mapping[str, Json] | None = None
-    """PVCs by name. None without permission to list them."""
+    pvcs: Mapping[str, Json] | Unknown = _NOT_READ
+    """The namespace's PVCs by name."""
     budgets: tuple[Json, ...] | None = None
     """The PodDisruptionBudgets that cover the pods. None without permission to list them."""
     notes: tuple[str, ...] = ()
@@ -139,6 +142,8 @@ class StatefulSetState:
     """Names the namespace or StatefulSet if it is being deleted. Kubernetes then creates no more pods."""
     immutable: bool = False
     """Whether the ConfigMap behind `config` is marked immutable."""
+    unread_files: Unknown | None = None
+    """Set if a ConfigMap with the pods' settings or scripts could not be read."""
 
     @property
     def node_names(self) -> tuple[str, ...]:
@@ -180,9 +185,30 @@ class StatefulSetState:
         )
         return others_equal and not all_equal
 
+    def known_pvcs(self) -> Mapping[str, Json]:
+        """Return `pvcs`. Raises ProviderError if they are unknown, like the other methods about PVCs."""
+        if isinstance(self.pvcs, Unknown):
+            raise self._unread_error("PVCs", self.pvcs)
+        return self.pvcs
+
+    def require_files(self) -> None:
+        """Raise ProviderError if the pods' settings or scripts are unknown."""
+        if self.unread_files is not None:
+            raise self._unread_error("ConfigMaps", self.unread_files)
+
+    def _unread_error(self, what: str, unknown: Unknown) -> ProviderError:
+        text = f"{self.etcd.name}: its {what} could not be read: {unknown.reason}"
+        return ProviderError(text, "check your permissions, or try again")
+
     def existing_pvcs(self, pod: str) -> list[str]:
-        """Return the names of a pod's existing PVCs. Empty without permission to list PVCs."""
-        return [name for name in self.etcd.pvc_names(pod) if name in (self.pvcs or {})]
+        """Return the names of a pod's existing PVCs."""
+        return [name for name in self.etcd.pvc_names(pod) if name in self.known_pvcs()]
+
+    def pods_with_pvcs(self) -> list[str]:
+        """Return the names of the present and former pods that have a PVC, sorted by ordinal."""
+        named = {name.removeprefix(f"{own}-") for own in self.etcd.pvcs for name in self.known_pvcs()}
+        pods = (pod for pod in named if self.etcd.ordinal(pod) is not None and self.existing_pvcs(pod))
+        return sorted(pods, key=self.etcd.count_with)
 
     def is_retrying(self, pod: str) -> bool:
         """Return whether a pod may be in a crash loop although it runs. Start scripts can take minutes."""
@@ -192,7 +218,7 @@ class StatefulSetState:
 
     def foreign_pvcs(self, pod: str) -> list[str]:
         """Return the names of the PVCs on which a pod ran another cluster."""
-        uids = {name: pvc.get("metadata", {}).get("uid") for name, pvc in (self.pvcs or {}).items()}
+        uids = {name: pvc.get("metadata", {}).get("uid") for name, pvc in self.known_pvcs().items()}
         return [name for name in self.etcd.pvc_names(pod) if uids.get(name) in self.etcd.foreign_volumes]
 
     def loss_with_pod(self, pod: str) -> str:
@@ -203,7 +229,7 @@ class StatefulSetState:
         """Return the reason why a missing pod would start without data. Empty if its data may exist."""
         if pod in self.pods:
             return ""
-        gone = self.pvcs is not None and not self.pvcs.keys() >= set(self.etcd.pvc_names(pod))
+        gone = len(self.existing_pvcs(pod)) < len(self.etcd.pvcs)
         return self.loss_with_pod(pod) or ("the PVC is gone" if gone else "")
 
     @property
@@ -311,7 +337,7 @@ class StatefulSetState:
         )
 
     def _pvc_summary(self, name: str) -> str:
-        if self.pvcs is None:
+        if isinstance(self.pvcs, Unknown):
             return ""
         out = []
         for pvc in self.etcd.pvc_names(name):
@@ -326,7 +352,7 @@ class StatefulSetState:
     def sentence(self) -> str:
         """Return a summary, such as ``etcd: 3 wanted, 3 ready, 3 updated``."""
         e = self.etcd
-        stopped = f" ({e.stopped_from} before it was stopped)" if e.size > e.replicas else ""
+        stopped = f" ({e.size} before it was stopped)" if e.size > e.replicas else ""
         return f"{e.name}: {e.replicas} wanted{stopped}, {e.ready} ready, {e.updated} updated"
 
     def budget_text(self) -> str:

@@ -40,6 +40,10 @@ def mount_above(mounts: tuple[Mount, ...], path: str) -> Mount | None:
 
 def data_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
     """Return the data directory of a pod, or an empty string if it is not known yet."""
+    first = etcd.pod(etcd.start)
+    if etcd.own_file and pod != first and etcd.config_file.format(pod=pod) not in config:
+        # The file of a removed pod is deleted, but its PVC is kept.
+        return data_dir_of(etcd, config, first).replace(first, pod)
     # With a configuration file etcd ignores flags and environment variables.
     text = (
         settings_of(config.get(etcd.config_file.format(pod=pod), "")).get("data-dir", "")

@@ -2,31 +2,29 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
-import time
 from collections.abc import Mapping
 from functools import partial
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
-from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import read_annotations, with_format
 from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX, INVALID_IMAGE
 from etcdtui.model.notes import Note, StepResult, effect
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.text import plural, sanitize
+from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError, ApiRequest, lines_of
+from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError, ApiRequest, api_errors, lines_of
 from etcdtui.providers.kube.statefulset.bitnami.disaster_recovery import DisasterRecovery
 from etcdtui.providers.kube.statefulset.bitnami.image_scripts import ImageScripts
 from etcdtui.providers.kube.statefulset.bitnami.pre_stop import PreStop
 from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.observe.resources import Json, mentions_etcd
 from etcdtui.providers.kube.statefulset.observe.spec import DATA_DIR, FOREIGN_VOLUMES, STOPPED_FROM, EtcdSet
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state, waiting_reason
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, waiting_reason
 from etcdtui.providers.kube.statefulset.provider_base import (
     MAX_PATCH_ATTEMPTS,
     OBJECT_POLL_INTERVAL,
@@ -38,8 +36,7 @@ from etcdtui.providers.orchestrated import RECOVER_HINT
 
 KUBELET_TIMEOUT = 20.0
 """Seconds beyond the grace period to wait until the kubelet reports that the container has stopped."""
-STATUS_TIMEOUT = 10.0
-"""Seconds for which a pod's status may miss that its container has started."""
+_UNCONFIRMED = "the kubelet has not confirmed that its container is stopped"
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
 
 
@@ -61,6 +58,19 @@ def require_next(etcd: EtcdSet, count: int) -> None:
 def _changed_meanwhile(etcd: EtcdSet) -> ProviderError:
     text = f"StatefulSet {etcd.name} was changed by another client in the meantime"
     return ProviderError(text, "check the cluster, and retry if the change is still needed")
+
+
+def _has_halted_image(pod: Json) -> bool:
+    return any(container["image"].endswith(HALTED_SUFFIX) for container in pod["spec"]["containers"])
+
+
+def _is_halted(pod: Json, container: str) -> bool:
+    """Return whether the kubelet has rejected the image, or no kubelet has seen the pod with a valid one.
+
+    Any other status may be outdated: it stays as it is while the kubelet is busy or cut off.
+    """
+    is_rejected = waiting_reason(pod, container) == INVALID_IMAGE
+    return _has_halted_image(pod) and (is_rejected or not pod["spec"].get("nodeName"))
 
 
 class Lifecycle:
@@ -222,14 +232,21 @@ class Lifecycle:
         return Operation(summary, perform, lines_of(request), check=check)
 
     def loss_reason(self, node: str) -> str:
-        return self._state_with_data_dir().loss_with_pod(node)
+        state = attempt(self._state_with_data_dir)
+        if isinstance(state, Unknown):
+            return f"it is unknown whether the data outlives the pod: {state.reason}"
+        return state.loss_with_pod(node)
 
     def _state_with_data_dir(self) -> StatefulSetState:
-        """Return the state, including the data directory if it can be determined."""
+        """Return the state, with the data directory if a source names it. Raises ProviderError."""
         try:
             return with_data_dir(self._client)
-        except ProviderError:
-            return self._client.state()
+        except ProviderError as error:
+            state = self._client.state()
+            # Without a persistent volume, the directory makes no difference.
+            if isinstance(error, NotOffered) or any(map(state.loss_with_pod, state.etcd.wanted)):
+                return state
+            raise
 
     def return_blocked_reason(self, node: str) -> str:
         state = self._client.state()
@@ -251,35 +268,45 @@ class Lifecycle:
         request = ApiRequest("PATCH", self._client.pod_path(node), {"spec": {"containers": containers}})
 
         def perform() -> str:
-            if node in reader.pods():
-                reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
-            trusted_at = time.monotonic() + STATUS_TIMEOUT
+            patched = ""
             for _ in attempts(etcd.grace + KUBELET_TIMEOUT, OBJECT_POLL_INTERVAL):
                 pod = reader.pods().get(node)
-                if pod is None or waiting_reason(pod, etcd.container) == INVALID_IMAGE:
+                if pod is None or _is_halted(pod, etcd.container):
                     return f"halted {node}"
-                # The kubelet does not get to the image if it is down, or the pod is stuck in its setup.
-                is_running = pod_state(pod, etcd.container).run_state is RunState.RUNNING
-                if not is_running and time.monotonic() >= trusted_at:
-                    return f"halted {node}"
-            raise NodeError(f"{node}: the kubelet has not stopped its container")
+                # A pod that was terminating comes back with the template's image.
+                if patched != (uid := pod["metadata"]["uid"]):
+                    with api_errors(ignore=[404]):
+                        reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
+                    patched = uid
+            raise NodeError(_UNCONFIRMED)
 
         summary = f"give pod {node} an invalid image name, so that its scripts do not run again"
         return Operation(summary, perform, lines_of(request))
 
+    def halt_doubt(self, node: str) -> str:
+        state = self._client.state()
+        if (pod := state.pods.get(node)) is None or _is_halted(pod, state.etcd.container):
+            return ""
+        if _has_halted_image(pod):
+            return _UNCONFIRMED
+        refusal = attempt(lambda: self._client.require_permissions(permissions.PATCH_POD))
+        return refusal.reason if isinstance(refusal, Unknown) else ""
+
     def quarantine_node(self, node: str) -> str:
         """Stop a pod that runs another cluster, and mark its PVCs. Raises ProviderError if it still runs."""
         state = self._client.refresh_all()
-        etcd, pvcs = state.etcd, state.existing_pvcs(node)
-        uids = {(state.pvcs or {})[name]["metadata"]["uid"] for name in pvcs}
+        etcd, pvcs = state.etcd, state.etcd.pvc_names(node)
 
         def mark(data: Json) -> Json:
+            uids = {state.known_pvcs()[name]["metadata"]["uid"] for name in state.existing_pvcs(node)}
             marked = {*read_annotations(data).get(FOREIGN_VOLUMES, "").split(), *uids}
             return {"metadata": {"annotations": with_format({FOREIGN_VOLUMES: " ".join(sorted(marked))})}}
 
-        with contextlib.suppress(ProviderError):
-            self._client.update_object(self._client.reader().set_path, mark)
         kept = f"PVC {', '.join(pvcs)} is kept" if pvcs else "its volume is kept"
+        try:
+            self._client.update_object(self._client.reader().set_path, mark)
+        except ProviderError as error:
+            kept += f", but not protected from later plans ({error.message})"
         # A halted pod would run again after an eviction, so scale down as well where that keeps the data.
         can_scale = node in etcd.wanted[-1:] and not etcd.deletes_pvcs and not state.loss_with_pod(node)
         try:
@@ -304,16 +331,16 @@ class Lifecycle:
         deletions = self.deletions(*etcd.wanted, *etcd.stopped)
 
         def check() -> None:
-            self._require_all_stoppable(self._state_with_data_dir())
+            self._require_all_stoppable()
             self._check_scale_down(0)
 
         def perform() -> str:
-            self._client.refresh()
-            self._require_all_stoppable(state := self._state_with_data_dir())
+            state = self._client.refresh()
+            self._require_all_stoppable()
             # Someone else may start the pods again.
             self._disaster_recovery.suspend()
             etcd = self._client.reader().read_set()
-            if etcd.replicas:
+            if etcd.replicas or etcd.scaled_away:
                 self.pre_stop.block(*etcd.wanted)
                 self.scale(etcd, request, stopped_from=etcd.size)
             # Pods from an earlier scale-down may be left too.
@@ -327,12 +354,9 @@ class Lifecycle:
         summary = f"{self.scale_summary(0)}, and record its size of {etcd.size} in {STOPPED_FROM}{remarks}"
         return Operation(summary, perform, lines_of(request, *deletions.values()), check=check)
 
-    def _require_all_stoppable(self, state: StatefulSetState) -> None:
-        etcd = state.etcd
+    def _require_all_stoppable(self) -> None:
+        etcd = self._client.state().etcd
         self.require_kept_pvcs(etcd)
-        for node in etcd.wanted:
-            if why := state.loss_with_pod(node):
-                raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
         if (first := etcd.moves_from) and etcd.end > first:
             raise ProviderError(
                 f"{etcd.name}: its scripts would remove the members from ordinal {first} up",
@@ -340,6 +364,10 @@ class Lifecycle:
             )
         for node in etcd.wanted:
             self.pre_stop.must_block(node)
+        state = self._state_with_data_dir()
+        for node in etcd.wanted:
+            if why := state.loss_with_pod(node):
+                raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
 
     def start_blocked_reason(self) -> str:
         """Return a message naming the stopped pods that have lost their data while others still have theirs.
@@ -417,6 +445,7 @@ class Lifecycle:
                 if (now["uid"], now["generation"]) != (decided.uid, decided.generation):
                     raise _changed_meanwhile(decided) from None
                 version = now["resourceVersion"]
+        reader.scaled_away.own_replicas = replicas
         now = map(decided.pod, range(decided.start, decided.start + replicas))
         self._client.remember(now, decided.wanted)
         reader.invalidate()

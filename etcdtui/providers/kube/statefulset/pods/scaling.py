@@ -17,6 +17,7 @@ from etcdtui.model.settings.config_file import load, settings_of
 from etcdtui.model.settings.etcd_config import as_yaml
 from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.polling import attempts
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
@@ -166,7 +167,8 @@ class Scaling:
                 # If the node never joined, the pod template still has the join settings. Reset them.
                 with contextlib.suppress(NotOffered):
                     self._joining.settle()
-            pvcs = "" if etcd.deletes_pvcs else ", ".join(now.existing_pvcs(node))
+            names = etcd.pvc_names(node) if isinstance(now.pvcs, Unknown) else now.existing_pvcs(node)
+            pvcs = "" if etcd.deletes_pvcs else ", ".join(names)
             kept = f"; PVC {pvcs} is kept with the old member's data until the StatefulSet grows again"
             return f"{node}: decommissioned" + (kept if pvcs else "")
 
@@ -240,10 +242,12 @@ class Scaling:
     # -- pods that register themselves -----------------------------------------------------
 
     def manages_members(self) -> bool:
+        self._client.state().require_files()
         etcd = self._client.state().etcd
         return etcd.scripted or etcd.joins_itself
 
     def registers_itself(self, node: str) -> bool:
+        self._client.state().require_files()
         etcd = self._client.state().etcd
         if bypasses_scripts(etcd) or not (etcd.registers_at_start or has_image_scripts(etcd)):
             return False
@@ -337,18 +341,16 @@ class Scaling:
         if node in (*etcd.wanted, *etcd.stopped) or node in reader.pods():
             raise NodeError(f"{node}: its data is in use by the StatefulSet")
         state = self._client.refresh_all()
-        if state.pvcs is None:
-            raise ProviderError(f"{node}: its PVCs cannot be listed", "request that permission, or try again")
         self._require_discardable(node)
         pvcs = _remaining_pvcs(state, node)
-        self._delete_pvcs(node, deletions, {pvc: state.pvcs[pvc]["metadata"]["uid"] for pvc in pvcs})
+        self._delete_pvcs(node, deletions, {pvc: state.known_pvcs()[pvc]["metadata"]["uid"] for pvc in pvcs})
         self._wait_for_pvc_deletion(node, pvcs)
         return f"{node}: deleted PVC {', '.join(pvcs)}" if pvcs else f"{node}: no PVC to delete"
 
     def _wait_for_pvc_deletion(self, node: str, pvcs: list[str]) -> None:
         for _ in attempts(PVC_DELETE_TIMEOUT, OBJECT_POLL_INTERVAL):
             existing = self._client.refresh_all().pvcs
-            left = [pvc for pvc in pvcs if existing is None or pvc in existing]
+            left = [pvc for pvc in pvcs if isinstance(existing, Unknown) or pvc in existing]
             if not left:
                 return
         raise NodeError(f"{node}: PVC {', '.join(left)} still exists after {PVC_DELETE_TIMEOUT:g} s")
@@ -370,7 +372,7 @@ class Scaling:
         """Return the UIDs of a pod's PVCs, or the pod's own UID if the StatefulSet has no PVCs."""
         state = self._client.state()
         if state.etcd.pvcs:
-            pvcs = state.pvcs or {}
+            pvcs = state.known_pvcs()
             return {name: pvcs[name]["metadata"]["uid"] for name in state.existing_pvcs(node)}
         pod = state.pods.get(node)
         return {node: pod["metadata"]["uid"]} if pod is not None else {}

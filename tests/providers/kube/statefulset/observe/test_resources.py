@@ -89,7 +89,7 @@ def test_unlistable_pvcs_are_not_assumed_to_be_deleted() -> None:
     provider = KubeProvider(KubeProfile(name="test"))
     unread = StatefulSetState(read_set(manifest("config-files", replicas=1)), {})
     provider._state, provider._reader = unread, FakeReader(unread)  # type: ignore[assignment]
-    with pytest.raises(ProviderError, match="etcd-1: its PVCs cannot be listed"):
+    with pytest.raises(ProviderError, match="its PVCs could not be read"):
         provider.plan_discard("etcd-1").run()
     provider._state, provider._reader = None, None
     provider.close()

@@ -97,7 +97,9 @@ def test_non_persistent_data_volume_is_reported(
     provider: KubeProvider, made: dict[str, Any], lost: str, config: dict[str, str]
 ) -> None:
     state = seen(provider, read_set(made), config=config, budgets=({"metadata": {"name": "b"}},))
-    assert lost in state.loss_with_pod("etcd-0") and bool(lost) is bool(provider.loss_reason("etcd-0"))
+    assert lost in state.loss_with_pod("etcd-0")
+    unknown = "" if config else "it is unknown whether the data outlives the pod: there is no API server"
+    assert provider.loss_reason("etcd-0") == (state.loss_with_pod("etcd-0") if lost else unknown)
     messages = [f.message for f in drift(state, ClusterState("t")) if "the data" in f.message]
     assert len(messages) == bool(lost)
     if lost:

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import ProviderError
+from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.pods import lifecycle
@@ -83,9 +84,9 @@ def test_requests_do_not_depend_on_which_nodes_are_stopped(offline: Any, plan: P
 
 def test_start_out_of_order_is_refused_when_it_is_planned_and_when_it_runs(offline: Any) -> None:
     operation = offline(api := Recorder(SIZE)).plan_start("etcd-2")
-    for attempt in (operation.check, operation.run):
+    for call in (operation.check, operation.run):
         with pytest.raises(ProviderError, match="starts its pods in order"):
-            attempt()
+            call()
     assert api.sent == []
 
 
@@ -94,16 +95,19 @@ EXITED, REJECTED = {"terminated": {"exitCode": 1}}, {"waiting": {"reason": "Inva
 
 
 @pytest.mark.parametrize(
-    ("states", "lag"),
+    ("machine", "states", "is_halted"),
     [
-        ([CREATING, RUNNING, REJECTED], 600),
-        ([EXITED, RUNNING, EXITED, REJECTED], 600),
-        ([RUNNING, CREATING], 0),
+        ("m1", [CREATING, RUNNING, REJECTED], True),
+        ("m1", [EXITED, RUNNING, EXITED, REJECTED], True),
+        ("m1", [RUNNING, CREATING], False),
+        ("m1", [EXITED, EXITED], False),
+        ("", [CREATING, CREATING], True),
     ],
 )
-def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch, states, lag) -> None:
+def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch, machine, states, is_halted):
     provider, left = offline(api := Recorder(0)), list(states)
     pod = next(each for path, each in api.objects.items() if path.endswith("/pods/etcd-1"))
+    pod["spec"] = {**pod["spec"], "nodeName": machine}
 
     def attempts(*_args):
         while left:
@@ -111,6 +115,8 @@ def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch,
             yield
 
     monkeypatch.setattr(lifecycle, "attempts", attempts)
-    monkeypatch.setattr(lifecycle, "STATUS_TIMEOUT", lag)
-    assert provider.plan_halt("etcd-1").perform() == "halted etcd-1"
+    monkeypatch.setattr(api, "patch", lambda _path, body, **_: pod["spec"].update(body["spec"]))
+    assert not provider.halt_doubt("etcd-1")
+    result = attempt(provider.plan_halt("etcd-1").perform)
+    assert result == ("halted etcd-1" if is_halted else Unknown(provider.halt_doubt("etcd-1")))
     assert not left

@@ -1,0 +1,213 @@
+"""Scale-downs and failing reads on a fake API. It does not prove how Kubernetes or etcd react."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from etcdtui.config.profiles import Snapshots
+from etcdtui.errors import EtcdtuiError
+from etcdtui.model.cluster import ClusterState, Member, Reading, State
+from etcdtui.model.findings import combine, findings
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.preconditions import PRECONDITIONS
+from etcdtui.model.findings.rules import ranked, unchecked
+from etcdtui.model.state.topology import join_rows
+from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.guards import review
+from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
+from etcdtui.providers.kube.statefulset.bitnami import image_scripts
+from etcdtui.providers.kube.statefulset.data.helper_pod import HelperPods
+from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+from tests.model.build import up
+from tests.providers.kube.sets import Shape
+from tests.providers.kube.statefulset.pods.test_generated_plans import BY_ID, SPACE, Objects
+from tests.providers.kube.statefulset.pods.test_generated_plans import offline as offline
+
+CORE = f"/api/v1/namespaces/{SPACE}"
+ERRORS = (ApiForbidden("forbidden", status=403), ApiError("unavailable", status=503), ApiError("timed out"))
+
+
+class Cluster(Objects):
+    """A StatefulSet that kubectl has scaled. Reading the path `failing` raises `error`."""
+
+    failing, error = "", ERRORS[0]
+
+    def __init__(self, size=3, replicas=3, *, lost=(), members=None, settings="files"):
+        super().__init__(Shape(settings, sets={"etcd": size}), size - replicas)
+        self.set = self.objects[f"/apis/apps/v1/namespaces/{SPACE}/statefulsets/etcd"]
+        scaled = {"manager": "kubectl", "fieldsV1": {"f:spec": {"f:replicas": {}}}}
+        self.set["metadata"] |= {"annotations": {}, "managedFields": [scaled]}
+        self.container = self.set["spec"]["template"]["spec"]["containers"][0]
+        for ordinal in lost:
+            del self.objects[f"{CORE}/persistentvolumeclaims/data-etcd-{ordinal}"]
+        self.members = (size if replicas else 0) if members is None else members
+        self.running = [f"etcd-{n}" for n in range(replicas)]
+        self.paths, self.log = set(), []
+
+    def find(self, path):
+        self.paths.add(path)
+        if path == self.failing:
+            raise self.error
+        return super().find(path)
+
+    def lines(self, path, *_):
+        self.find(path)
+        return self.log
+
+
+@pytest.fixture
+def poll(offline, monkeypatch):
+    """Return a function that gives the provider and the state of a fake cluster."""
+    monkeypatch.setattr(HelperPods, "require_shell", lambda _: None)
+
+    def read(cluster):
+        provider = offline(cluster)
+        urls = [f"http://etcd-{n}.etcd.{SPACE}.svc.cluster.local" for n in range(cluster.members)]
+        members = tuple(
+            Member(n + 1, f"etcd-{n}", (f"{u}:2380",), (f"{u}:2379",)) for n, u in enumerate(urls)
+        )
+        attempt(provider.nodes)
+        provider.discover(members)
+        nodes, error = attempt(provider.nodes), ""
+        if isinstance(nodes, Unknown):
+            nodes, error = (), nodes.reason
+        leader = int(2 * len(cluster.running) > len(members))
+        readings = {
+            m.client_urls[0]: up(m.id, leader) if m.name in cluster.running else Reading(State.DOWN)
+            for m in members
+        }
+        rows = join_rows(members, nodes, readings)
+        state = ClusterState("test", rows, members, bool(members), nodes=nodes, taken_at=100.0, refresh=1e9)
+        return provider, replace(state, provider_error=error)
+
+    return read
+
+
+def diagnose(provider, state):
+    results = combine(state, (*findings(state), *provider.findings(state)))
+    return RemedyPlanner(state, provider, Snapshots()).choose_all(results)
+
+
+def plan(provider, state, action, node=""):
+    return BY_ID[action].plan(Request(state, provider, state.row_of_node(node), {}, "p"))
+
+
+def is_refused(provider, state, *action):
+    try:
+        return not all(verdict.ok for verdict in review(plan(provider, state, *action), state))
+    except EtcdtuiError:
+        return True
+
+
+@pytest.mark.parametrize("settings", ["files", "flags", "script"])
+@pytest.mark.parametrize(("size", "replicas", "members"), [(3, 1, 3), (3, 1, 0), (3, 0, 0), (5, 2, 5)])
+def test_scaling_back_is_the_fix_for_a_scale_down(poll, size, replicas, members, settings):
+    provider, state = poll(Cluster(size, replicas, members=members, settings=settings))
+    first, *others = ranked(diagnose(provider, state))
+    assert (first.code, first.remedy, bool(first.proof)) == (Code.SCALED_DOWN, "start-all", bool(members))
+    assert not any(finding.remedy for finding in others)
+    assert f"to {size} replicas" in provider.plan_start_all().summary
+    assert is_refused(provider, state, "recover-quorum")
+
+
+@pytest.mark.parametrize(
+    ("replicas", "lost", "remedy"),
+    [
+        (1, [1, 2], "recover-quorum"),
+        (1, [2], "start-node"),
+        (1, [1], ""),
+        (2, [], "start-all"),
+        (2, [2], "scale"),
+    ],
+)
+def test_fix_for_a_scale_down_depends_on_the_remaining_volumes(poll, replicas, lost, remedy):
+    results = diagnose(*poll(Cluster(3, replicas, lost=lost)))
+    assert [own.remedy for own in results if own.code in (Code.SCALED_DOWN, Code.MEMBER_WITHOUT_NODE)] == [
+        remedy
+    ]
+
+
+def test_volumes_of_removed_members_are_not_started_but_archived_by_a_rebuild(poll):
+    provider, state = poll(Cluster(5, 1, members=3))
+    assert "to 3 replicas" in provider.plan_start_all().summary
+    steps = plan(provider, state, "recover-quorum").steps
+    assert [step.node for step in steps if step.verb == "node.restore"] == ["etcd-0", "etcd-1", "etcd-2"]
+    assert [step.node for step in steps if step.verb == "data.shelve-former"] == ["etcd-3", "etcd-4"]
+
+
+def data_outside_the_volume():
+    cluster = Cluster()
+    files = cluster.objects[f"{CORE}/configmaps/etcd-config"]["data"]
+    files |= {name: text.replace("/var/lib/etcd/", "/scratch/") for name, text in files.items()}
+    return cluster
+
+
+def foreign_volume():
+    cluster = Cluster()
+    cluster.set["metadata"]["annotations"] = {"etcdtui/foreign-volumes": "pvc-etcd-2"}
+    return cluster
+
+
+def failing_start_script():
+    cluster = Cluster()
+    cluster.container["env"].append({"name": "ETCD_ON_K8S", "value": "yes"})
+    status = cluster.objects[f"{CORE}/pods/{cluster.running.pop()}"]["status"]
+    status["conditions"], status["containerStatuses"][0]["restartCount"] = [], 5
+    cluster.log = [b'{"level":"fatal","msg":"failed to start","error":"no space left on device"}']
+    return cluster
+
+
+@pytest.mark.parametrize(
+    ("make", "actions"),
+    [
+        (lambda: Cluster(3, 1), ["recover-quorum"]),
+        (lambda: Cluster(3, 0), ["recover-quorum"]),
+        (lambda: Cluster(3, 1, lost=[1]), ["start-all", "start-node etcd-1", "recover-quorum"]),
+        (data_outside_the_volume, ["restart-node etcd-2", "stop-node etcd-2", "rolling-restart"]),
+        (foreign_volume, ["replace-member etcd-2"]),
+        (failing_start_script, []),
+    ],
+)
+def test_no_failed_read_confirms_a_cause_or_passes_a_guard(poll, make, actions):
+    def judge(cluster):
+        provider, state = poll(cluster)
+        results = diagnose(provider, state)
+        assert not [own for own in results if own.remedy in PRECONDITIONS], cluster.failing
+        for action in actions:
+            assert is_refused(provider, state, *action.split()), (action, cluster.failing)
+        if cluster.failing.endswith(("claims", "budgets", "-config", "/pods", "/etcd")):
+            assert {"drift", "nodes"} & {own.check for own in unchecked(results)}, cluster.failing
+        return {own.code for own in ranked(results) if own.proof or own.check == "drift"}
+
+    causes = judge(readable := make())
+    assert len(readable.paths) >= 7
+    for path in sorted(readable.paths):
+        for error in ERRORS:
+            cluster = make()
+            cluster.failing, cluster.error = path, error
+            assert judge(cluster) <= causes, path
+
+
+@pytest.mark.parametrize(("hook", "is_safe"), [("/hooks/leave.sh", False), ("/bin/sleep 5", True)])
+def test_unreadable_prestop_script_may_remove_the_member(poll, monkeypatch, hook, is_safe):
+    def forbidden(*_):
+        raise ERRORS[0]
+
+    monkeypatch.setattr(image_scripts, "execute", forbidden)
+    cluster = Cluster()
+    cluster.container["lifecycle"] = {"preStop": {"exec": {"command": ["/bin/sh", "-c", hook]}}}
+    assert is_refused(*poll(cluster), "restart-node", "etcd-2") is not is_safe
+
+
+@pytest.mark.parametrize("members", [2, 3])
+def test_pod_that_cannot_be_halted_is_replaced_only_with_an_override(poll, monkeypatch, members):
+    provider, state = poll(Cluster(members=members))
+    monkeypatch.setattr(provider.scaling, "manages_members", lambda: True)
+    monkeypatch.setattr(provider.lifecycle, "halt_doubt", lambda _: "no confirmation")
+    made = plan(provider, state, "replace-member", "etcd-2")
+    (refusal,) = (verdict for verdict in review(made, state) if not verdict.ok)
+    assert refusal.overridable and "etcd-2 cannot be halted" in refusal.reason
+    assert not any(step.verb == "node.halt" or step.args.get("halt") for step in made.steps)
