@@ -155,6 +155,9 @@ def _reconfigure(args: Reconfigure, context: Context) -> StepResult:
             verified = _wait_for(lambda: verify(node, args.args, context), args.timeout)
             result = StepResult(verified).then(result)
     except EtcdtuiError as error:
+        if not (args.paths or args.settings_paths or args.restarts):
+            # The step is only a check: there is nothing to roll back, and `resume` can repeat it.
+            raise
         report_progress(f"rolling back {node}: {error.message}")
         try:
             restored = _with_restart(args, context, lambda: _restore(args, context))

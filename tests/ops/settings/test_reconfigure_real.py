@@ -84,3 +84,12 @@ def test_change_is_rolled_back_if_its_check_never_passes(tmp_path, check, timeou
         assert f"{reason}; rolled back: restored n1.key" in result.message
         assert "after 30 s" not in result.message
         assert file.read_text() == "old"
+
+
+def test_failed_check_without_files_reports_no_rollback(tmp_path):
+    with cluster(tmp_path, nodes=1) as provider, console(provider, tmp_path) as session:
+        ready(session, 1)
+        request, change = _request(session), NodeChange("n1", "n1", verifier="test.raises", timeout=0.1)
+        steps = change_steps(request, [change], Restart.NONE)
+        result = session.execute(make_plan(request, "test", "test", steps, (), ()))
+        assert "the handshake failed" in result.message and "rolled back" not in result.message
