@@ -31,14 +31,21 @@ class PatroniCluster(NamedTuple):
     is_paused: bool
     has_failsafe: bool
     retry_timeout: int
+    prefix: str = ""
 
 
-def find_clusters(reader: EtcdReader, timeout: float, *, with_v2: bool) -> list[PatroniCluster]:
-    """Return the clusters that can be found and read in about `timeout` seconds for each API."""
+def find_clusters(
+    reader: EtcdReader, timeout: float, *, with_v2: bool, strict: bool = False
+) -> list[PatroniCluster]:
+    """Return the clusters that can be found and read in about `timeout` seconds for each API.
+
+    Args:
+        strict: raise EtcdError if a v3 request fails.
+    """
     values: dict[str, str] = {}
     deadline = time.monotonic() + timeout
-    with contextlib.suppress(EtcdtuiError):
-        for marker in _markers(reader, deadline):
+    with contextlib.nullcontext() if strict else contextlib.suppress(EtcdtuiError):
+        for marker in _markers(reader, deadline, strict=strict):
             for key in (marker, marker.removesuffix(_MARKER.encode()) + b"/config"):
                 if time.monotonic() < deadline and (stored := reader.get(key, timeout, serializable=True)):
                     values[key.decode(errors="replace")] = stored.value.decode(errors="replace")
@@ -50,7 +57,7 @@ def find_clusters(reader: EtcdReader, timeout: float, *, with_v2: bool) -> list[
     return clusters
 
 
-def _markers(reader: EtcdReader, deadline: float) -> Iterator[bytes]:
+def _markers(reader: EtcdReader, deadline: float, *, strict: bool) -> Iterator[bytes]:
     """Search the default namespace, then all others. Large directories are left until last."""
     default = prefix_range(DEFAULT_NAMESPACE.encode())
     kubernetes = prefix_range(b"/registry/")
@@ -64,6 +71,8 @@ def _markers(reader: EtcdReader, deadline: float) -> Iterator[bytes]:
         try:
             page = reader.read_range(start, end, timeout, limit=PAGE_SIZE, serializable=True, keys_only=True)
         except NotPermitted:
+            if strict:
+                raise
             continue
         yield from (item.key for item in page.keys if item.key.endswith(_MARKER.encode()))
         if page.more:
@@ -93,7 +102,7 @@ def _parse(values: Mapping[str, str], *, is_v2: bool) -> Iterator[PatroniCluster
             is_paused, has_failsafe = (_is_on(config.get(name)) for name in ("pause", "failsafe_mode"))
             retry = config.get("retry_timeout")
             retry = retry if isinstance(retry, int) else DEFAULT_RETRY_TIMEOUT
-            yield PatroniCluster(names[-1], group, is_v2, is_paused, has_failsafe, retry)
+            yield PatroniCluster(names[-1], group, is_v2, is_paused, has_failsafe, retry, f"{path}/")
 
 
 def _is_on(value: object) -> bool:

@@ -53,8 +53,8 @@ def ranges_of(requests: Iterable[Mapping[str, Any]]) -> list[KeyRange]:
     return [KeyRange(fields["key"], fields["range_end"]) for fields in requests if fields.get("range_end")]
 
 
-def holds_kubernetes(cluster: Cluster) -> bool:
-    where = {"key": KUBERNETES, "range_end": prefix_end(KUBERNETES), "limit": 1, "keys_only": True}
+def holds_kubernetes(cluster: Cluster, root: bytes = KUBERNETES) -> bool:
+    where = {"key": root, "range_end": prefix_end(root), "limit": 1, "keys_only": True}
     return bool(cluster.ask("Range", **where).kvs)
 
 

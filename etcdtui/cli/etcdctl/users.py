@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import contextlib
 import getpass
 import sys
 from collections.abc import Callable
@@ -15,13 +14,12 @@ from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import LineError, expect, pick
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, show, show_done, write
 from etcdtui.errors import EtcdError, NotPermitted, Refused
-from etcdtui.etcd.api import EtcdReader, Verbatim
+from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import lacks_root_role
-from etcdtui.etcd.kubernetes import holds_kubernetes
-from etcdtui.etcd.values import prefix_end
+from etcdtui.etcd.values import Permission, prefix_end
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.kubernetes.keys import ROOTS
-from etcdtui.model.state.client_access import ROOT
+from etcdtui.ops.access.permissions import AccessChange, client_at_risk
 
 Verb = Callable[[Cluster, argparse.Namespace, list[str]], None]
 _ACCESS = {"read": 0, "write": 1, "readwrite": 2}
@@ -45,7 +43,7 @@ def auth(args: argparse.Namespace) -> int:
 def _enable(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "auth enable command does not accept any arguments")
     name = cluster.provider.name
-    if args.override != name and deletion.holds_kubernetes(cluster):
+    if args.override != name and any(deletion.holds_kubernetes(cluster, root) for root in ROOTS):
         raise LineError(f"this locks Kubernetes out; override with --override={name}", REFUSED)
     try:
         cluster.change("AuthEnable", "AuthEnable")
@@ -73,30 +71,21 @@ def _status(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> Non
     show(args, answer, lambda: [f"Authentication Status: {enabled}", f"AuthRevision: {revision}"])
 
 
-def _keep_kubernetes(cluster: Cluster, args: argparse.Namespace, user: str = "", role: str = "") -> None:
-    """Refuse to take away a user or a role that gives access to the keys of Kubernetes."""
-    name, timeout = cluster.provider.name, cluster.timeout
-
-    def covers(api: Verbatim, own: str) -> bool:
-        permissions = () if own == ROOT else api.ask("AuthRoleGet", timeout, role=own).perm
-        writable = (granted for granted in permissions if granted.permType != _ACCESS["read"])
-        return own == ROOT or any(_covers_root(granted.key, granted.range_end) for granted in writable)
-
-    def is_needed(api: Verbatim) -> bool:
-        reader = cast(EtcdReader, api)
-        if not (reader.auth_is_on(timeout) and holds_kubernetes(reader, timeout)):
-            return False
-        roles = reader.user_roles(user, timeout) if user else (role,)
-        return any(covers(api, own) for own in roles if role in ("", own))
-
-    # If etcd rejects a request, the change itself reports the reason as etcdctl does.
-    with explained(), contextlib.suppress(NotPermitted, Refused):
-        if args.override != name and user != ROOT and cluster.first(is_needed):
-            raise LineError(f"this may lock Kubernetes out; override with --override={name}", REFUSED)
-
-
-def _covers_root(key: bytes, end: bytes) -> bool:
-    return any(key <= root and (end == b"\0" or end > root) for root in ROOTS)
+def _keep_clients(cluster: Cluster, args: argparse.Namespace, change: AccessChange) -> None:
+    """Refuse a change that may take permissions from Kubernetes or Patroni."""
+    if args.override == (name := cluster.provider.name):
+        return
+    with explained():
+        try:
+            client = cluster.first(lambda api: client_at_risk(cast(EtcdReader, api), change, cluster.timeout))
+        except NotPermitted:
+            # The role root may read everything. Without it, the change fails with etcd's own error.
+            return
+        except Refused as error:
+            problem = f"cannot check whether this locks a client out: {error.message}"
+            raise LineError(f"{problem}; override with --override={name}", REFUSED) from None
+    if client:
+        raise LineError(f"this may lock {client} out; override with --override={name}", REFUSED)
 
 
 # -- user ----------------------------------------------------------------------------------
@@ -156,7 +145,7 @@ def _new_password(args: argparse.Namespace, name: str) -> str:
 
 def _user_delete(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "user delete command requires user name as its argument")
-    _keep_kubernetes(cluster, args, user=words[0])
+    _keep_clients(cluster, args, AccessChange(user=words[0]))
     answer = cluster.change("AuthUserDelete", f"UserDelete {words[0]}", name=words[0])
     show_done(args, answer, f"User {words[0]} deleted")
 
@@ -180,7 +169,7 @@ def _grant_role(cluster: Cluster, args: argparse.Namespace, words: list[str]) ->
 def _revoke_role(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 2, "user revoke-role requires user name and role name as its argument")
     name, role_name = words
-    _keep_kubernetes(cluster, args, name, role_name)
+    _keep_clients(cluster, args, AccessChange(name, role_name))
     description = f"UserRevokeRole {name} {role_name}"
     answer = cluster.change("AuthUserRevokeRole", description, name=name, role=role_name)
     show_done(args, answer, f"Role {role_name} is revoked from user {name}")
@@ -255,7 +244,7 @@ def _role_add(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> N
 
 def _role_delete(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "role delete command requires role name as its argument")
-    _keep_kubernetes(cluster, args, role=words[0])
+    _keep_clients(cluster, args, AccessChange(role=words[0]))
     answer = cluster.change("AuthRoleDelete", f"RoleDelete {words[0]}", role=words[0])
     show_done(args, answer, f"Role {words[0]} deleted")
 
@@ -282,6 +271,8 @@ def _grant_permission(cluster: Cluster, args: argparse.Namespace, words: list[st
     if access not in _ACCESS:
         raise LineError(f"invalid permission type: {words[1]}")
     key, end = _range(args, words[2:])
+    if access != "readwrite":
+        _keep_clients(cluster, args, AccessChange(role=name, permission=Permission(access, key, end)))
     permission = {"permType": _ACCESS[access], "key": key, "range_end": end}
     description = f"RoleGrantPermission {name} {access} {words[2]}"
     answer = cluster.change("AuthRoleGrantPermission", description, name=name, perm=permission)
@@ -294,8 +285,7 @@ def _revoke_permission(cluster: Cluster, args: argparse.Namespace, words: list[s
         raise LineError(text)
     name, shown = words[:2]
     key, end = _range(args, words[1:])
-    if _covers_root(key, end):
-        _keep_kubernetes(cluster, args, role=name)
+    _keep_clients(cluster, args, AccessChange(role=name, permission=Permission("none", key, end)))
     description = f"RoleRevokePermission {name} {shown}"
     answer = cluster.change("AuthRoleRevokePermission", description, role=name, key=key, range_end=end)
     where = f"key {shown}"

@@ -17,6 +17,7 @@ from etcdtui.model.settings.values import seconds_of
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.dependents import label_of
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.unknown import Unknown
 
 ROOT = "root"
 """Name of etcd's superuser and of its role."""
@@ -55,6 +56,8 @@ class ApiClient:
     certificate: bytes = field(default=b"", repr=False)
     trusted: bytes = field(default=b"", repr=False)
     """The content of its ``--etcd-cafile``."""
+    unknown: Unknown | None = None
+    """The reason why this API server may not exist."""
 
     @property
     def label(self) -> str:

@@ -18,6 +18,7 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.errors import is_transient
+from etcdtui.etcd.values import Permission, prefix_range
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult
 from etcdtui.model.state.client_access import ROOT as ROOT
@@ -25,6 +26,7 @@ from etcdtui.model.state.client_access import can_log_in
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.access import lockout
+from etcdtui.ops.access.permissions import AccessChange, client_at_risk
 from etcdtui.ops.arguments.access import CanChangeUsers, CreateRoot, CreateUser, DisableAuth, EnableAuth
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.engine import executors
@@ -197,10 +199,22 @@ def plan_auth_enable(request: Request) -> Plan:
 def _guarded(request: Request, plan: Plan, new_user: str) -> Plan:
     """Raise GuardRefused unless Kubernetes keeps its access."""
     clients, api = lockout.kubernetes_clients(request), lockout.leader_reader(request)
-    if not clients or api is None:
+    if api is None:
+        return lockout.with_override(
+            plan, "this may lock out clients: no member responds, so users are unknown"
+        )
+    if not clients and not new_user:
         return plan
-    # With authentication enabled, the plan changes nothing for the clients, and only root could list users.
     if api.auth_is_on(CALL_TIMEOUT):
+        # Only the new user's permission can affect clients, if a role of that name exists.
+        if new_user:
+            access, prefix = (str(request.options.get(name) or "") for name in ("access", "prefix"))
+            permission = Permission(access or ACCESS[0], *prefix_range(prefix.encode()))
+            if client := client_at_risk(api, AccessChange("", new_user, permission), CALL_TIMEOUT):
+                reason = f"this may lock out {client}: it narrows the role {sanitize(new_user)}"
+                return lockout.with_override(plan, reason)
+        return plan
+    if not clients:
         return plan
     users = {**({new_user: (new_user,)} if new_user else {}), **lockout.read_users(api), ROOT: (ROOT,)}
     if not clients[0].node:

@@ -3,21 +3,24 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
+from typing import TypeVar
 
-from etcdtui.errors import EtcdError, EtcdtuiError, GuardRefused
+from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.kubernetes import holds_kubernetes
 from etcdtui.etcd.patroni import find_clusters
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import warning
 from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import with_changes
 from etcdtui.model.state import client_access
 from etcdtui.model.state.client_access import ApiClient, Obstacle
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.access import ClientsKeepAccess
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
@@ -28,6 +31,7 @@ from etcdtui.providers.capabilities import HasApiClients
 from etcdtui.providers.settings.node_config import HasNodeConfig
 from etcdtui.suggestions import Command
 
+T = TypeVar("T")
 Users = Mapping[str, Collection[str]]
 """The roles of each user."""
 Lockout = tuple[ApiClient, Obstacle]
@@ -47,13 +51,30 @@ def leader_reader(request: Request) -> EtcdReader | None:
 
 
 def kubernetes_clients(request: Request) -> list[ApiClient]:
-    """Return a cluster's API servers, or one placeholder if only its keys show Kubernetes."""
-    if clients := api_clients(request.provider, request.state):
-        return clients
-    with contextlib.suppress(EtcdtuiError):
-        if (api := leader_reader(request)) and holds_kubernetes(api, CALL_TIMEOUT):
-            return [ApiClient(endpoints=tuple(row.endpoint for row, _ in request.state.answering))]
-    return []
+    """Return a cluster's API servers, with placeholders for those that cannot be found or ruled out."""
+    state = request.state
+    if clients := api_clients(request.provider, state):
+        lost = Unknown("its host is unreachable")
+        return [*clients, *(ApiClient(node.name, unknown=lost) for node in state.nodes if node.unreachable)]
+    client = ApiClient(endpoints=tuple(row.endpoint for row, _ in state.answering))
+    uses = _read(request, lambda api: holds_kubernetes(api, CALL_TIMEOUT))
+    if isinstance(uses, Unknown):
+        unknown = Unknown(f"it is unknown whether Kubernetes uses this cluster: {uses.reason}")
+        return [replace(client, unknown=unknown)]
+    return [client] if uses else []
+
+
+def _read(request: Request, read: Callable[[EtcdReader], T]) -> T | Unknown:
+    try:
+        return read(api) if (api := leader_reader(request)) else Unknown("no member responds")
+    except EtcdtuiError as error:
+        return Unknown(sanitize(error.message, 200))
+
+
+def _lockout(client: ApiClient, obstacle: Obstacle) -> Lockout:
+    if client.unknown is None:
+        return client, obstacle
+    return client, Obstacle(f"{obstacle.reason} ({client.unknown.reason})", is_certain=False)
 
 
 def settings_for(provider: Provider, state: ClusterState, client: ApiClient) -> MemberSettings | None:
@@ -77,12 +98,15 @@ def user_commands() -> str:
 
 def auth_lockouts(request: Request, clients: Iterable[ApiClient], users: Users) -> list[Lockout]:
     """Return the clients that authentication with these users rejects."""
-    provider, state = request.provider, request.state
-    return [
-        (client, obstacle)
-        for client in clients
-        if (obstacle := client_access.auth_obstacle(client, settings_for(provider, state, client), users))
-    ]
+    lockouts = []
+    for client in clients:
+        settings = settings_for(request.provider, request.state, client)
+        if obstacle := client_access.auth_obstacle(client, settings, users):
+            lockouts.append(_lockout(client, obstacle))
+        elif settings is None or not is_enabled(settings, "client-cert-auth"):
+            text = "it needs client-cert-auth, and that setting cannot be read"
+            lockouts.append((client, Obstacle(text, is_certain=False)))
+    return lockouts
 
 
 def settings_lockouts(
@@ -95,18 +119,24 @@ def settings_lockouts(
         known = list(client_access.obstacles(client, before))
         after = client_access.obstacles(client, with_changes(before, changes))
         new = (*client_access.limit_obstacles(changes), *(own for own in after if own not in known))
-        lockouts += ((client, obstacle) for obstacle in new)
+        lockouts += (_lockout(client, obstacle) for obstacle in new)
     return lockouts
 
 
-def require_gateway(request: Request, changes: Changes) -> None:
-    """Raise GuardRefused if the changes turn off the HTTP API while Patroni uses it."""
-    if changes.get("enable-grpc-gateway") != "false" or (api := leader_reader(request)) is None:
-        return
-    with contextlib.suppress(EtcdError):
-        for cluster in find_clusters(api, CALL_TIMEOUT, with_v2=False):
-            text = f"this would lock out Patroni ({sanitize(cluster.scope, 80)}), which uses etcd's HTTP API"
-            raise GuardRefused(text, "leave enable-grpc-gateway on")
+def require_gateway(request: Request, changes: Changes) -> str:
+    """Raise GuardRefused if the changes turn off the HTTP API while Patroni uses it.
+
+    Returns a reason for `with_override` if that is unknown.
+    """
+    if changes.get("enable-grpc-gateway") != "false":
+        return ""
+    clusters = _read(request, lambda api: find_clusters(api, CALL_TIMEOUT, with_v2=False, strict=True))
+    if isinstance(clusters, Unknown):
+        return f"this may lock out Patroni: the search for its keys failed: {clusters.reason}"
+    for cluster in clusters:
+        text = f"this would lock out Patroni ({sanitize(cluster.scope, 80)}), which uses etcd's HTTP API"
+        raise GuardRefused(text, "leave enable-grpc-gateway on")
+    return ""
 
 
 def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
@@ -114,10 +144,20 @@ def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
     for client, obstacle in lockouts:
         if obstacle.is_certain:
             raise GuardRefused(f"this would lock out {client.label}: {obstacle.reason}", hint)
-    if not lockouts or not plan.steps:
+    if not lockouts:
         return plan
     client, obstacle = lockouts[0]
     reason = f"this may lock out {client.label}: {obstacle.reason}"
+    if plan.founds and all(own.unknown for own, _ in lockouts):
+        # A cluster that needs a restore can rarely be read, and that must not block its recovery.
+        return replace(plan, notes=(*plan.notes, warning(reason)))
+    return with_override(plan, reason)
+
+
+def with_override(plan: Plan, reason: str) -> Plan:
+    """Return a plan that needs an override because of a possible lockout, if a reason is given."""
+    if not reason or not plan.steps:
+        return plan
     steps = with_guard(plan.steps, ClientsKeepAccess(reason))
     # The override may have been typed for another guard, so the warning is shown with --yes too.
     return replace(plan, steps=steps, notes=(warning(reason), *plan.notes))

@@ -51,6 +51,10 @@ def plan_rotation(request: Request) -> Plan:
     return _Planner(request).plan()
 
 
+def _unread(client: str, flag: str) -> Note:
+    return warning(f"this may lock out {client}: its --etcd-{flag} cannot be read")
+
+
 def _next_round(condition: str, flag: str) -> Note:
     return task(f"{condition}, then run the next round", replace(ROTATE_CA, flags=(flag,)))
 
@@ -191,7 +195,8 @@ class _Planner:
                 f"give them {bundle_file(request.provider)}, restart clients that read it only at "
                 "startup (such as kube-apiserver), then add --clients-have-bundle",
             )
-        for client in () if self.is_offline else api_clients(request.provider, request.state):
+        clients = () if self.is_offline else api_clients(request.provider, request.state)
+        for client in clients:
             if client.trusted and not set(self.new.values()) & set(load(client.trusted)):
                 text = f"this would lock out {client.label}: its --etcd-cafile lacks the new CA"
                 raise GuardRefused(text, f"copy {bundle_file(request.provider)} there, and restart it")
@@ -207,6 +212,7 @@ class _Planner:
         repairs = add_repairs(request, inventory, sources)
         steps, notes = verified_steps(request, inventory, leaf_changes(request, inventory, sources))
         steps += copy_steps(request, inventory, inventory.leaves)
+        notes += (_unread(client.label, "cafile") for client in clients if not client.trusted)
         notes += (*repairs, *map(effect, inventory.other_certificates(self.old, self.leaves)))
         if self.is_offline:
             # A restarted member cannot join members that trust only the old CA, so health is checked last.
@@ -235,11 +241,13 @@ class _Planner:
                 "round 3 of 3 locks out every client that still has a certificate of the old CA",
                 "give them certificates of the new CA, then add --clients-have-certs",
             )
-        for client in api_clients(self.request.provider, self.request.state):
+        clients = api_clients(self.request.provider, self.request.state)
+        for client in clients:
             if trust_anchor(load(client.certificate)[:1], self.old):
                 text = f"this would lock out {client.label}: its --etcd-certfile is of the old CA"
                 raise GuardRefused(text, "give it a certificate of the new CA")
         notes = [effect("clients with a certificate of the old CA are rejected from now on")]
+        notes += (_unread(client.label, "certfile") for client in clients if client.user is None)
         others = [ca for ca in self.inventory.certificates(*self.inventory.member_cas) if ca not in self.old]
         notes += (
             warning(

@@ -144,7 +144,7 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
         # A flag that etcd does not know can be removed: it may be why a member does not start.
         values.check_name(name, {known for own in current.values() for known in own.values})
     v2_warnings = _check_v2_keys(request, current.values(), changes)
-    lockout.require_gateway(request, changes)
+    gateway_risk = lockout.require_gateway(request, changes)
     edits: dict[str, tuple[FileEdit, ...]] = {}
     for row, node in rolling.pairs:
         _validate(state, row, current[node.name], changes)
@@ -190,6 +190,7 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
     plan = make_plan(
         request, action, title, steps, notes, rows, dangerous=rolling.transferee is None, closing=closing
     )
+    plan = lockout.with_override(plan, gateway_risk)
     return lockout.guarded(plan, lockout.settings_lockouts(request, current, changes), "choose another value")
 
 

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import json
 from subprocess import CalledProcessError
+from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import GuardRefused, Refused
+from etcdtui.ops.access import lockout
+from etcdtui.ops.arguments.access import ClientsKeepAccess
 from tests.cli.command import Cli
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, prepare, ready
@@ -81,3 +84,51 @@ def test_limits_that_break_kubernetes_are_refused_only_on_its_store(tmp_path):
         etcdctl(provider, "put", NAMESPACE, "k8s")
         with pytest.raises(GuardRefused, match="would lock out the Kubernetes API servers"):
             prepare(session, "settings-set", options=options)
+
+
+@pytest.mark.slow
+def test_every_change_that_narrows_a_client_needs_an_override(store, tmp_path):
+    for line in (
+        f"user add {ROOT}", "role add root", "user grant-role root root",
+        "put /service/pg/initialize 7", "put /service/pg/config {}", "user add api --no-password",
+        *(f"role add {name}" for name in ("kube", "reader", "viewer", "pg")),
+        "role grant-permission kube readwrite /registry/pods/ --prefix",
+        "role grant-permission kube readwrite /other/ --prefix",
+        "role grant-permission reader read /registry/ --prefix",
+        "role grant-permission viewer read /registry/ --prefix",
+        "role grant-permission pg readwrite /service/ --prefix",
+        "user grant-role api kube", "user grant-role api reader", "auth enable",
+    ):  # fmt: skip
+        store.etcdctl(*line.split())
+    cli, password = profile(tmp_path, store), tmp_path / "root.pw"
+    new_user = f"--new-user kube --new-password-file {password} --access read --prefix /registry/pods/"
+    refused = cli(*f"auth-enable p --yes --password-file {password} {new_user}".split())
+    assert refused.returncode == 3 and "narrows the role kube" in refused.stderr, refused.stderr
+    for line, code in (
+        ("role grant-permission kube read /registry/pods/ --prefix", 3),
+        ("role grant-permission kube write /registry/pods/ /registry/pods0", 3),
+        ("role revoke-permission kube /registry/pods/ --prefix", 3),
+        ("user revoke-role api reader", 3),
+        ("role grant-permission pg read /service/ --prefix", 3),
+        ("role grant-permission kube read /registry/ --prefix", 0),
+        ("role grant-permission kube read /other/ --prefix", 0),
+        ("role delete viewer", 0),
+        ("role delete missing", 1),
+        ("role grant-permission kube read /registry/pods/ --prefix --override=p", 0),
+    ):
+        assert cli(*line.split(), "--profile", "p").returncode == code, line
+
+
+def test_unreadable_keys_do_not_pass_the_guard(tmp_path, monkeypatch):
+    def fail(*_args, **_options):
+        raise Refused("too many requests")
+
+    with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
+        ready(session, 1)
+        monkeypatch.setattr(lockout, "leader_reader", lambda _request: SimpleNamespace(read_range=fail))
+        for setting in ("max-request-bytes=512KiB", "enable-grpc-gateway=false"):
+            plan = prepare(session, "settings-set", options={"settings": setting})
+            assert "too many requests" in plan.notes[0].text
+            assert ClientsKeepAccess(plan.notes[0].text).stored() in [
+                own.args for own in plan.steps[0].guards
+            ]
