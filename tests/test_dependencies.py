@@ -25,7 +25,8 @@ PRIVATE_NAMES = {
     "paramiko:Channel": "_set_transport",
     "paramiko.agent:AgentSSH": "_connect",
     "paramiko.auth_handler:AuthHandler": (
-        "_finalize_pubkey_algorithm _parse_service_accept _parse_userauth_info_request"
+        "_finalize_pubkey_algorithm _parse_service_accept _parse_userauth_failure "
+        "_parse_userauth_info_request"
     ),
     "urllib3.connection:HTTPConnection": "_new_conn",
     "urllib3.connectionpool:HTTPConnectionPool": "_new_conn",

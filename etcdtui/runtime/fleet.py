@@ -189,13 +189,16 @@ class Fleet:
             raise ProviderError(f"{name}: choose one of its clusters")
         cluster.prompter.opened = True
         with cluster.lock:
+            was_open = cluster.session is not None
             if cluster.session is None:
                 self._use(cluster, self._opened(cluster))
             elif isinstance(provider := cluster.session.provider, OffersLogin):
                 provider.offer_login()
             session = cluster.session
             assert session is not None  # noqa: S101  # just opened
-        session.connect_now()
+        # A new session has just tried its logins, and must not repeat a failed one.
+        if was_open:
+            session.connect_now()
         return session
 
     def _opened(self, cluster: _Cluster) -> Provider:

@@ -15,7 +15,7 @@ from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.errors import UsageError
-from etcdtui.model.state.events import Event
+from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import si_bytes
 from etcdtui.runtime.monitoring import alerts
 from etcdtui.runtime.monitoring.defrag_schedule import schedule_defrag
@@ -69,13 +69,17 @@ def _start_recording(session: Session, args: argparse.Namespace) -> History:
     def log(text: str) -> None:
         print(f"{session.profile}: {text}\n", end="", flush=True)
 
-    def log_delivery(event: Event) -> None:
+    def log_event(event: Event) -> None:
         # A closed stdout must not stop the thread that delivers alerts.
         with contextlib.suppress(OSError):
-            if event.kind == alerts.EVENT_KIND:
+            # A refused login is not retried, so the operator has to learn about it.
+            is_refusal = event.kind == "provider" and event.severity is Severity.CRITICAL
+            if event.kind == alerts.EVENT_KIND or is_refusal:
                 log(event.text)
 
-    session.subscribe_events(log_delivery)
+    session.subscribe_events(log_event)
+    for event in session.events():
+        log_event(event)
     session.start_background_tasks(log)
     if args.defrag_every is not None:
         schedule_defrag(session, args.defrag_every, log)

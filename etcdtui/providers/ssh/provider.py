@@ -84,7 +84,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self.name = profile.name
         self.profile = profile
         self._tls = tls
-        self._secrets = Secrets(prompter or NoPrompter())
+        self._secrets = Secrets(prompter or NoPrompter(), profile.name)
         self._login = Login(credentials)
         self._hosts: dict[str, EtcdHost] = {}
         self._local: EtcdHost | None = None
@@ -246,12 +246,11 @@ class SshProvider(NodeCapabilities, LoggedIn):
         importing = run_in_daemon("import", partial(import_module, "etcdtui.etcd.rpc"))
         deadline = time.monotonic() + timeout
         for host in hosts.values():
-            with contextlib.suppress(ProviderError):
-                host.connection.wait(max(0.05, deadline - time.monotonic()))
-            while host.connection.status is Status.CONNECTING and self._secrets.open:
+            while host.connection.status is Status.CONNECTING and time.monotonic() < deadline:
                 with contextlib.suppress(ProviderError):
-                    host.connection.wait(1.0)
-                deadline = time.monotonic() + timeout
+                    host.connection.wait(0.1)
+                if self._secrets.open:
+                    deadline = time.monotonic() + timeout
         sys.setswitchinterval(USUAL_SWITCH_INTERVAL)
         up = [host for host in hosts.values() if host.connection.status is Status.UP]
         if not up:
@@ -380,10 +379,10 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def add_event(self, severity: Severity, text: str) -> None:
         with self._lock:
-            self._events.append(Event(time.time(), "provider", severity, sanitize(text, 300)))
+            self._events.append(Event(time.time(), "provider", severity, sanitize(text, 600)))
 
     def _connection_changed(self, connection: Connection, old: Status, new: Status) -> None:
-        if new is Status.REFUSED:
+        if new is Status.REFUSED or connection.needs_operator:
             self.add_event(Severity.CRITICAL, connection.reason)
         elif new is Status.LOST and (connection.via is None or connection.via.status is Status.UP):
             # If a jump host is lost, all hosts behind it are lost too. Report only the jump host.

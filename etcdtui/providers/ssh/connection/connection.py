@@ -5,6 +5,8 @@ from __future__ import annotations
 import contextlib
 import errno
 import logging
+import math
+import re
 import socket
 import threading
 import time
@@ -24,11 +26,12 @@ from paramiko.ssh_exception import IncompatiblePeer, SSHException
 
 from etcdtui.errors import NodeError, NotYet, ProviderError
 from etcdtui.model.text import sanitize
+from etcdtui.providers.ssh.connection import proxy_login
+from etcdtui.providers.ssh.connection.attempts import RETRY_HINT, LoginFailed, LoginUnknown, shared_login
 from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.connection.hop import Hop, Status
-from etcdtui.providers.ssh.connection.host_keys import known_kinds, verify
+from etcdtui.providers.ssh.connection.host_keys import known_kinds, require_unrevoked, verify
 from etcdtui.providers.ssh.connection.login import login
-from etcdtui.providers.ssh.connection.public_keys import KeyHintWrong
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.tcp import dial, is_loopback
 from etcdtui.providers.ssh.connection.transport import Transport, no_algorithm
@@ -73,7 +76,13 @@ SESSION_BACKOFF = (0.01, 0.05, 0.2, 0.5)
 RECONNECT_BACKOFF = (0.3, 0.5, 1.0, 2.0, 4.0, 8.0)
 """Seconds to wait before each reconnection attempt. The last value repeats."""
 REFUSED_RETRY_DELAY = 60.0
-"""Seconds before retrying a server that refused the login or whose host key was not accepted."""
+"""Seconds before retrying a server whose host key was not accepted, or that is booting."""
+SHARED_PROXY_TIMEOUT = 2.0
+"""Seconds to wait for another host's login to the same jump host. It is short: that host may be down."""
+_BROKEN = (SSHException, EOFError, OSError, ValueError)
+"""paramiko raises ValueError for data that it cannot parse."""
+_NOLOGIN = re.compile(rb"System is (booting up|going down)")
+"""The banners of pam_nologin under systemd."""
 CHANNEL_TIMEOUT = 5.0
 """Timeout in seconds for opening a channel, which includes the server's own TCP connect."""
 EARLY_TUNNEL_LIFETIME = 3.0
@@ -106,6 +115,8 @@ class Connection:
         self.via = via
         self.status = Status.IDLE
         self.reason = f"connecting to {hop.label}"
+        self.needs_operator = False
+        """Whether a login has failed, so that only `hurry` starts another attempt."""
         self.time_factor = 1.0
         """Extends the timeouts of commands and tunnels on a slow host."""
         self.hints = Hints()
@@ -119,6 +130,10 @@ class Connection:
         self._transport: Transport | None = None
         self._cv = threading.Condition()
         self._hurry = False
+        self._login = shared_login(tuple(link.hop for link in self.chain()))
+        self._proxy_login = shared_login(proxy_login.without_target(hop.proxy_command))
+        self._proxy: ProxyCommandSocket | None = None
+        self._was_login_interrupted = False
         self._pinging = threading.Lock()
         self._last_received = 0.0
 
@@ -135,7 +150,9 @@ class Connection:
         threading.Thread(target=self._run, name=f"etcdtui-ssh-{self.hop.name}", daemon=True).start()
 
     def hurry(self) -> None:
-        """Skip the backoff and retry the connection now."""
+        """Skip the backoff and retry now, even a failed login. Call this only at the operator's request."""
+        self._login.allow_retry()
+        self._proxy_login.allow_retry()
         with self._cv:
             self._hurry = True
             self._cv.notify_all()
@@ -272,6 +289,9 @@ class Connection:
             transport.active = False
             transport.packetizer.close()
             transport.sock.close()
+        if self._proxy is not None:
+            # It may be waiting at a prompt.
+            self._proxy.close()
 
     # -- the connection's thread ---------------------------------------------------------------
 
@@ -282,6 +302,9 @@ class Connection:
             pause = RECONNECT_BACKOFF[min(attempt, len(RECONNECT_BACKOFF) - 1)]
             try:
                 transport = self._connect()
+            except (LoginFailed, LoginUnknown) as error:
+                pause, status = math.inf, Status.REFUSED if isinstance(error, LoginFailed) else Status.LOST
+                self._set(status, f"{error}; {RETRY_HINT}", needs_operator=True)
             except _Refused as error:
                 pause = REFUSED_RETRY_DELAY
                 self._set(Status.REFUSED, str(error))
@@ -297,7 +320,7 @@ class Connection:
     def _wait_before_retry(self, pause: float) -> None:
         """Wait before the next attempt, or until the jump host has reconnected."""
         deadline = time.monotonic() + pause
-        broken = self.via is not None and self.via.status is not Status.UP
+        broken = not self.needs_operator and self.via is not None and self.via.status is not Status.UP
         while self.status is not Status.CLOSED and (left := deadline - time.monotonic()) > 0:
             if broken and self.via is not None and self.via.status is Status.UP:
                 return
@@ -305,17 +328,19 @@ class Connection:
                 if self._cv.wait_for(lambda: self._hurry, min(left, 0.2)):
                     return
 
-    def _set(self, status: Status, reason: str, transport: Transport | None = None) -> None:
+    def _set(
+        self, status: Status, reason: str, transport: Transport | None = None, *, needs_operator: bool = False
+    ) -> None:
         with self._cv:
             if self.status is Status.CLOSED:
                 if transport is not None:
                     transport.close()
                 return
-            old = self.status
+            old, self.needs_operator = self.status, needs_operator
             self.status, self.reason, self._transport = status, reason, transport
             self._times_up += status is Status.UP
             self._cv.notify_all()
-        if old is not status:
+        if old is not status or needs_operator:
             self._changed(self, old, status)
 
     def _monitor(self, transport: Transport) -> None:
@@ -381,49 +406,73 @@ class Connection:
     # -- connecting ----------------------------------------------------------------------------
 
     def _connect(self) -> Transport:
-        hop = self.hop
-        sock = self._socket()
-        transport = None
+        hop, shared = self.hop, self._proxy_login.attempt(self._secrets, SHARED_PROXY_TIMEOUT)
+        sock = transport = None
         try:
-            transport = Transport(sock)
-            transport.daemon = True
-            transport.banner_timeout = transport.handshake_timeout = hop.connect_timeout
-            # This limits only the server's responses. Time spent typing a passphrase does not count.
-            transport.auth_timeout = max(hop.connect_timeout, 15.0)
-            transport.prefer(known_kinds(hop))
-            transport.start_client(timeout=hop.connect_timeout)
-            if not transport.initial_kex_done:
-                raise ProviderError(f"{hop.label}: {NO_BANNER_MESSAGE}")
+            with shared if hop.proxy_command else contextlib.nullcontext():
+                sock = self._socket()
+                transport = Transport(sock)
+                self._exchange_keys(transport, sock)
             try:
+                require_unrevoked(hop, key := transport.get_remote_server_key())
                 if not (hop.trusts_loopback and is_loopback(sock)):
-                    verify(hop, transport.get_remote_server_key(), self._secrets)
-                login(transport, hop, self._secrets, self.hints)
+                    verify(hop, key, self._secrets)
             except ProviderError as error:
-                raise _Refused(error.message, "; ".join(filter(None, (error.hint, hop.hint)))) from None
-        except KeyHintWrong:
-            # The attempt counts toward the server's MaxAuthTries.
-            _close_quietly(transport, sock)
-            self.hints.keys = ""
-            return self._connect()
+                raise _Refused(error.message, self._hint(error)) from None
+            with self._login.attempt(self._secrets, hop.connect_timeout):
+                self._log_in(transport)
         except ProviderError:
             _close_quietly(transport, sock)
             raise
-        except (SSHException, EOFError, OSError, ValueError) as error:
-            # paramiko raises ValueError for data that it cannot parse.
+        except _BROKEN as error:
             reason = _proxy_command_exit(sock) or describe_error(error)
             _close_quietly(transport, sock)
             raise ProviderError(f"{hop.label}: {reason}") from None
         return transport
 
+    def _exchange_keys(self, transport: Transport, sock: Any) -> None:
+        hop = self.hop
+        transport.daemon = True
+        transport.banner_timeout = transport.handshake_timeout = hop.connect_timeout
+        # This limits only the server's responses. Time spent typing a passphrase does not count.
+        transport.auth_timeout = max(hop.connect_timeout, 15.0)
+        transport.prefer(known_kinds(hop))
+        if isinstance(sock, ProxyCommandSocket):
+            proxy_login.start_client(transport, sock, hop, self._secrets)
+        else:
+            transport.start_client(timeout=hop.connect_timeout)
+        if not transport.initial_kex_done:
+            raise transport.get_exception() or ProviderError(f"{hop.label}: {NO_BANNER_MESSAGE}")
+
+    def _log_in(self, transport: Transport) -> None:
+        """Log in. The type of an error decides whether the login is retried automatically."""
+        label = self.hop.label
+        try:
+            login(transport, self.hop, self._secrets, self.hints)
+        except (ProviderError, *_BROKEN) as error:
+            if _NOLOGIN.search(getattr(transport.auth_handler, "banner", None) or transport.login_banner):
+                raise _Refused(f"{label}: the host is booting or shutting down") from None
+            if isinstance(error, ProviderError):
+                raise LoginFailed(error.message, self._hint(error)) from None
+            if transport.disconnect_reason:
+                raise LoginFailed(f"{label}: login refused: {transport.disconnect_reason}") from None
+            # A server may reject a login by hanging up. That looks like a broken link, unless it recurs.
+            if self._was_login_interrupted:
+                raise LoginUnknown(f"{label}: {describe_error(error)}") from None
+            self._was_login_interrupted = True
+            raise
+        self._was_login_interrupted = False
+
+    def _hint(self, error: ProviderError) -> str:
+        return "; ".join(filter(None, (error.hint, self.hop.hint)))
+
     def _socket(self) -> Any:
         hop = self.hop
         if self.via is not None:
             self.via.open()
-            wait = hop.connect_timeout * (len(self.chain()) + 1)
+            # The jump host has its own timeouts, and may be waiting at a prompt.
             with self.via._cv:
-                self.via._cv.wait_for(
-                    lambda: self.via is None or self.via.status is not Status.CONNECTING, wait
-                )
+                self.via._cv.wait_for(lambda: self.via is None or self.via.status is not Status.CONNECTING)
             try:
                 return self.via.channel(hop.host, hop.port, min(hop.connect_timeout, CHANNEL_TIMEOUT))
             except ChannelException as refusal:
@@ -432,7 +481,9 @@ class Connection:
                 ) from None
         if hop.proxy_command:
             try:
-                return ProxyCommandSocket(hop.proxy_command, hop.connect_timeout if hop.passes_socket else 0)
+                command = proxy_login.with_errors(hop.proxy_command)
+                self._proxy = ProxyCommandSocket(command, hop.connect_timeout if hop.passes_socket else 0)
+                return self._proxy
             except OSError as error:
                 raise ProviderError(
                     f"{hop.label}: its ProxyCommand cannot be run: {describe_error(error)}"
@@ -445,7 +496,7 @@ class Connection:
 
 
 class _Refused(ProviderError):
-    """The server is reachable but the login was refused, so a quick retry will not help."""
+    """The server is reachable, and has rejected no credentials, but a quick retry will not help."""
 
 
 def _disconnect_reason(transport: Transport) -> str:
@@ -469,4 +520,5 @@ def _close_quietly(transport: Transport | None, sock: Any) -> None:
     with contextlib.suppress(SSHException, EOFError, OSError):
         if transport is not None:
             transport.close()
-        sock.close()
+        if sock is not None:
+            sock.close()

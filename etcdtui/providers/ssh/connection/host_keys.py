@@ -92,9 +92,6 @@ def verify(hop: Hop, key: Any, secrets: Secrets) -> None:
     if line := _revocation_entry(lines, own, signer):
         subject = "the CA that signed its host certificate" if line.key == signer else f"its host key {shown}"
         raise ProviderError(f"{hop.label}: {subject} is revoked: {line.file}:{line.number}")
-    for file in hop.revoked_keys:
-        if _is_revoked(hop, key, file):
-            raise ProviderError(f"{hop.label}: its host key {shown} is revoked: {file}")
     # If ssh finds no entry for `[host]:port`, it falls back to the entries for the plain host name.
     portless = _all_entries(hop, hop.host, key) if hop.host != hop.key_name and not hop.key_alias else []
     portless = [] if _revocation_entry(portless, own, signer) else portless
@@ -148,24 +145,49 @@ def _all_entries(hop: Hop, name: str, key: Any = None) -> list[Line]:
     return [*file_entries, *_parse("KnownHostsCommand", result.stdout, name)]
 
 
-def _is_revoked(hop: Hop, key: Any, file: str) -> bool:
-    """Return whether a RevokedHostKeys file lists a key. The file is a plain list or a KRL.
+def require_unrevoked(hop: Hop, key: Any) -> None:
+    """Raise ProviderError if RevokedHostKeys lists a key, its certificate or its CA.
 
-    Raises ProviderError if the file cannot be read. ssh also refuses every host in that case.
+    As in ssh, a list that cannot be read refuses every host.
     """
-    try:
-        data = Path(file).read_bytes()
-        if not data.startswith(b"SSHKRL"):
-            return base64.b64encode(key.asbytes()) in data.split()
-        text = f"{key.get_name()} {base64.b64encode(key.asbytes()).decode()}\n".encode()
-        argv = ["ssh-keygen", "-Q", "-f", file, "/dev/stdin"]
-        result = subprocess.run(
-            argv, input=text, capture_output=True, timeout=SSH_CONFIG_TIMEOUT, check=False
-        )
-    except (OSError, subprocess.TimeoutExpired) as error:
-        reason = sanitize(str(error), 160)
-        raise ProviderError(f"{hop.label}: its RevokedHostKeys cannot be read: {reason}") from None
-    return result.returncode != 0
+    for file in hop.revoked_keys:
+        try:
+            is_revoked = _is_revoked(key, file)
+        except (OSError, ValueError, subprocess.TimeoutExpired) as error:
+            problem = f"{hop.label}: its RevokedHostKeys cannot be read: {sanitize(str(error), 160)}"
+            raise ProviderError(problem, f"check {file}") from None
+        if is_revoked:
+            subject = f"its host key {fingerprint(key.get_name(), key.asbytes())}"
+            subject += ", its certificate or its CA" if key.public_blob else ""
+            raise ProviderError(f"{hop.label}: {subject} is revoked: {file}")
+
+
+def _is_revoked(key: Any, file: str) -> bool:
+    """Look a key up in a KRL or a plain list. Raises ValueError if the file is damaged."""
+    data, signed = Path(file).read_bytes(), key.public_blob
+    kind, blob = (signed.key_type, signed.key_blob) if signed else (key.get_name(), key.asbytes())
+    presented = b"%s %s\n" % (kind.encode(), base64.b64encode(blob))
+    if data.startswith(b"SSHKRL"):
+        return not _keygen(presented, "-Q", "-f", file, "/dev/stdin").endswith(": ok")  # text of ssh-keygen
+    lines = (line.split() for line in data.split(b"\n"))
+    keys = [b" ".join(words[:2]) + b"\n" for words in lines if words and not words[0].startswith(b"#")]
+    listed = _SHA256.findall(_keygen(b"".join(keys), "-lf", "-")) if keys else []
+    if len(listed) != len(keys):
+        raise ValueError("a line is not a public key")
+    # -L prints the fingerprints of a certificate's key and of its CA.
+    return not set(listed).isdisjoint(_SHA256.findall(_keygen(presented, "-Lf" if signed else "-lf", "-")))
+
+
+_SHA256 = re.compile(r"SHA256:\S+")
+
+
+def _keygen(stdin: bytes, *options: str) -> str:
+    """Return the output of ssh-keygen. Raises ValueError if there is none."""
+    argv = ["ssh-keygen", *options]
+    result = subprocess.run(argv, input=stdin, capture_output=True, timeout=SSH_CONFIG_TIMEOUT, check=False)
+    if not result.stdout:
+        raise ValueError(result.stderr.decode("utf-8", "replace").replace("(stdin)", "it").strip())
+    return result.stdout.decode("utf-8", "replace").strip()
 
 
 def _revocation_entry(lines: list[Line], own: str, signer: str) -> Line | None:

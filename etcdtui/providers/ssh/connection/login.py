@@ -15,28 +15,32 @@ from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.public_keys import PASSWORD_ATTEMPTS
 from etcdtui.providers.ssh.connection.secrets import Secrets
+from etcdtui.providers.ssh.connection.transport import Transport
 
 
-def login(transport: paramiko.Transport, hop: Hop, secrets: Secrets, hints: Hints) -> None:
+def login(transport: Transport, hop: Hop, secrets: Secrets, hints: Hints) -> None:
     """Authenticate with the methods that the server allows.
 
     Raises:
         ProviderError: if the server refuses all methods. The message lists the attempts.
         SSHException: if the connection breaks.
-        KeyHintWrong: if the key of the last login no longer works.
     """
     tried: list[str] = []
-    allowed = None
-    if hints.keys and "publickey" in hop.methods:
-        allowed = public_keys.log_in_as_before(transport, hop, secrets, tried, hints.keys)
+    # Clear the hint first, so that it is gone if the server disconnects because of it.
+    allowed, hint, hints.keys = None, hints.keys, ""
+    if hint and "publickey" in hop.methods:
+        allowed = public_keys.log_in_as_before(transport, hop, secrets, tried, hint)
+    is_first = allowed is None
     if allowed is None:
-        hints.keys, allowed = "", _allowed_methods(transport, hop)
+        allowed = transport.allowed_methods or _allowed_methods(transport, hop)
+    else:
+        hints.keys = hint
     if transport.is_authenticated():
         return
     for _ in range(4):  # a server may require several methods in sequence
-        usable, remaining, is_first = set(hop.methods) & set(allowed), None, not tried
+        usable, remaining = set(hop.methods) & set(allowed), None
         if "publickey" in usable:
-            remaining, keys = public_keys.log_in(transport, hop, secrets, tried)
+            remaining, keys = public_keys.log_in(transport, hop, secrets, tried, hint if is_first else "")
             hints.keys = keys if is_first else hints.keys
         if remaining is None and usable - {"publickey"}:
             remaining = _password(transport, hop, secrets, usable, tried)
@@ -44,7 +48,7 @@ def login(transport: paramiko.Transport, hop: Hop, secrets: Secrets, hints: Hint
             break
         if not remaining:
             return
-        allowed = remaining
+        allowed, is_first = remaining, False
     raise ProviderError(
         f"{hop.label}: login refused: {', '.join(dict.fromkeys(tried)) or 'no key to try'}; "
         f"the server accepts {sanitize(', '.join(allowed))}{hop.missing(*allowed)}",
@@ -89,6 +93,8 @@ def _password(
         if answer is None:
             tried.append("no password was given")
             return None
+        if not transport.is_active():
+            raise SSHException("the server timed out waiting for the answer")
         tried.append("password")
         try:
             return list(transport.auth_password(hop.account, answer, fallback=False) or [])
@@ -96,6 +102,9 @@ def _password(
             if not transport.is_active():
                 secrets.refused(purpose, answer)
                 return None
+        except (SSHException, EOFError, OSError):
+            secrets.refused(purpose, answer)
+            raise
     secrets.refused(purpose, answer or "", often=True)
     return None
 
@@ -134,21 +143,18 @@ class _Conversation:
         usual, self._transport.auth_timeout = self._transport.auth_timeout, INTERACTIVE_LOGIN_TIMEOUT
         try:
             return list(self._transport.auth_interactive(self._hop.account, self._answer) or [])
-        except SSHException as error:
+        except (SSHException, EOFError, OSError) as error:
             # A prompt stays open after a timeout. Wait for it, or the next attempt would open a second one.
             with self._busy:
                 pass
             if self._declined:
-                raise ProviderError(
-                    f"{self._hop.label}: login refused: no password was given",
-                    "reconnect to be prompted again",
-                ) from None
+                raise ProviderError(f"{self._hop.label}: login refused: no password was given") from None
+            if self._password is not None and not self._late:
+                self._secrets.refused(self._purpose, self._password)
             if self._late or "timeout" in str(error).lower():  # text of paramiko
                 raise SSHException("the server timed out waiting for the answer") from None
             if not isinstance(error, AuthenticationException):
                 raise
-            if self._password is not None:
-                self._secrets.refused(self._purpose, self._password)
             return None
         finally:
             self._transport.auth_timeout = usual

@@ -55,21 +55,20 @@ class Offer:
         return str(Message(self.public).get_text()) if self.public else ""
 
 
-class KeyHintWrong(Exception):
-    """The key that a server accepted last time does not work. Log in again on a new connection."""
-
-
 def log_in(
-    transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str]
+    transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str], skip: str
 ) -> tuple[list[str] | None, str]:
     """Try all keys. Return the methods still required, or None if no key was accepted, and `Hints.keys`.
+
+    Args:
+        skip: the hint of a key that has already failed.
 
     Raises:
         ProviderError: if the server closes the connection after too many keys.
         SSHException: if the connection breaks.
     """
     for offer, digest in _with_digests(offers(hop)):
-        if (remaining := _try_key(transport, hop, secrets, tried, offer)) is not None:
+        if digest != skip and (remaining := _try_key(transport, hop, secrets, tried, offer)) is not None:
             return remaining, digest
     return None, ""
 
@@ -77,16 +76,13 @@ def log_in(
 def log_in_as_before(
     transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str], hint: str
 ) -> list[str] | None:
-    """Try only the key that was accepted last time. Return the methods still required.
+    """Try only the key that was accepted last time. Return the methods still required, or None if it fails.
 
-    Returns None, and sends nothing, if that key or one before it has changed. Raises KeyHintWrong.
+    Sends nothing if that key or one before it has changed. Raises like `log_in`.
     """
     for offer, digest in _with_digests(offers(hop)):
         if digest == hint:
-            with contextlib.suppress(SSHException):
-                if (remaining := _try_key(transport, hop, secrets, tried, offer)) is not None:
-                    return remaining
-            raise KeyHintWrong
+            return _try_key(transport, hop, secrets, tried, offer)
     return None
 
 

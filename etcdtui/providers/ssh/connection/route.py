@@ -117,6 +117,7 @@ class Route:
             identity_files=hop.identity_files if own.identity_file else seed.identity_files,
             certificate_files=hop.certificate_files if own.certificate_file else seed.certificate_files,
             key_alias="", proxy_command="",
+            revoked_keys=tuple(dict.fromkeys((*seed.revoked_keys, *hop.revoked_keys))),
         )  # fmt: skip
         if own.jump is not None or own.proxy_command:
             return (*own_jumps, replace(login, proxy_command=hop.proxy_command, passes_socket=False))

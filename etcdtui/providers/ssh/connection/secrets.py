@@ -17,7 +17,8 @@ class Secrets:
     called.
     """
 
-    def __init__(self, prompter: Prompter) -> None:
+    def __init__(self, prompter: Prompter, profile: str = "") -> None:
+        self.profile = profile
         self._prompter = prompter
         self._known: dict[str, str] = {}
         self._declined: set[str] = set()
@@ -29,6 +30,10 @@ class Secrets:
 
     def __repr__(self) -> str:
         return "Secrets(...)"
+
+    @property
+    def has_answers(self) -> bool:
+        return bool(self._known)
 
     def known(self, purpose: str) -> str | None:
         """Return the cached secret for a purpose, or None. Never prompts."""
@@ -44,7 +49,7 @@ class Secrets:
             wrong: a previous answer that was rejected. Prompt again unless the cache already has a different
                 one.
         """
-        with self._one_at_a_time(purpose):
+        with self.one_at_a_time(purpose):
             with self._lock:
                 cached = self._known.get(purpose)
                 if cached is not None and cached != wrong:
@@ -76,7 +81,7 @@ class Secrets:
     def accepts(self, host: str, fingerprint: str) -> bool:
         """Ask whether to trust an unknown host key. The answer is cached, because saving the key may fail."""
         purpose = f"host key {host} {fingerprint}"
-        with self._one_at_a_time(purpose):
+        with self.one_at_a_time(purpose):
             if purpose in self._declined | self._accepted:
                 return purpose in self._accepted
             with self._counted():
@@ -103,7 +108,7 @@ class Secrets:
         with self._lock:
             self._declined.clear()
 
-    def _one_at_a_time(self, purpose: str) -> threading.Lock:
+    def one_at_a_time(self, purpose: str) -> threading.Lock:
         """Return the lock for a purpose, so that threads that need the same secret share one prompt."""
         with self._lock:
             return self._asking.setdefault(purpose, threading.Lock())

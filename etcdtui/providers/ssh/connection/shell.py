@@ -22,7 +22,7 @@ from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.launcher import Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from etcdtui.providers.ssh.connection.sudo import Root, Sudo, send_input, without_prompts, without_wrapper
+from etcdtui.providers.ssh.connection.sudo import Root, Sudo, without_wrapper
 from etcdtui.shared_threads import close_when_done, run_in_daemon
 
 if TYPE_CHECKING:
@@ -125,7 +125,7 @@ class Background:
         except (OSError, EOFError):
             raise NodeError(f"{self._name}: no answer in time") from None
         if not text:
-            reason = last_line(without_prompts(self._err(4096).decode("utf-8", "replace")))
+            reason = last_line(self._err(4096).decode("utf-8", "replace"))
             raise NodeError(f"{self._name}: {sanitize(reason or 'no answer', 160)}")
         return text.decode("utf-8", "replace").splitlines()
 
@@ -248,11 +248,12 @@ class Shell:
         channel = self._session(timeout)
         label = f"{self.name}: `{shown(argv)}`"
         try:
+            stdout, stderr = self._sudo.launch(channel, argv, secret)
             channel.settimeout(max(0.1, deadline - time.monotonic()))
-            stdout, stderr = launch(channel, argv)
-            early = send_input(channel, stderr, secret, stdin, deadline)
+            channel.sendall(stdin)
+            channel.shutdown_write()
             out = _read_all(stdout, channel, deadline, label)
-            err = early + _read_all(stderr, channel, deadline, label)
+            err = _read_all(stderr, channel, deadline, label)
             if not channel.status_event.wait(max(0.0, deadline - time.monotonic())):
                 raise TimeoutError
             code = channel.recv_exit_status()
@@ -282,10 +283,8 @@ class Shell:
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
         channel = self.connection.session(TIMEOUT)
         try:
+            stdout, _ = self._sudo.launch(channel, argv, secret)
             channel.settimeout(0.3)
-            stdout, _ = launch(channel, argv)
-            if secret:
-                channel.sendall(secret)
             channel.shutdown_write()
             reader = LineReader()
             while not stop():
@@ -316,16 +315,15 @@ class Shell:
         deadline = time.monotonic() + timeout
         channel = self.connection.session(timeout)
         try:
+            stdout, stderr = self._sudo.launch(channel, argv, secret)
             channel.settimeout(max(0.1, timeout))
-            stdout, stderr = launch(channel, argv)
-            early = send_input(channel, stderr, secret, stdin, deadline)
+            channel.sendall(stdin)
+            channel.shutdown_write()
             while data := stdout(262144):
                 yield data
                 channel.settimeout(max(0.05, deadline - time.monotonic()))
-            err = early + _read_all(stderr, channel, deadline, f"{self.name}: `{shown(argv)}`")
-            return CommandResult(
-                channel.recv_exit_status(), b"", without_prompts(err.decode("utf-8", "replace"))
-            )
+            err = _read_all(stderr, channel, deadline, f"{self.name}: `{shown(argv)}`")
+            return CommandResult(channel.recv_exit_status(), b"", err.decode("utf-8", "replace"))
         except (TimeoutError, EOFError, OSError) as error:
             raise ProviderError(
                 f"{self.name}: `{shown(argv)}` was interrupted: "
@@ -343,10 +341,10 @@ class Shell:
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
         channel = self.connection.session(timeout)
         try:
-            channel.settimeout(timeout)
-            stdout, stderr = launch(channel, argv)
-            if secret:
-                channel.sendall(secret)
+            stdout, stderr = self._sudo.launch(channel, argv, secret)
+        except NodeError:
+            channel.close()
+            raise
         except (OSError, EOFError) as error:
             channel.close()
             raise ProviderError(f"{self.name}: the connection broke: {sanitize(str(error), 80)}") from None
@@ -365,8 +363,7 @@ class Shell:
         Raises NodeError if sudo is not allowed, or if the password is wrong or missing.
         """
         sudo_argv, secret = self._sudo.command(argv, ask=ask)
-        result = self.run(sudo_argv, stdin=stdin, timeout=timeout, secret=secret)
-        return self._sudo.check(result) if secret else result
+        return self.run(sudo_argv, stdin=stdin, timeout=timeout, secret=secret)
 
     def run_privileged(
         self, argv: Sequence[str], *, stdin: bytes = b"", timeout: float = TIMEOUT

@@ -6,7 +6,6 @@ import contextlib
 import re
 import shlex
 import threading
-import time
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from enum import StrEnum
@@ -17,8 +16,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.base import UNATTENDED
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.hop import Hop
-from etcdtui.providers.ssh.connection.launcher import RUN, Output
-from etcdtui.providers.ssh.connection.result import CommandResult
+from etcdtui.providers.ssh.connection.launcher import RUN, Output, launch
+from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
 if TYPE_CHECKING:
@@ -67,6 +66,8 @@ exec "$@"
 """Runs a command of the login user, detects the method, and runs a second command, as root if possible."""
 _FORBIDDEN = ("may not run", "not allowed", "not in the sudoers", "can't do that")
 """Fragments of sudo and sudo-rs errors for a user who cannot become root even with a password."""
+_PASSWORD_TIMEOUT = 15.0
+"""Seconds for sudo to accept or reject a password."""
 _COMMAND_NOT_FOUND = "127"
 """Shell exit code for "command not found"."""
 
@@ -100,6 +101,8 @@ class Sudo:
         self._password_accepted = False
         """Whether sudo has accepted the cached password, so that no further prompt is needed."""
         self._lock = threading.Lock()
+        self._sending = threading.Lock()
+        """Held until sudo has judged a password, so that parallel commands do not repeat a wrong one."""
 
     def is_passwordless(self) -> bool:
         """Return whether commands can run as root without prompting the user."""
@@ -143,18 +146,36 @@ class Sudo:
             why, hint = "sudo requires a terminal (requiretty)", f"sudoers: Defaults:{account} !requiretty"
         raise NodeError(f"{self._name}: root is needed, and {why}", hint)
 
-    def check(self, done: CommandResult) -> CommandResult:
-        """Return a command's result without sudo's prompts.
+    def launch(self, channel: paramiko.Channel, argv: Sequence[str], secret: bytes) -> tuple[Output, Output]:
+        """Start a command. With a password, wait until sudo has accepted it, and forget it otherwise.
 
-        Raises NodeError if sudo rejected the password.
+        Raises NodeError if sudo rejects the password. The caller must set the channel's timeout again.
         """
-        result = replace(done, err=without_prompts(done.err))
-        if _STARTED not in done.err:
-            self._password_accepted = False
-            self._secrets.refused(self._purpose, self._secrets.known(self._purpose) or "")
-            why = sanitize(result.last_error, 120)
-            raise NodeError(f"{self._name}: sudo no longer accepts the password: {why}", "try again")
-        return result
+        if not secret:
+            return launch(channel, argv)
+        problem, text = f"{self._name}: sudo no longer accepts the password", b""
+        with self._sending:
+            if not self._password_accepted:
+                raise NodeError(problem, "try again")
+            stdout, stderr = launch(channel, argv)
+            channel.settimeout(_PASSWORD_TIMEOUT)
+            try:
+                channel.sendall(secret)
+                # Read single bytes, because the text after the marker belongs to the command.
+                while _STARTED.encode() not in text:
+                    asks_again = text.count(_PROMPT.encode()) > 1
+                    if asks_again or not (data := stderr(1)):
+                        if not asks_again and channel.recv_exit_status() < 0:
+                            # The command may have started before the connection broke.
+                            raise ConnectionAbortedError("no answer from sudo")
+                        why = last_line(without_prompts(text.decode("utf-8", "replace")))
+                        raise NodeError(f"{problem}: {sanitize(why, 120)}", "try again")
+                    text += data
+            except Exception:
+                self._password_accepted = False
+                self._secrets.refused(self._purpose, secret.decode()[:-1])
+                raise
+        return stdout, stderr
 
     def forget(self) -> None:
         """Discard the detected sudo method so that it is detected again.
@@ -196,6 +217,10 @@ class Sudo:
 
     def _password(self) -> str:
         """Return a password that sudo accepts, prompting if none is cached. Raises NodeError."""
+        with self._secrets.one_at_a_time(f"try {self._purpose}"):
+            return self._try_passwords()
+
+    def _try_passwords(self) -> str:
         label, purpose = self._hop.label, self._purpose
         if self._password_accepted and (cached := self._secrets.known(purpose)) is not None:
             return cached
@@ -205,11 +230,15 @@ class Sudo:
             password = self._secrets.get(purpose, f"{again}sudo password of {label}: ", wrong)
             if password is None:
                 raise NodeError(f"{self._name}: root is needed, and the sudo password was not given")
-            result = self._run(["sudo", "-k", "-S", "-p", _PROMPT, "true"], stdin=f"{password}\n".encode())
-            if result.code == 0:
-                self._password_accepted = True
+            try:
+                argv = ["sudo", "-k", "-S", "-p", _PROMPT, "true"]
+                result = self._run(argv, stdin=f"{password}\n".encode())
+                self._password_accepted = result.code == 0
+            finally:
+                if not self._password_accepted:
+                    self._secrets.refused(purpose, password)
+            if self._password_accepted:
                 return password
-            self._secrets.refused(purpose, password)
             if any(text in result.err for text in _FORBIDDEN):
                 self.root = Root.NEVER
                 raise NodeError(f"{self._name}: {self._hop.user} may not use sudo there")
@@ -230,27 +259,6 @@ def _method(code: str, error: str) -> Root:
     return Root.NEVER if is_denied else Root.PASSWORD
 
 
-def send_input(
-    channel: paramiko.Channel, stderr: Output, secret: bytes, stdin: bytes, deadline: float
-) -> bytes:
-    """Send the sudo password, wait for the command to start, then send stdin. Return the stderr read so far.
-
-    If the command does not start, stdin is not sent.
-    """
-    early = b""
-    if secret:
-        channel.sendall(secret)
-        while stdin and _STARTED.encode() not in early and early.count(_PROMPT.encode()) < 2:
-            channel.settimeout(max(0.05, deadline - time.monotonic()))
-            if not (data := stderr(4096)):
-                break
-            early += data
-    if stdin and (not secret or _STARTED.encode() in early):
-        channel.sendall(stdin)
-    channel.shutdown_write()
-    return early
-
-
 def without_wrapper(argv: Sequence[str]) -> Sequence[str]:
     """Return a command as a review shows it: without the options and the script that `Sudo.command` adds."""
     at = next((at for at, word in enumerate(argv) if word in (RUN, _ANNOUNCE)), None)
@@ -258,5 +266,5 @@ def without_wrapper(argv: Sequence[str]) -> Sequence[str]:
 
 
 def without_prompts(err: str) -> str:
-    """Remove sudo's prompts and our start marker from stderr."""
-    return _PROMPT_PATTERN.sub("", err).replace(_STARTED, "")
+    """Remove sudo's prompts from stderr."""
+    return _PROMPT_PATTERN.sub("", err)

@@ -29,9 +29,12 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
         self._channels = _Channels(self)
         self._postponed: list[Any] = []
         self._has_requested_service = False
+        self.login_banner = b""
         self._handler_table[MSG_SERVICE_ACCEPT] = lambda _message: None
         self.disconnect_reason = ""
         """The server's disconnect message, if it sent one. Untrusted text, already sanitized."""
+        self.allowed_methods: list[str] | None = None
+        """The login methods that the server listed in its last rejection."""
 
     def prefer(self, kinds: list[str]) -> None:
         """Order host key algorithms like ssh: certificates first, and key types in known_hosts before the
@@ -98,6 +101,14 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
             self._has_requested_service = True
             super()._send_message(service_request)
         handler = self.auth_handler
+        parse_failure = handler._parse_userauth_failure
+
+        def record_methods(message: Any) -> None:
+            self.allowed_methods = Message(message.get_remainder()).get_list()
+            self.login_banner += handler.banner or b""
+            parse_failure(message)
+
+        handler._parse_userauth_failure = record_methods
 
         def send_attempt() -> None:
             try:

@@ -8,6 +8,7 @@ import signal
 import socket
 import subprocess
 import tempfile
+import termios
 import threading
 from collections.abc import Callable
 from pathlib import Path
@@ -89,6 +90,8 @@ class ProxyCommandSocket:
 
     paramiko's ProxyCommand class uses no shell, and busy-loops on its pipe after the command exits.
 
+    The command gets a terminal of its own for its prompts. Without one, ssh sends empty passwords.
+
     Args:
         passing: with ProxyUseFdpass, the timeout in seconds for the command to pass a connected socket. 0 if
             the command relays the data itself.
@@ -100,24 +103,61 @@ class ProxyCommandSocket:
         self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 - lives as long as the command
         self._closed = self._stopped_by_us = False
         self._closing = threading.Lock()
+        self._terminal, self._their_terminal = (os.fdopen(end, "r+b", 0) for end in os.openpty())
+        os.set_blocking(self._terminal.fileno(), False)
+        self._shown, self._errors_from = b"", 0
         self._sock, theirs = socket.socketpair()
         with theirs:
             # With SHLVL unset or 0 and a socket on stdin, bash assumes a remote login and reads .bashrc. Any
             # output from .bashrc would precede the server's banner.
             environ = {**os.environ, "SHLVL": os.environ.get("SHLVL", "").strip("0") or "1"}
-            # Use a separate process group, so that Ctrl+C in the terminal does not reach the command.
+            if environ.get("SSH_ASKPASS"):
+                environ.setdefault("SSH_ASKPASS_REQUIRE", "prefer")
+            # In a new session, our Ctrl+C does not reach the command, and the first terminal that it opens
+            # becomes its /dev/tty.
+            attach = ["/bin/sh", "-c", ': <>"$0"; exec "$@"', os.ttyname(self._their_terminal.fileno())]
             self._process = subprocess.Popen(
-                [os.environ.get("SHELL") or "/bin/sh", "-c", f"exec {command}"], env=environ,
+                [*attach, os.environ.get("SHELL") or "/bin/sh", "-c", f"exec {command}"], env=environ,
                 stdin=theirs.fileno(), stdout=theirs.fileno(), stderr=self._stderr, start_new_session=True,
             )  # fmt: skip
         # Reap the process whenever it exits, so that it does not become a zombie.
-        threading.Thread(target=self._process.wait, name="etcdtui-ssh-proxy", daemon=True).start()
+        threading.Thread(target=self._reap, name="etcdtui-ssh-proxy", daemon=True).start()
         self._passed = False
         if passing:
             self._take_over(passing)
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._sock, name)
+
+    def _reap(self) -> None:
+        with self._terminal, self._their_terminal:
+            self._process.wait()
+
+    def prompt(self) -> str:
+        """Return the sanitized prompt at which the command is waiting, or an empty string."""
+        with contextlib.suppress(OSError, ValueError, termios.error):
+            if text := self._terminal.read(_CHUNK):
+                # The rest of the prompt may follow.
+                self._shown = (self._shown + text).rpartition(b"\n")[2][-_CHUNK:]
+                return ""
+            is_hidden = not termios.tcgetattr(self._their_terminal)[3] & termios.ECHO
+            if is_hidden or self._shown.rstrip().endswith((b":", b"?")):
+                return sanitize(self._shown.decode("utf-8", "replace").strip(), 200)
+        return ""
+
+    def answer(self, text: str) -> None:
+        self._shown, self._errors_from = b"", os.fstat(self._stderr.fileno()).st_size
+        with contextlib.suppress(OSError, ValueError):
+            self._terminal.write(f"{text}\n".encode())
+
+    def errors(self) -> str:
+        """Return the end of the command's stderr since the last answer. The text is untrusted."""
+        start = max(self._errors_from, os.fstat(self._stderr.fileno()).st_size - _CHUNK)
+        return os.pread(self._stderr.fileno(), _CHUNK, start).decode("utf-8", "replace")
+
+    @property
+    def exit_code(self) -> int | None:
+        return self._process.returncode
 
     def _take_over(self, timeout: float) -> None:
         """Receive the socket that the command passes. If it passes none, `ended` returns the reason."""
@@ -164,9 +204,7 @@ class ProxyCommandSocket:
             return ""
         if self._stopped_by_us or self._passed:
             return ""
-        size = self._stderr.seek(0, os.SEEK_END)
-        self._stderr.seek(max(0, size - 2000))
-        lines = self._stderr.read().decode("utf-8", "replace").split("\n")
+        lines = self.errors().split("\n")
         last = next((line for line in reversed(lines) if line.strip()), "")
         how = f"exit code {code}" if code >= 0 else f"signal {-code}"
         return f"its ProxyCommand exited ({how})" + (f": {sanitize(last.strip(), 160)}" if last else "")

@@ -189,3 +189,38 @@ def test_latin_1_user_name_is_sent_to_the_server(server: Sshd, tmp_path: Path) -
     with pytest.raises(ProviderError, match="login refused"):
         link.transport(WAIT)
     link.close()
+
+
+def test_revoked_certificates_are_judged_as_by_ssh(server: Sshd, tmp_path: Path) -> None:
+    ca, file, signed = keygen(tmp_path / "ca"), tmp_path / "revoked", server.root / "host_key-cert.pub"
+    subprocess.run(
+        ["ssh-keygen", "-qhs", ca, "-I", "db", "-z", "7", server.root / "host_key.pub"], check=True
+    )
+    authority, other = ((tmp_path / f"{name}.pub").read_text() for name in ("ca", "id"))
+    (tmp_path / "known").write_text(f"@cert-authority * {authority}")
+    server.stop()
+    server.more = f"HostCertificate {signed}"
+    server.start()
+
+    def krl(text: str) -> bytes:
+        subprocess.run(["ssh-keygen", "-qkf", file, "-s", f"{ca}.pub", "-"], input=text.encode(), check=True)
+        return file.read_bytes()
+
+    lists = {
+        "is revoked": (
+            *map(krl, ("serial: 5-9", "id: db", authority)),
+            authority.encode(),
+            signed.read_bytes(),
+        ),
+        "cannot be read": (krl("serial: 8")[:-3], f"{other}not a key\n".encode(), f"db {other}".encode()),
+        "": (krl("serial: 8"), f"# {authority}{other}".encode(), b""),
+    }
+    for words, contents in lists.items():
+        for content in contents:
+            file.write_bytes(content)
+            error = connect(
+                server, tmp_path, f"RevokedHostKeys {file}", "NoHostAuthenticationForLocalhost yes"
+            )
+            ssh = ["ssh", "-F", tmp_path / "config", "-oKexAlgorithms=curve25519-sha256", "db", "true"]
+            is_refused = subprocess.run(ssh, capture_output=True, check=False).returncode != 0
+            assert words in error and bool(error) == is_refused, content

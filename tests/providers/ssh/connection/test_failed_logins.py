@@ -1,0 +1,164 @@
+"""A failed login is not repeated without the operator. The log of a real sshd is the judge."""
+
+from __future__ import annotations
+
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing, suppress
+
+import pytest
+
+from etcdtui.config.remote import SshProfile
+from etcdtui.errors import NodeError
+from etcdtui.providers.ssh.connection import connection
+from etcdtui.providers.ssh.connection.hop import Status
+from etcdtui.providers.ssh.connection.proxy_login import with_errors
+from etcdtui.providers.ssh.provider import SshProvider
+from tests.providers.ssh.connection.test_connection import WAIT, Person, until
+from tests.support.sshd import keygen, sshds
+
+pytestmark = pytest.mark.slow
+
+PROXY = "ProxyCommand ssh -F {config} -W %h:%p -q gate"
+SUDO = """\
+#!/bin/sh
+# A stand-in that proves nothing about PAM. The hosts lab has the real sudo.
+[ "$2" = -S ] || exit 1
+printf %s "$4" >&2; read -r given
+[ "$given" = "$(cat ~/password)" ] || { echo failed >> ~/failures; printf 'Sorry\\n%s' "$4" >&2; exit 1; }
+shift 4; [ "$1" != -- ] || shift; exec "$@"
+"""
+
+
+@pytest.fixture
+def servers(tmp_path, monkeypatch):
+    """A jump host and a host. Any automatic retry comes at once."""
+    monkeypatch.setattr(connection, "RECONNECT_BACKOFF", (0.01,))
+    monkeypatch.setattr(connection, "REFUSED_RETRY_DELAY", 0.01)
+    monkeypatch.setattr(connection, "SHARED_PROXY_TIMEOUT", WAIT)
+    keygen(tmp_path / "id")
+    with sshds(tmp_path, 2) as started:
+        (tmp_path / "known").write_text("".join(server.known_hosts_line for server in started))
+        for server in started:
+            server.authorize(tmp_path / "id")
+        yield started
+
+
+@pytest.fixture
+def opened(servers, tmp_path):
+    def open_profile(route="", hosts=("a",), person=None, name="prod", gate=""):
+        config = tmp_path / "config"
+        config.write_text(
+            f"Host gate\nPort {servers[0].port}\n{gate}\nHost * !gate\n{route.format(config=config)}\n"
+            f"Host *\nHostName 127.0.0.1\nPort {servers[1].port}\nIdentityFile {tmp_path}/id\n"
+            f"IdentityAgent none\nUserKnownHostsFile {tmp_path}/known\nKexAlgorithms curve25519-sha256\n"
+        )
+        profile = SshProfile(name=name, hosts=hosts, ssh_config=config, discover=False)
+        provider = stack.enter_context(closing(SshProvider(profile, prompter=person)))
+        return provider, [host.connection for host in provider.hosts().values()]
+
+    with ExitStack() as stack:
+        yield open_profile
+
+
+def wait_for_refusal(links):
+    until(lambda: all("not retried automatically" in link.why() for link in links))
+    # A retry would come during this pause.
+    time.sleep(0.3)
+
+
+def restart(server, more):
+    server.stop()
+    server.more = more
+    server.start()
+
+
+@pytest.mark.parametrize(("route", "at"), [("", 1), ("ProxyJump gate", 0), (PROXY, 0), (PROXY, 1)])
+def test_key_that_is_rejected_on_a_reconnect_is_offered_once(servers, opened, tmp_path, route, at):
+    provider, (link,) = opened(route)
+    link.wait(WAIT)
+    servers[at].authorized_keys.write_text("")
+    servers[at].drop()
+    wait_for_refusal([link])
+    assert servers[at].log.count("Failed ") == 1
+    servers[at].authorize(tmp_path / "id")
+    provider.connect_now()
+    until(lambda: link.status is Status.UP)
+
+
+@pytest.mark.parametrize("route", ["ProxyJump gate", PROXY])
+def test_hosts_and_profiles_share_a_failure_at_their_jump_host(servers, opened, route):
+    servers[0].authorized_keys.write_text("")
+    wait_for_refusal([link for name in "xy" for link in opened(route, ("a", "b"), name=name)[1]])
+    assert servers[0].log.count("Failed ") == 1
+
+
+def test_disconnect_after_the_only_key_is_a_failed_login(servers, opened):
+    servers[1].authorized_keys.write_text("")
+    restart(servers[1], "MaxAuthTries 1")
+    wait_for_refusal(opened()[1])
+    assert servers[1].log.count("Failed ") == 1
+
+
+def test_booting_host_is_retried(servers, opened, tmp_path):
+    """sshd's Banner stands in for pam_nologin."""
+    (tmp_path / "banner").write_text("System is booting up.\n")
+    servers[1].authorized_keys.write_text("")
+    restart(servers[1], f"Banner {tmp_path}/banner")
+    _, (link,) = opened()
+    until(lambda: "booting" in link.why())
+    servers[1].authorize(tmp_path / "id")
+    until(lambda: link.status is Status.UP)
+
+
+def test_silent_proxy_command_is_not_run_again(servers, opened):
+    servers[0].authorized_keys.write_text("")
+    wait_for_refusal(opened(f"{PROXY} 2>/dev/null")[1])
+    assert servers[0].log.count("Failed ") == 1
+
+
+@pytest.mark.parametrize(("answer", "failures"), [(None, 0), ("wrong", 3)])
+def test_proxy_command_sends_only_passwords_that_were_typed(servers, opened, answer, failures):
+    restart(servers[0], "Match all\nPasswordAuthentication yes\nPubkeyAuthentication no")
+    wait_for_refusal(opened(PROXY, ("a", "b"), person := Person(answer), gate="User no-such-user")[1])
+    assert servers[0].log.count("Failed ") == failures
+    assert len(person.asked) == max(1, failures)
+
+
+def test_proxy_command_prompts_once_and_retries_a_host_that_is_down(servers, opened, tmp_path):
+    servers[0].authorized_keys.write_text("")
+    servers[0].authorize(key := keygen(tmp_path / "locked", "secret"))
+    servers[1].stop()
+    _, (link,) = opened(PROXY, person=(person := Person("secret")), gate=f"IdentityFile {key}")
+    until(lambda: link.status is Status.LOST)
+    servers[1].start()
+    until(lambda: link.status is Status.UP)
+    assert len(person.asked) == 1
+
+
+def test_only_the_quiet_flag_of_ssh_is_undone():
+    assert with_errors("ssh -qa gate nc -q 0 a 22") == "ssh -o LogLevel=INFO -Ta gate nc -q 0 a 22"
+    for command in ("nc -q 0 a 22", "ssh gate relay -q a"):
+        assert with_errors(command) == command
+
+
+@pytest.mark.parametrize("is_stream", [False, True])
+def test_changed_sudo_password_is_sent_once(servers, opened, is_stream):
+    home = servers[1].root
+    for name, text in (("sudo", SUDO), ("id", "#!/bin/sh\necho 1000\n"), ("password", "old")):
+        (home / name).write_text(text)
+        (home / name).chmod(0o755)
+    servers[1].env["PATH"] = f"{home}:/usr/bin:/bin"
+    restart(servers[1], "")
+    shell = opened(person=Person("old"))[0].hosts()["a"].shell
+    result = shell.sudo(["sh", "-c", "cat; echo error >&2"], stdin=b"input")
+    assert (result.text, result.err) == ("input", "error\n")
+    (home / "password").write_text("new")
+
+    def use(_number):
+        with suppress(NodeError):
+            return list(shell.lines(["id"], bool, root=True)) if is_stream else shell.sudo(["id"], ask=False)
+
+    with ThreadPoolExecutor(4) as pool:
+        assert not any(pool.map(use, range(4)))
+    assert (home / "failures").read_text() == "failed\n"
