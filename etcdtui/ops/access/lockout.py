@@ -51,7 +51,7 @@ def leader_reader(request: Request) -> EtcdReader | None:
 
 
 def kubernetes_clients(request: Request) -> list[ApiClient]:
-    """Return a cluster's API servers, with placeholders for those that cannot be found or ruled out."""
+    """Return a cluster's API servers, with a placeholder for each server that cannot be ruled out."""
     state = request.state
     if clients := api_clients(request.provider, state):
         lost = Unknown("its host is unreachable")
