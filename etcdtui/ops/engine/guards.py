@@ -268,13 +268,12 @@ def _same_members(args: SameMembers, state: ClusterState) -> Answer:
 
 
 def _node(name: str, state: ClusterState) -> Node | Answer:
-    """Return the node that a check refers to, or a refusal if it does not exist."""
+    """Return the node that a check refers to, or a refusal if it does not exist or its state is outdated."""
     node = state.node(name)
-    if node is not None:
-        return node
     if state.provider_error:
-        return Answer(False, f"the nodes could not be listed: {sanitize(state.provider_error)}")
-    return Answer(False, f"node {sanitize(name)} no longer exists")
+        reason = f"the nodes could not be listed: {sanitize(state.provider_error)}"
+        return Answer(False, reason, overridable=node is not None)
+    return node or Answer(False, f"node {sanitize(name)} no longer exists")
 
 
 def node_detail(node: Node) -> str:
@@ -354,10 +353,10 @@ def is_down(state: ClusterState, row: EndpointRow) -> bool:
 def is_in_transition(state: ClusterState) -> bool:
     """Return whether the cause of a refusal may clear within seconds, so that a recheck is worthwhile.
 
-    This is true if a node is running but not responding, a member failed to list the members, or an election
-    is in progress. Members are polled one after another, so they can then report different leaders.
+    This is true if a node is running but not responding, the nodes or members could not be listed, or an
+    election is in progress. Members are polled one after another, so they can then report different leaders.
     """
-    if state.answers and state.members_error and not state.members_denied:
+    if state.provider_error or (state.answers and state.members_error and not state.members_denied):
         return True
     silent = any(
         row.node is not None and row.node.run_state is RunState.RUNNING and not row.reading.answered

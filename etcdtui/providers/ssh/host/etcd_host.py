@@ -6,7 +6,7 @@ import contextlib
 import threading
 import time
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
@@ -23,7 +23,7 @@ from etcdtui.providers.ssh.host.detect.detection import ServiceManager, ServiceS
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.status import describe, is_service_down, mismatches
 from etcdtui.providers.ssh.host.files import Files
-from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.service.log import Log
 from etcdtui.shared_threads import spawn
 
@@ -60,8 +60,10 @@ class EtcdHost(Host):
         """The most recently observed state of the node."""
         self.probe_failed = False
         """Whether the last probe failed. A login that is still in progress is not a failure."""
-        self._thread: threading.Thread | None = None
-        self._thread_lock = threading.Lock()
+        self._updates = threading.Condition()
+        self._requested = self._answered = 0
+        """The number of calls of `start_probe`: so far, and when the probe of `latest` began."""
+        self._probe_duration = 0.0
         self._client_tls: dict[HostTls, ClientTls] = {}
         self._client_tls_lock = threading.Lock()
 
@@ -117,21 +119,43 @@ class EtcdHost(Host):
     # -- in the background ---------------------------------------------------------------------------
 
     def start_probe(self) -> None:
-        """Update `latest` in a background thread, unless an update is already running."""
-        with self._thread_lock:
-            if self._thread is None or not self._thread.is_alive():
-                # `wait` takes no lock, so it must never see a thread that has not started.
-                self._thread = spawn(self._update, f"look-{self.name}")
+        """Update `latest` in the background. A running probe may miss a change, so another one follows it."""
+        with self._updates:
+            is_idle = self._answered == self._requested
+            self._requested = request = self._requested + 1
+        if is_idle:
+            self._spawn_update(request)
 
-    def _update(self) -> None:
-        self.latest = self.node()
+    def _spawn_update(self, request: int) -> None:
+        spawn(partial(self._update, request), f"look-{self.name}")
+
+    def _update(self, request: int) -> None:
+        began, node = time.monotonic(), Node(self.name, detail="its probe has failed")
+        try:
+            node = self.node()
+        finally:
+            with self._updates:
+                self.latest, self._answered, following = node, request, self._requested
+                has_answered = node.run_state is not RunState.UNKNOWN
+                self._probe_duration = min(time.monotonic() - began, PROBE_TIMEOUT) if has_answered else 0.0
+                self._updates.notify_all()
+            if following > request:
+                self._spawn_update(following)
 
     def wait(self, timeout: float) -> bool:
-        """Wait for the background update of `latest`. Returns False on timeout."""
-        thread = self._thread
-        if thread is not None:
-            thread.join(max(0.0, timeout))
-        return thread is None or not thread.is_alive()
+        """Wait for a probe that began after the last `start_probe`. Returns False on timeout.
+
+        A slow host gets the time for two of its probes in addition, or its state would never be known.
+        """
+        deadline = time.monotonic() + timeout
+        with self._updates:
+            request = self._requested
+            while self._answered < request:
+                if (left := deadline + 2 * self._probe_duration - time.monotonic()) <= 0:
+                    self._probe_duration = 0.0
+                    return False
+                self._updates.wait(left)
+        return True
 
     def own_urls(self) -> dict[str, str]:
         """Map the URLs that etcdtui uses for this host's etcd to the URLs that etcd advertises.
