@@ -21,7 +21,7 @@ UNKNOWN = 4
 NO_QUORUM = 5
 """The cluster has no quorum (`status`, `health`, `diagnose`), or no endpoint answers."""
 WARNINGS = 6
-"""`diagnose` found only warnings, or an action is done but its closing check needs attention."""
+"""`diagnose` found only warnings, or an action is done, but a node or a client still needs attention."""
 CRASHED = 70  # EX_SOFTWARE of sysexits.h
 """Internal error. The message names the crash report."""
 DEADLINE = 124  # as timeout(1)

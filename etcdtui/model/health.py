@@ -114,6 +114,8 @@ class Finding:
     """The fact that confirms the cause, if the message is not that fact itself."""
     verify: Step = ""
     """A read-only command that settles whether the cause is right. Only a likely cause has one."""
+    is_observed: bool = field(default=False, compare=False)
+    """Whether the message itself is a fact that was read, so that it needs no `proof`."""
     identity: object = field(default_factory=object, compare=False, repr=False)
     """Shared by all copies that `replace` makes."""
 
@@ -134,7 +136,7 @@ class Finding:
         """``confirmed`` or ``likely`` for a problem that follows no other; otherwise empty."""
         if not self.is_problem or self.follows:
             return ""
-        return "likely" if self.verify else "confirmed"
+        return "confirmed" if (self.proof or self.is_observed) and not self.verify else "likely"
 
     def offering(self, *candidates: Remedy) -> Finding:
         """Return it with other candidates, the best first."""

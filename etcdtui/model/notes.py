@@ -46,6 +46,8 @@ class Topic(StrEnum):
     """The general warning that Helm reverts changes. A specific warning replaces it."""
     KEEP_CHANGE = "keep-change"
     """Makes the runner ask the provider how to keep the change in its owner's source."""
+    INCOMPLETE = "incomplete"
+    """The plan leaves out a node that could not be read, so its exit code is not 0."""
 
 
 @dataclass(frozen=True, slots=True)

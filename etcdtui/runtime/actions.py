@@ -34,6 +34,7 @@ from etcdtui.ops.engine.records.node_names import find_target, with_current_node
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
+from etcdtui.ops.engine.safety.data_checks import unread_warning
 from etcdtui.ops.engine.safety.tools import require_tools
 from etcdtui.ops.members.host_setup import adds_on_hosts, learner_removal
 from etcdtui.ops.nodes import start_stop as nodes
@@ -184,8 +185,7 @@ class ActionService:
         plan = guards.record_timeout(with_dependents(plan, session.provider, state), state)
         require_tools(plan, session.provider, state)
         plan = with_patroni(plan, state, session.reader)
-        if action_id not in _REBUILDING_ACTIONS:
-            self._check_data(plan, state)
+        plan = self._with_unread(plan) if action_id in _REBUILDING_ACTIONS else self._check_data(plan, state)
         public = engine_action.without_secret_values(action, values)
         plan = replace(plan, target="" if row is None else row.key, options=public)
         interrupted = (
@@ -195,10 +195,17 @@ class ActionService:
         )
         return replace(plan, origin=interrupted[-1].id) if interrupted else plan
 
-    def _check_data(self, plan: Plan, state: ClusterState) -> None:
+    def _check_data(self, plan: Plan, state: ClusterState) -> Plan:
         """Update `ClusterState.data_loss`, if the plan's guards depend on it."""
-        if guards.depends_on_data(plan):
-            self._session.check_data(state, "quiet" if only_reads(plan.steps) else "planning")
+        if not guards.depends_on_data(plan):
+            return plan
+        self._session.check_data(state, "quiet" if only_reads(plan.steps) else "planning")
+        return plan if only_reads(plan.steps) else self._with_unread(plan)
+
+    def _with_unread(self, plan: Plan) -> Plan:
+        """Warn about the data that the protection of the only copy could not take into account."""
+        warnings = (unread_warning(*node) for node in self._session.unread_data().items())
+        return replace(plan, notes=(*plan.notes, *(note for note in warnings if note not in plan.notes)))
 
     def _check_other_console(self, error: EtcdtuiError) -> None:
         """Raise GuardRefused if another console is changing the cluster, which would explain the error.
@@ -437,7 +444,7 @@ class ActionService:
         rest = with_dependents(rest, self._session.provider, state, interrupted.executed)
         require_tools(rest, self._session.provider, state)
         rest = with_patroni(rest, state, self._session.reader)
-        self._check_data(rest, state)
+        rest = self._check_data(rest, state)
         return guards.record_timeout(guard_resume(rest, interrupted, self._session.provider), state)
 
     def _prepare_again(self, interrupted: InterruptedPlan) -> Plan:
@@ -456,7 +463,7 @@ class ActionService:
         undo = with_dependents(undo, self._session.provider, state)
         require_tools(undo, self._session.provider, state)
         undo = with_patroni(undo, state, self._session.reader)
-        self._check_data(undo, state)
+        undo = self._check_data(undo, state)
         return guards.record_timeout(guard_undo(undo, interrupted, state, self._session.provider, key), state)
 
     def dismiss(self, plan: InterruptedPlan) -> None:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Protocol
 
 from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.model.cluster import BackupState, ClusterState
 from etcdtui.model.state.events import Severity
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.base import HasLogs, Provider
 from etcdtui.runtime.diagnosis.data_loss import Depth
@@ -45,6 +46,9 @@ class OpenCluster(Context, Protocol):
 
     def check_data(self, state: ClusterState, depth: Depth = "quiet") -> ClusterState:
         """Return a state with its `data_loss` up to date."""
+
+    def unread_data(self) -> Mapping[str, Unknown]:
+        """Return the nodes whose data the last `check_data` for a plan could not compare."""
 
     def accept_data(self) -> None:
         """Forget what the cluster held before."""

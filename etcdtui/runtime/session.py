@@ -20,6 +20,7 @@ from etcdtui.model.cluster import DEFAULT_TIMEOUT, BackupState, ClusterState, Da
 from etcdtui.model.state.events import Event, ReplacementDetector, Severity, between, initial_event
 from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.providers.base import HasLogs, Provider, ReadOnlyProvider, Reconnectable, Remote
 
 if TYPE_CHECKING:
@@ -341,6 +342,10 @@ class Session:
         """Return a state with its `data_loss` up to date. Later states have it too. May block."""
         loss = self._data.check(state, depth)
         return state if loss == state.data_loss else replace(state, data_loss=loss)
+
+    def unread_data(self) -> Mapping[str, Unknown]:
+        """Return the nodes whose data the last `check_data` for a plan could not compare."""
+        return self._data.unread
 
     def accept_data(self) -> None:
         """Forget what the cluster held before, because its data was replaced or given up on purpose."""

@@ -293,3 +293,24 @@ def test_member_that_was_added_does_not_start_without_its_data(tmp_path: Path) -
         ended = subprocess.run(argv, capture_output=True, text=True, timeout=60, check=False)
         assert ended.returncode != 0
         assert "could not retrieve cluster information" in ended.stdout + ended.stderr
+
+
+def test_unreadable_data_is_not_lost_in_any_session(tmp_path: Path) -> None:
+    with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
+        ready(session)
+        put(provider, "n1", 1)
+        stop(session, "n3")
+        wal = data(provider, "n3") / "member/wal"
+        wal.rename(wal.with_name("intact"))
+        # Root can read any file, but not through a loop of symlinks.
+        wal.symlink_to(wal)
+        with console(provider, tmp_path, read_only=True) as reading:
+            reports = [own.diagnose().findings for own in (session, reading)]
+        writable, read_only = ({(f.code, f.severity, f.certainty) for f in own} for own in reports)
+        assert writable == read_only and ("lost-data", "not checked", "") in writable
+        assert "replace-member" not in {finding.remedy for finding in reports[0]}
+        review = prepare(session, "replace-member", "n3").consequences
+        assert any("not checked: the data of n3" in line for line in review)
+        stop(session, "n1", "n2")
+        assert session.execute(prepare(session, "start-all")).exit_code == 6
+        assert (keys(provider, "n1"), node(provider, "n3").pid) == (1, None)

@@ -139,5 +139,5 @@ def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[st
         "changes": [sanitize(line) for line in finding.changes],
         "certainty": finding.certainty or None,
         "confirmed_by": (basis or sanitize(finding.message)) if finding.certainty == "confirmed" else None,
-        "verify": basis if finding.certainty == "likely" else None,
+        "verify": (basis or None) if finding.certainty == "likely" else None,
     }

@@ -24,6 +24,7 @@ from etcdtui.model.findings import (
     storage,
     versions,
 )
+from etcdtui.model.findings.base import observing
 from etcdtui.model.findings.base import ok as _ok
 from etcdtui.model.findings.base import warning as _warning
 from etcdtui.model.findings.codes import Code
@@ -119,30 +120,30 @@ def _voter_count(state: ClusterState) -> Iterator[Finding]:
 
 
 _CHECKS: tuple[_Check, ...] = (
-    mounts.mounts,
-    data_loss.data_loss,
-    availability.leader,
-    availability.quorum,
-    availability.members,
+    observing(mounts.mounts),
+    observing(data_loss.data_loss),
+    observing(availability.leader),
+    observing(availability.quorum),
+    observing(availability.members),
     startup.failures,
-    certificates.certificates,
-    settings.settings,
-    settings.permissions,
-    settings.compaction,
-    consistency.identity,
-    consistency.revisions,
-    _voter_count,
-    availability.advertised,
-    availability.learners,
-    availability.nodes,
-    storage.disks,
-    storage.alarms,
-    availability.errors,
-    versions.versions,
-    consistency.lag,
-    storage.database,
-    storage.snapshots,
-    metrics.performance,
+    observing(certificates.certificates),
+    observing(settings.settings),
+    observing(settings.permissions),
+    observing(settings.compaction),
+    observing(consistency.identity),
+    observing(consistency.revisions),
+    observing(_voter_count),
+    observing(availability.advertised),
+    observing(availability.learners),
+    observing(availability.nodes),
+    observing(storage.disks),
+    observing(storage.alarms),
+    observing(availability.errors),
+    observing(versions.versions),
+    observing(consistency.lag),
+    observing(storage.database),
+    observing(storage.snapshots),
+    observing(metrics.performance),
 )
 
 

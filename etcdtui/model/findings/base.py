@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from functools import partial
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from functools import partial, wraps
+from typing import ParamSpec
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.codes import Code
@@ -12,6 +14,10 @@ from etcdtui.model.observed.facts import Problem
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command
+
+P = ParamSpec("P")
+_UNREAD = (Code.QUORUM_UNKNOWN, Code.LEADER_UNKNOWN, Code.MEMBER_UNREACHABLE, Code.CHECK_FAILED)
+"""Problems that only say that something could not be read."""
 
 
 def run(text: str, *commands: Command) -> Instruction:
@@ -61,6 +67,18 @@ def problem(
 
 warning = partial(problem, Severity.WARNING)
 critical = partial(problem, Severity.CRITICAL)
+
+
+def observed(finding: Finding) -> Finding:
+    """Mark a problem whose message is a fact that was read. Any other is only likely until it has a proof."""
+    return (
+        replace(finding, is_observed=True) if finding.is_problem and finding.code not in _UNREAD else finding
+    )
+
+
+def observing(check: Callable[P, Iterable[Finding]]) -> Callable[P, Iterator[Finding]]:
+    """Return a check whose findings are all `observed`."""
+    return wraps(check)(lambda *args, **kwargs: map(observed, check(*args, **kwargs)))
 
 
 def ok(check: str, message: str) -> Finding:

@@ -7,13 +7,14 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings.base import critical, ok, problem, warning
+from etcdtui.model.findings.base import critical, not_checked, ok, problem, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import START_ALL, hides_etcd
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.mounts import MissingMount
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown
 from etcdtui.suggestions import Command
 
 CHECK = "drift"
@@ -22,7 +23,8 @@ CHECK = "drift"
 class HostFacts(NamedTuple):
     name: str
     address: str
-    has_etcd: bool
+    etcd: Presence
+    """Whether anything on the host is set up to run a member."""
     mismatches: Sequence[str]
     starts_empty: bool
     """Whether its etcd would bootstrap or vote again if it lost its data."""
@@ -37,7 +39,7 @@ class HostFacts(NamedTuple):
 
 def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     """Yield a finding for each mismatch, or an OK finding, and the advice to harden the hosts."""
-    installed = (finding for host in hosts if host.has_etcd for finding in _mismatches(host))
+    installed = (finding for host in hosts if host.etcd is PRESENT for finding in _mismatches(host))
     mismatches = [*_without_etcd(hosts, state), *installed]
     yield from mismatches or [ok(CHECK, "members, units, processes and data agree")]
     unused = {row.node.name for row in state.rows if row.node and not row.member and state.members_known}
@@ -75,7 +77,9 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
             yield hides_etcd(named.name, named.unmounted, row.key)
         elif named and named.lost_file:
             yield _lost_file([named.name], named.lost_file, row.key)
-        elif host is not None and not host.has_etcd:
+        elif host is not None and isinstance(host.etcd, Unknown):
+            yield not_checked(CHECK, f"{host.name}: {host.etcd.reason}", row.key)
+        elif host is not None and host.etcd is ABSENT:
             label = f"member {sanitize(row.member.label)} ({row.member.hex_id})"
             yield warning(
                 Code.MEMBER_WITHOUT_NODE,

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import startup
-from etcdtui.model.findings.base import names, problem
+from etcdtui.model.findings.base import names, observed, problem
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.monitoring.log_line import read_line
@@ -90,7 +90,7 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
             text = f"{names([row])} {symptom.text} {count}"
             if symptom.code is Code.SLOW_APPLIES:
                 text = "; ".join((text, *log.slow_clients, "see diagnose --clients"))
-            yield problem(symptom.severity, symptom.code, text, about=[row])
+            yield observed(problem(symptom.severity, symptom.code, text, about=[row]))
 
 
 def slow_requests(groups: Sequence[str]) -> Finding:

@@ -26,6 +26,13 @@ def storage_of(state: ClusterState, row: EndpointRow) -> NodeStorage:
     return known.get(row.node.name if row.node else "", NodeStorage())
 
 
+def read_error(state: ClusterState, row: EndpointRow) -> str:
+    """Return why a node's storage could not be read. A member that responds has its data anyway."""
+    storage = storage_of(state, row)
+    error = "" if row.reading.answered else storage.data_error
+    return storage.unchecked or (error and f"{row.name}: {error}")
+
+
 def missing_on(state: ClusterState, row: EndpointRow) -> tuple[MissingMount, ...]:
     return storage_of(state, row).missing(is_data_lost=state.data_loss is not None)
 
@@ -42,7 +49,7 @@ def mounts(state: ClusterState) -> Iterator[Finding]:
         yield _broken(state, broken)
     for row in rows:
         name, missing = names([row]), missing_on(state, row)
-        if reason := storage_of(state, row).unchecked:
+        if reason := read_error(state, row):
             yield not_checked(CHECK, reason, row.key)
         elif missing and row not in broken:
             yield warning(

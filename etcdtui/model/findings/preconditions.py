@@ -25,7 +25,7 @@ def _disks_are_mounted(state: ClusterState, rows: Sequence[EndpointRow]) -> str:
 
 
 def _disks_were_read(state: ClusterState, rows: Sequence[EndpointRow]) -> str:
-    return _check_first([row for row in rows if mounts.storage_of(state, row).unchecked])
+    return _check_first([row for row in rows if mounts.read_error(state, row)])
 
 
 def _hosts_were_reached(_state: ClusterState, rows: Sequence[EndpointRow]) -> str:
@@ -61,7 +61,7 @@ def _never(_state: ClusterState, _rows: Sequence[EndpointRow]) -> str:
 
 
 _DISKS = (_disks_are_mounted, _disks_were_read)
-_ONE_MEMBER = (*_DISKS, _cluster_has_its_data, _others_have_a_copy)
+_ONE_MEMBER = (*_DISKS, _cluster_has_its_data, _others_have_a_copy, _hosts_were_reached)
 PRECONDITIONS: Mapping[str, tuple[_Precondition, ...]] = {
     "replace-member": _ONE_MEMBER,
     "remove-member": _ONE_MEMBER,

@@ -14,6 +14,7 @@ from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import PRESENT
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,7 +165,7 @@ def explain(state: ClusterState, row: EndpointRow, failure: Failure, message: st
     """Yield the finding for a failure, unless it is outdated. `message` has the error to quote."""
     if failure.is_in_facts and _facts_are_complete(state, row):
         return
-    if failure.check == "lost data" and not failure.has_files and storage_of(state, row).has_data:
+    if failure.check == "lost data" and not failure.has_files and storage_of(state, row).data is PRESENT:
         # The disk was mounted, or the directory was moved back, after etcd had logged this.
         return
     is_retired = state.members_known and row.member is None and row.node and row.node.run_state.has_ended
@@ -191,7 +192,8 @@ def explain(state: ClusterState, row: EndpointRow, failure: Failure, message: st
 def unknown_failure(state: ClusterState, row: EndpointRow, message: str) -> Finding:
     """Return the finding for a fatal error at startup that is not in `FAILURES`."""
     has_run = row.member is not None and row.member.started
-    if _NO_PEER_TO_JOIN in message and has_run and not storage_of(state, row).has_data:  # text of etcd
+    may_be_empty = storage_of(state, row).data is not PRESENT
+    if _NO_PEER_TO_JOIN in message and has_run and may_be_empty:  # text of etcd
         text = f"{names([row])} has lost its data: it has run before, but now tries to join as a new member"
         cause = "Its data directory is empty, or its volume was replaced or is not mounted."
         remedy, manual = Remedy("replace-member", row.key), replace_manually(row)

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from etcdtui.model.cluster import Member
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import Surroundings
+from etcdtui.model.unknown import Unknown
 
 _URL = re.compile(r"(https?)://(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\]):(\d{1,5})/?", re.ASCII)
 
@@ -127,6 +128,8 @@ class NodeEvidence:
     """etcd's error in a trial start with the current settings. Empty if it started, None without a trial."""
     data: DataSummary | None = None
     """It is read only if etcd's error is about its data or its membership."""
+    unread: dict[str, Unknown] = field(default_factory=dict)
+    """The probes of a host that have failed or not finished, by the name of their check."""
     firewall: Sequence[str] = ()
     """The rules and routes that drop or reject packets. They are read only if a TCP connection fails."""
     http_api: tuple[int, str] | None = None

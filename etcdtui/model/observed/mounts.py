@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown
 
 
 class MissingMount(NamedTuple):
@@ -24,13 +25,22 @@ class NodeStorage(NamedTuple):
     mounts: tuple[MissingMount, ...] = ()
     """In the order in which they must be mounted."""
     has_data: bool | None = None
-    """Whether both a WAL file and the database exist. None if the directories cannot be read."""
+    """The form of `data` that the history stores."""
     unchecked: str = ""
     """The reason why the node could not be read."""
+    data_error: str = ""
+    """The error with which the directories could not be listed."""
+
+    @property
+    def data(self) -> Presence:
+        """Whether both a WAL file and the database exist."""
+        if self.has_data is None:
+            return Unknown(self.unchecked or self.data_error or "its data directory was not read")
+        return PRESENT if self.has_data else ABSENT
 
     def missing(self, *, is_data_lost: bool = False) -> tuple[MissingMount, ...]:
         """Return the mounts that may have the data. With `is_data_lost`, files that exist prove nothing."""
-        counts = is_data_lost or self.has_data is False or any(mount.is_required for mount in self.mounts)
+        counts = is_data_lost or self.data is ABSENT or any(mount.is_required for mount in self.mounts)
         return self.mounts if counts else ()
 
 

@@ -236,7 +236,7 @@ def read_settings(
     out.pop(FORCE_NEW_CLUSTER, None)
     if file := out.get("config-file"):
         out = dict(settings_of(read(posixpath.join(cwd, file))))
-    if cwd and (out or not file):
+    if cwd and (out or (argv and not file)):
         out.setdefault("data-dir", f"{out.get('name') or 'default'}.etcd")
         for key in ("data-dir", "wal-dir"):
             if out.get(key):

@@ -258,7 +258,8 @@ def _start(args: StartNode, context: Context) -> Operation:
         if not check.problem or check.overridable or not is_in_transition(state):
             break
     accepted = check.overridable and args.raft_index is not UNSET and check.accepted() == args.raft_index
-    if check.problem and not accepted:
+    # The review has covered data that is out of reach, or the plan itself has just stopped the node.
+    if check.problem and not accepted and not check.is_unread:
         raise GuardRefused(check.problem, check.hint)
     if check.problem and check.held is not None:
         # Remember the operator's decision, so that the next start does not ask again.

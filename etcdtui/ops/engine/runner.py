@@ -28,6 +28,7 @@ from etcdtui.etcd.errors import may_have_happened
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.notes import Note, NoteKind, StepResult, Topic, archived, task, warning
 from etcdtui.model.text import natural_order, sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
 from etcdtui.ops.engine import guards
@@ -60,7 +61,7 @@ from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.plan_log import PlanLog
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
-from etcdtui.ops.engine.safety.data_checks import foreign_data
+from etcdtui.ops.engine.safety.data_checks import foreign_data, unread_warning
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, poll_during_wait, wait_for
@@ -283,7 +284,8 @@ class _Run:
             step_results=tuple(self.results),
             broken=broken,
             remaining=remaining,
-            needs_attention=needs_attention,
+            needs_attention=needs_attention
+            or any(note.topic is Topic.INCOMPLETE for note in self.plan.notes),
         )
         if not broken or self.closing_check is None:
             return result
@@ -414,7 +416,10 @@ class _Run:
                 self._refuse(step, verdict.reason, final=verdict.final)
         if self.lock is not None and (lost := self.lock.check(self.state)):
             self._refuse(step, lost)
-        if foreign := foreign_data(self.context.provider, self.plan, step, self.state):
+        if isinstance(foreign := foreign_data(self.context.provider, self.plan, step, self.state), Unknown):
+            # The step archives that data. A refusal would leave a cluster with a bad sector stopped.
+            self.notes.append(unread_warning(step.node, foreign))
+        elif foreign:
             self._refuse(step, foreign)
         checks = guards.step_checks(self.plan, self.index)
         if self.check_data and (not self.index or guards.restarts_with_data(self.plan, step)):

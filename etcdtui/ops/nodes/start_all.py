@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
+from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, ProviderError, UsageError
 from etcdtui.model.cluster import Node
-from etcdtui.model.notes import Note, warning
+from etcdtui.model.notes import Note, Topic, warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
@@ -15,6 +15,7 @@ from etcdtui.ops.arguments.nodes import DataIsOlder
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.engine.safety.data_checks import (
+    CHECK_DISK,
     StartCheck,
     awaits_kubelet,
     check_start,
@@ -30,7 +31,7 @@ from etcdtui.ops.nodes.start_stop import (
 )
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.providers.capabilities import MayNeedKubelet
-from etcdtui.providers.offline.data_dir import Gap, StoredData, find_gap, largest, newest
+from etcdtui.providers.offline.data_dir import DataDamaged, Gap, StoredData, find_gap, largest, newest
 from etcdtui.providers.orchestrated import RECOVER_HINT, orchestrated
 from etcdtui.providers.traits import traits
 
@@ -54,7 +55,11 @@ def plan_start_all(request: Request) -> Plan:
         return _start_together(request, down)
     checks = {node.name: _check_node(request, node) for node in down}
     if len(down) == len(wanted) and all(
-        check.overridable and check.problem and not check.awaits_others and not check.loses_data
+        check.overridable
+        and check.problem
+        and check.held
+        and not check.awaits_others
+        and not check.loses_data
         for check in checks.values()
     ):
         # There is no member to copy the data from.
@@ -63,9 +68,7 @@ def plan_start_all(request: Request) -> Plan:
     lost = [node for node in down if checks[node.name].problem and not checks[node.name].overridable]
     # Start the node with the newest data first.
     down = sorted((n for n in down if n not in lost), key=lambda n: _progress(checks[n.name]), reverse=True)
-    left: list[Note | str] = [
-        warning(f"{checks[n.name].problem}: it stays stopped; {checks[n.name].hint}") for n in lost
-    ]
+    left: list[Note | str] = [_stays_stopped(checks[node.name]) for node in lost]
     if not down:
         raise GuardRefused("; ".join(checks[node.name].problem for node in lost), checks[lost[0].name].hint)
     rows = [state.row_of_node(node.name) for node in down]
@@ -99,7 +102,7 @@ def plan_start_all(request: Request) -> Plan:
         *left,
         start_sentence(state, down),
         order,
-        *filter(None, (checks[node.name].sentence() for node in down)),
+        *(note for node in down for note in checks[node.name].notes()),
     )
     names = name_list(node.name for node in down)
     known = tuple(row for row in rows if row is not None)
@@ -116,13 +119,23 @@ def plan_start_all(request: Request) -> Plan:
 
 
 def _check_node(request: Request, node: Node) -> StartCheck:
-    """Check a node's data and its kubelet. A failed kubelet must not keep the other nodes from starting."""
+    """Check a node's data and its kubelet. A node that fails must not keep the others from starting."""
     if isinstance(request.provider, MayNeedKubelet) and not node.unreachable:
         try:
             request.provider.require_kubelet(node.name)
         except NodeError as error:
             return StartCheck(node.name, problem=error.message, hint=error.advice)
-    return check_start(request.provider, request.state, node.name)
+    try:
+        return check_start(request.provider, request.state, node.name)
+    except DataDamaged:
+        raise
+    except ProviderError as error:
+        return StartCheck(node.name, problem=error.message, hint=error.advice or CHECK_DISK, is_unread=True)
+
+
+def _stays_stopped(check: StartCheck) -> Note:
+    topic = Topic.INCOMPLETE if check.is_unread else Topic.NONE
+    return warning(f"{check.problem}: it stays stopped; {check.hint}", topic=topic)
 
 
 def _start_together(request: Request, down: list[Node]) -> Plan:

@@ -278,7 +278,7 @@ def plan_start_node(request: Request) -> Plan:
     check = check_start(request.provider, request.state, node.name)
     check = check_votes(request.provider, request.state, check)
     steps = (with_data(start_step(request.provider, row, node, guard=not is_waiting), check),)
-    consequences = (start_sentence(request.state, [node]), *filter(None, (check.sentence(),)))
+    consequences = (start_sentence(request.state, [node]), *check.notes())
     name, size = sanitize(node.name), largest([check.held])
     return make_plan(
         request,

@@ -9,6 +9,7 @@ import struct
 import time
 from collections.abc import Iterable
 
+from etcdtui.errors import NodeError
 from etcdtui.etcd.starts import parse_time
 from etcdtui.model.observed.evidence import Address, FileStatus, NodeEvidence
 from etcdtui.model.state.advertised import parse_ip
@@ -48,10 +49,11 @@ for file; do
     case $file in /*) ;; *) [ -n "$cwd" ] || continue;; esac
     case $file in */\*) set -- "${file%/*}"/*.wal;; *) set -- "$file";; esac
     LC_ALL=C stat -L -c 'file %f %s %U %u %G %g %z %n' -- "$@" 2>&1 | while IFS= read -r line; do
-        case $line in 'file '*) ;; *'No such file'*) line="missing $file";; esac
+        case $line in 'file '*) ;; stat:*': No such file'*) line="missing $file";; esac
         printf '%s\n' "$line"
     done
 done
+stat -c finished /
 """,
     needs="awk cat date grep ls sed stat wc",
     optional="hostname ip",
@@ -91,6 +93,8 @@ def read_node(
     zone = parse_node(output, evidence, before, time.time())
     now = before + (evidence.clock[1] - 1 if evidence.clock else 0)
     evidence.surroundings = parse_surroundings(output, access, now)
+    if not access.is_pod and "finished" not in output.splitlines():
+        raise NodeError("its files and limits cannot be read")
     return zone
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import time
 import zlib
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Literal
@@ -14,7 +14,7 @@ from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, RunState
-from etcdtui.model.unknown import Unknown
+from etcdtui.model.unknown import Unknown, split
 from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.providers.traits import traits
 from etcdtui.runtime.diagnosis import held_before
@@ -63,6 +63,8 @@ class DataLossWatcher:
         self._state = ClusterState(provider.name)
         self._timeout = REQUEST_TIMEOUT
         self._outline: object = None
+        self.unread: Mapping[str, Unknown] = {}
+        """The silent voters whose data the last check for a plan could not compare, by node."""
         self._due_at = self._valid_from = self._checked_at = 0.0
 
     def close(self) -> None:
@@ -101,6 +103,8 @@ class DataLossWatcher:
         self._timeout = state.scaled(REQUEST_TIMEOUT)
         evidence = self._collect(state, depth)
         loss = evidence.loss()
+        if depth == "planning":
+            self.unread = evidence.unread
         # A slow check may have read more than a later one, so it can report a loss, but not end one.
         if state.taken_at >= self._valid_from and (loss or state.taken_at >= self._checked_at):
             self._checked_at = max(self._checked_at, state.taken_at)
@@ -126,10 +130,12 @@ class DataLossWatcher:
             or (is_young and (depth != "quiet" or self._has_stuck_member(state)))
         ):
             is_patient = depth == "planning" or absent or evidence.loss()
-            disks = self._read_disks(
-                state, depth, state.scaled(SUSPICION_TIMEOUT if is_patient else DISK_TIMEOUT)
-            )
-            return self._confirm(replace(evidence, disks=disks), url)
+            timeout = state.scaled(SUSPICION_TIMEOUT if is_patient else DISK_TIMEOUT)
+            disks, unread = split(self._read_disks(state, depth, timeout))
+            silent = {
+                name: why for name, why in unread.items() if not voting_rows(state)[name].reading.answered
+            }
+            return self._confirm(replace(evidence, disks=disks, unread=silent), url)
         return evidence
 
     def _confirm(self, evidence: Evidence, url: str) -> Evidence:
@@ -167,22 +173,27 @@ class DataLossWatcher:
             return sum(zlib.crc32(item.key) for item in page.keys)
         return 0
 
-    def _read_disks(self, state: ClusterState, depth: Depth, timeout: float) -> dict[str, StoredData]:
+    def _read_disks(
+        self, state: ClusterState, depth: Depth, timeout: float
+    ) -> dict[str, StoredData | Unknown]:
         if not state.nodes:
             return {}
         from etcdtui.ops.engine.safety.data_checks import stored_data
 
-        disks, names, has_pods = {}, [], traits(self._provider).has_volumes
+        disks: dict[str, StoredData | Unknown] = {}
+        names, has_pods = [], traits(self._provider).has_volumes
         for name, row in voting_rows(state).items():
-            if row.node is None or row.node.unreachable or row.node.run_state is RunState.UNKNOWN:
+            if row.node is None:
                 continue
-            if not has_pods or _is_pod_worth_reading(state, row, depth):
+            if row.node.unreachable or row.node.run_state is RunState.UNKNOWN:
+                disks[name] = Unknown(row.node.detail or "its node does not respond")
+            elif not has_pods or _is_pod_worth_reading(state, row, depth):
+                disks[name] = Unknown(f"no answer within {timeout:g} s")
                 names.append(name)
 
         def read(name: str) -> None:
             UNATTENDED.set(depth == "quiet" or voting_rows(state)[name].reading.answered)
-            if not isinstance(data := stored_data(self._provider, name), Unknown):
-                disks[name] = data
+            disks[name] = stored_data(self._provider, name)
 
         deadline = time.monotonic() + timeout
         run_all((partial(read, name) for name in names), "data", timeout)

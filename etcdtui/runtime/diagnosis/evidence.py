@@ -30,10 +30,11 @@ from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import without_credentials
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.engine.safety.data_checks import stored_data
+from etcdtui.providers.capabilities import DataInspectable
 from etcdtui.providers.inspection import TIMEOUT, CanInspect, NodeAccess
 from etcdtui.providers.inspection.node import read_firewall, read_node
 from etcdtui.providers.inspection.peers import PROBE_TIMEOUT, probe_urls
+from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.providers.settings.node_config import tls_paths
 from etcdtui.providers.settings.trial_start import CanTrySettings
 from etcdtui.providers.traits import traits
@@ -105,7 +106,20 @@ class _Node:
 
     def result(self) -> NodeEvidence:
         time = last_logged(log := self.evidence.log, self._zone)
-        return replace(self.evidence, last_logged=time, failed_at=time if is_dated(log) else 0.0)
+        failed_at, unread = time if is_dated(log) else 0.0, dict(self.evidence.unread)
+        return replace(self.evidence, last_logged=time, failed_at=failed_at, unread=unread)
+
+    @contextlib.contextmanager
+    def _reading(self, check: str) -> Iterator[None]:
+        """List a probe in `NodeEvidence.unread` until it has succeeded. A failing pod runs no command."""
+        unread = {} if traits(self._session.provider).has_volumes else self.evidence.unread
+        unread[check] = Unknown("no answer in time")
+        try:
+            yield
+        except (EtcdtuiError, OSError) as error:
+            unread[check] = Unknown(str(error))
+            raise
+        del unread[check]
 
     def inspect(self, urls: Mapping[str, bool]) -> None:
         node, provider = self.row.node, self._session.provider
@@ -113,8 +127,10 @@ class _Node:
             return
         self.evidence.unchecked = f"{self.row.name} cannot be inspected"
         if not node.unreachable:
-            self._access = provider.node_access(node.name)
-            tasks = partial(self.probe, urls), partial(_attempt, partial(self._read_node, self._access))
+            with self._reading("files"):
+                self._access = provider.node_access(node.name)
+            read = self._reading("files")(partial(self._read_node, self._access))
+            tasks = partial(self.probe, urls), partial(_attempt, read)
             run_all(tasks, "evidence", self._state.scaled(TIMEOUT))
 
     def probe(self, urls: Mapping[str, bool]) -> None:
@@ -172,7 +188,10 @@ class _Node:
             self._try_settings(node)
 
     def _read_data(self, node: str) -> None:
-        if not isinstance(data := stored_data(self._session.provider, node), Unknown):
+        if not isinstance(provider := self._session.provider, DataInspectable):
+            return
+        with self._reading("lost data"), contextlib.suppress(DataDamaged):
+            data = provider.inspect_data(node)
             numbers = data.cluster_id, data.member_id, data.raft_index, data.latest_revision
             self.evidence.data = DataSummary(*numbers, data.has_writes, data.ahead)
 

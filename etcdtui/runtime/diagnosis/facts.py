@@ -16,6 +16,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.settings import uncompacted_history
 from etcdtui.model.observed.facts import ClusterFacts, Role
 from etcdtui.model.observed.mounts import NodeStorage
+from etcdtui.model.unknown import ABSENT
 from etcdtui.providers.base import Credentialed, Provider
 from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT, read_facts
 from etcdtui.runtime.diagnosis.storage import read_storage
@@ -98,7 +99,7 @@ class FactsWatcher:
             or _state_of(state) != self._read_state
             or _has_invalid_certificate(facts, time.time())
             or any(settings.problems for settings in facts.settings.values())
-            or any(own.missing() or own.unchecked or own.has_data is False for own in facts.storage.values())
+            or any(own.missing() or own.unchecked or own.data is ABSENT for own in facts.storage.values())
             or self._credential_stamp() != self._credential_files
             or self._serves_another_certificate(state)
         ):

@@ -7,11 +7,12 @@ its term, raft index and revision are all higher than before, so these alone do 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, EndpointStatus
 from etcdtui.model.state.quorum import quorum_of
+from etcdtui.model.unknown import Unknown
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 
 if TYPE_CHECKING:
@@ -38,6 +39,8 @@ class Evidence:
     """See `HeldBefore.first_write`."""
     absent: frozenset[int]
     """The IDs of the members for which `Member.never_joined` is true."""
+    unread: Mapping[str, Unknown] = field(default_factory=dict)
+    """The nodes whose member does not respond, and whose data could not be read."""
 
     def loss(self) -> DataLoss | None:
         """Return the loss; None if there is none, or none can be proven."""

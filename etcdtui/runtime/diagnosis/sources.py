@@ -24,7 +24,7 @@ from etcdtui.model.findings import (
     startup,
     stuck,
 )
-from etcdtui.model.findings.base import failed_check, not_checked
+from etcdtui.model.findings.base import failed_check, not_checked, observed, observing
 from etcdtui.model.findings.causes import explain
 from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.links import peer_links
@@ -95,6 +95,11 @@ def investigate(
     report = check_health()
     findings = complete(session, state, report, with_hashes=with_hashes)
     probing.join()
+    findings += tuple(
+        not_checked(check, f"{name}: {unknown.reason}")
+        for name, node in nodes.items()
+        for check, unknown in node.unread.items()
+    )
     incident = Incident(state, facts, nodes, findings)
     links = peer_links(incident)
     return replace(report, findings=explain(incident, links), links=links)
@@ -131,7 +136,7 @@ def complete(
     if with_hashes or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
         findings = consistency.add_hashes(findings, compare_data(session), is_requested=with_hashes)
     of_etcd = [finding for finding in findings if finding.check != api_servers.CHECK]
-    combined = combine(state, (*availability.failed_reads(state, report, of_etcd), *of_etcd))
+    combined = combine(state, (*map(observed, availability.failed_reads(state, report, of_etcd)), *of_etcd))
     servers = (finding for finding in findings if finding.check == api_servers.CHECK)
     return (*combined, *(api_servers.with_cause(state, server, combined) for server in servers))
 
@@ -144,7 +149,7 @@ def compare_data(session: OpenCluster) -> Finding:
         revision, hashes = hash_data(session)
     except EtcdtuiError as error:
         return failed_check("data", error)
-    return consistency.compare_hashes(session.state(), revision, hashes)
+    return observed(consistency.compare_hashes(session.state(), revision, hashes))
 
 
 def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
@@ -202,14 +207,18 @@ def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterab
         yield from data_loss.unread_volume(state, row)
         return
     try:
-        check = check_start(session.provider, state, node.name)
+        check = check_start(session.whole_provider, state, node.name)
     except DataDamaged as error:
         failure = startup.DAMAGED_DATABASE if error.is_database else startup.UNREADABLE_DATA
         yield from startup.explain(state, row, failure, error.message)
         return
     has_files = check.held is not None and not check.held.empty
     # Intact data that cannot start at all is held back by a setting, which has its own check.
-    if check.problem and (check.overridable or not has_files):
+    if check.is_unread:
+        yield not_checked(
+            "lost data", f"{row.name}: its data directory is not accessible on the host", row.key
+        )
+    elif check.problem and (check.overridable or not has_files):
         yield data_loss.lost_data(state, row, check.problem, check.hint, has_files)
 
 
@@ -301,14 +310,14 @@ def _alert_deliveries(session: OpenCluster, _: ClusterState) -> Iterable[Finding
 
 
 SOURCES = (
-    Source("alerts", _alert_deliveries, per_row=False),
+    Source("alerts", observing(_alert_deliveries), per_row=False),
     Source("logs", _log),
-    Source("lost data", _data),
-    Source("stuck member", _hanging),
+    Source("lost data", observing(_data)),
+    Source("stuck member", observing(_hanging)),
     Source("stuck member", _stale_term),
-    Source("membership", _member_lists, per_row=False),
-    Source(api_servers.CHECK, _api_servers, timeout=_API_SERVER_TIMEOUT),
-    Source(api_servers.ACCESS, find_lockout, per_row=False, timeout=_API_SERVER_TIMEOUT),
-    Source("flood", find_flood, per_row=False),
-    Source("restored data", _earlier_revision, per_row=False),
+    Source("membership", observing(_member_lists), per_row=False),
+    Source(api_servers.CHECK, observing(_api_servers), timeout=_API_SERVER_TIMEOUT),
+    Source(api_servers.ACCESS, observing(find_lockout), per_row=False, timeout=_API_SERVER_TIMEOUT),
+    Source("flood", observing(find_flood), per_row=False),
+    Source("restored data", observing(_earlier_revision), per_row=False),
 )

@@ -8,7 +8,7 @@ import pytest
 from etcdtui.errors import CertificateRefused
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings import api_servers, findings, startup
-from etcdtui.model.findings.base import critical, warning
+from etcdtui.model.findings.base import critical, observed, warning
 from etcdtui.model.findings.causes import explain
 from etcdtui.model.findings.causes.folding import without_conflicts
 from etcdtui.model.findings.causes.incident import Incident
@@ -202,9 +202,18 @@ def test_unknown_startup_error_does_not_hide_the_remedy_for_a_pod():
     case = incident(RunState.FAILED)
     error = startup.unknown_failure(case.state, case.rows[2], "member not found")
     drift = warning("drift", "n3 keeps failing", Remedy("replace-member", "n3"))
-    first, *others = problems(replace(case, findings=[*case.findings, error, drift]))
+    first, *others = problems(replace(case, findings=[*case.findings, error, observed(drift)]))
     assert first.remedy == "replace-member"
     assert all(other.follows == "drift" for other in others)
+
+
+def test_finding_without_a_proof_is_likely_and_replaces_no_data():
+    case = incident(RunState.FAILED)
+    for row in (case.rows[2], ""):
+        guess = critical("new check", "n3 looks broken", Remedy("restore"), row=row)
+        assert (guess.certainty, observed(guess).certainty) == ("likely", "confirmed")
+        (judged,) = (own for own in problems(replace(case, findings=[guess])) if own.check == "new check")
+        assert (judged.certainty, judged.remedies) == ("likely", ())
 
 
 @pytest.mark.parametrize(

@@ -1,20 +1,23 @@
 """Drift between members and hosts, from plain facts."""
 
 from etcdtui.model.findings.hosts import HostFacts, drift
+from etcdtui.model.unknown import ABSENT, PRESENT, Unknown
 from tests.ops.worlds import simple
 
-BARE = HostFacts("db3", "10.0.0.3", False, (), False, False)
+BARE = HostFacts("db3", "10.0.0.3", ABSENT, (), False, False)
 
 
 def test_member_is_only_removed_if_it_is_down_and_its_host_has_no_etcd():
     down = simple(3, down=(3,))
     assert [(f.remedy, f.row) for f in drift([BARE], down)] == [("remove-member", "3")]
     assert not any(f.is_problem for f in drift([BARE], simple(3)))
-    assert not any(f.is_problem for f in drift([BARE._replace(has_etcd=True)], down))
+    assert not any(f.is_problem for f in drift([BARE._replace(etcd=PRESENT)], down))
+    (unknown,) = drift([BARE._replace(etcd=Unknown("docker has failed"))], down)
+    assert (unknown.severity, unknown.remedy) == ("not checked", "")
 
 
 def test_hardening_is_not_planned_if_that_would_ask_for_a_password():
     for needs_password, remedy in ((False, "harden"), (True, "")):
-        host = BARE._replace(has_etcd=True, starts_empty=True, needs_password=needs_password)
+        host = BARE._replace(etcd=PRESENT, starts_empty=True, needs_password=needs_password)
         _, advice = drift([host], simple(3))
         assert (advice.check, advice.remedy) == ("initial state", remedy)

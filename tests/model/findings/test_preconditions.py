@@ -19,6 +19,7 @@ from etcdtui.model.findings.rules import manual_of, ranked
 from etcdtui.model.health import Remedy
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage
+from etcdtui.model.unknown import ABSENT
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.registry import ACTIONS
@@ -103,7 +104,7 @@ def test_missing_mount_comes_first_and_explains_the_error(error):
 
 
 def test_host_whose_etcd_is_on_the_missing_disk_keeps_its_member():
-    host = HostFacts("n3", "n3", False, (), False, False, "/disk/etcd.yaml", UNMOUNTED.mounts)
+    host = HostFacts("n3", "n3", ABSENT, (), False, False, "/disk/etcd.yaml", UNMOUNTED.mounts)
     (finding,) = drift([host], snapshot([up(1), up(2), down()]))
     assert (finding.check, finding.remedy) == ("mounts", "")
 

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import GuardRefused, NodeError, NotOffered
 from etcdtui.model.cluster import ClusterState, RunState
+from etcdtui.model.notes import Topic
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import review
 from etcdtui.ops.engine.plan import Plan
@@ -218,3 +219,32 @@ def test_reported_status_is_used_if_a_running_members_disk_is_unreadable() -> No
     # n1 reports raft index 99.
     assert order(plan) == ["n3", None, "n2", None]
     assert any("n1 lacks 601, n2 lacks 610" in text for text in plan.consequences)
+
+
+class Unreadable(Disks):
+    """n3's data cannot be read."""
+
+    def __init__(self, error):
+        super().__init__(**disks(100, 100))
+        self.error = error
+
+    def inspect_data(self, node):
+        if node == "n3":
+            raise self.error
+        return super().inspect_data(node)
+
+
+def test_node_with_a_failed_disk_stays_stopped_and_the_others_start():
+    plan = planned(ALL_DOWN, Unreadable(NodeError("n3: Input/output error")))
+    assert order(plan) == ["n1", "n2", None]
+    (note,) = (note for note in plan.notes if note.topic is Topic.INCOMPLETE)
+    assert note.text.startswith("n3: Input/output error: it stays stopped")
+
+
+@pytest.mark.parametrize(("state", "needs_override"), [(ALL_DOWN, True), (simple(3, down=(3,)), False)])
+def test_data_that_is_out_of_reach_is_never_started_silently(state, needs_override):
+    plan = planned(state, Unreadable(NotOffered("in a container")))
+    assert "not checked: the data of n3 (in a container)" in [note.text for note in plan.notes]
+    assert [verdict.overridable for verdict in review(plan, state) if not verdict.ok] == [
+        True
+    ] * needs_override

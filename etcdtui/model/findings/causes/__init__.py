@@ -21,6 +21,7 @@ _Check = Callable[[Incident, EndpointRow], Cause | None]
 _SURROUNDINGS: tuple[_Check, ...] = (
     limits.frozen,
     limits.oom_killed,
+    disks.failed_file_system,
     disks.unusable_disk,
     limits.reached_limit,
 )

@@ -9,24 +9,27 @@ from etcdtui.model.cluster import EndpointRow, EndpointStatus
 from etcdtui.model.findings.base import names, on_node
 from etcdtui.model.findings.causes.exits import port_in_use
 from etcdtui.model.findings.causes.incident import Incident, is_running
-from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.codes import DATA_IS_GONE, Code
+from etcdtui.model.findings.mounts import read_error
 from etcdtui.model.findings.preconditions import PRECONDITIONS
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.evidence import DataSummary
 from etcdtui.model.text import sanitize
 
+_EXITED = "etcd has exited with this error at its last start"
 _READ_ON_NODE = {
     "mounts": "the declared mounts were compared with the real ones",
     "files": "the file's status was read on the node",
     "settings": "the settings were read on the node",
     "certificates": "the certificate was read and verified",
     "peer URLs": "the node's addresses were compared with the member list",
-    "startup": "etcd has exited with this error at its last start",
+    "startup": _EXITED,
+    "HTTP API": "a request was sent to it",
     "version skew": "the versions were compared",
     "clocks": "the clocks were compared",
     "lost data": "the data directory was read",
 }
-"""The fact behind a finding of these checks, unless it has its own."""
+"""The fact behind a finding of these checks, unless it has its own or comes from a log line."""
 _COMMANDS = {
     Code.PORT_IN_USE: "ss -ltnp",
     Code.DATA_DIR_LOCKED: "lslocks",
@@ -56,7 +59,7 @@ def with_certainty(incident: Incident, findings: Sequence[Finding]) -> tuple[Fin
 
     def gate(finding: Finding) -> Finding:
         safe = [own for own in finding.remedies if own.action not in PRECONDITIONS]
-        is_doubted = finding.verify or (doubts and finding.check == "quorum")
+        is_doubted = finding.certainty == "likely" or (doubts and finding.check == "quorum")
         if not is_doubted or len(safe) == len(finding.remedies):
             return finding
         keep = "keep all data directories until the cause is confirmed; then diagnose again"
@@ -67,9 +70,16 @@ def with_certainty(incident: Incident, findings: Sequence[Finding]) -> tuple[Fin
 
 def _judge(incident: Incident, finding: Finding) -> Finding:
     rows = [row for row in incident.rows if finding.row == row.key or row.name in finding.members]
-    if finding.proof or finding.verify or not rows:
+    if finding.verify or not rows:
         return finding
     row = rows[0]
+    replaces_data = any(own.action in PRECONDITIONS for own in finding.remedies)
+    is_unread = not row.reading.answered and (incident.node(row).unread or read_error(incident.state, row))
+    if is_unread and (finding.check in DATA_IS_GONE or (replaces_data and finding.row == row.key)):
+        # A failed disk, a limit or a moved directory causes the same errors as lost or damaged data.
+        return replace(finding, proof="", verify=incident.read_log(row))
+    if finding.proof:
+        return finding
     if proof := _proof(incident, finding, row):
         return replace(finding, proof=sanitize(proof, 400))
     if finding.code in _COMMANDS:
@@ -78,12 +88,14 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
         return replace(finding, verify="run `etcdctl member list -w json` against each member that runs")
     if finding.code in (*_ONLY_LOGGED, *_UNEXPLAINED):
         return replace(finding, verify=incident.read_log(row))
-    proof = _READ_ON_NODE.get(finding.check, "")
     is_inferred = all(finding.identity is not own.identity for own in incident.findings)
-    if is_inferred and not proof and any(own.action in PRECONDITIONS for own in finding.remedies):
-        # A cause that names no proof must not keep a fix that replaces data.
-        return replace(finding, verify=incident.read_log(row))
-    return replace(finding, proof=proof)
+    if finding.is_observed or is_inferred:
+        proof = _READ_ON_NODE.get(finding.check, "")
+    elif incident.node(row).exit_error and (finding.check == "startup" or not replaces_data):
+        proof = _EXITED
+    if proof or finding.is_observed:
+        return replace(finding, proof=proof)
+    return replace(finding, verify=incident.read_log(row))
 
 
 def _proof(incident: Incident, finding: Finding, row: EndpointRow) -> str:
@@ -100,6 +112,8 @@ def _proof(incident: Incident, finding: Finding, row: EndpointRow) -> str:
         )
     if finding.check == "lost data" and not data and node.exit_error:
         return "etcd has not found the WAL entries that the cluster knows it to have"
+    if finding.check == "lost data" and data and not data.member_id:
+        return _READ_ON_NODE["lost data"]
     if finding.check == "damaged data":
         return "the check of its files has failed, and no limit or disk error explains that"
     is_listed = row.member and row.member.started and not (data and data.member_id != row.member.id)

@@ -11,6 +11,7 @@ from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.differences import DATA_SETTINGS
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.text import si_bytes
 
 MIN_FREE_INODES = 4
@@ -19,8 +20,29 @@ MIN_FREE_BYTES = 1 << 20
 """On such a disk, etcd's log may end without an error, or with one that looks like damage."""
 _SANDBOX = ("ReadOnlyPaths", "ReadOnlyDirectories", "ProtectSystem", "ProtectHome", "DynamicUser")
 _DISK_ERROR = re.compile(r"I/O error|-fs error|read-only|XFS")
+_FILE_SYSTEM_ERROR = re.compile(
+    r"(Input/output|I/O) error|Structure needs cleaning|Stale (NFS )?file handle|not connected"
+)
 _CANNOT_RENAME = re.compile(r"resource busy|cross-device link")
 _PROOF = "the file system's status was read on the node"
+
+
+def failed_file_system(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a data directory that cannot be listed. etcd's log may be on the same disk, and say nothing."""
+    error = storage_of(incident.state, row).data_error
+    if incident.serves(row) or not _FILE_SYSTEM_ERROR.search(error):  # text of stat
+        return None
+    step = "unmount the file system, repair it if the kernel log asks for that, and mount it again"
+    return Cause(
+        Code.DISK_FAILING,
+        "unreadable",
+        (row,),
+        f"{row.name}: the file system of its data directory has failed: {error[:240]}",
+        "Its data may be intact. Do not replace the member before the disk has been checked.",
+        (on_node(row.name, f"stop etcd, {step}" if is_running(row) else step),),
+        needs_restart=True,
+        verify=on_node(row.name, "run `dmesg -T`"),
+    )
 
 
 def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:

@@ -13,6 +13,7 @@ from etcdtui.model.findings.codes import DATA_IS_GONE, Code
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.health import Remedy
 from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.unknown import PRESENT
 
 CLOCK_MARGIN = 3.0
 """Seconds by which etcd's own last write to a file can be newer than its last log line."""
@@ -112,7 +113,7 @@ def nothing_to_join(incident: Incident, row: EndpointRow) -> Cause | None:
     if row not in members or not all(_NO_CLUSTER in incident.exit_error(own) for own in members):
         return None
     listed = split_urls(incident.settings(row).get("initial-cluster"))
-    if len(listed) != len(members) or any(storage_of(incident.state, own).has_data for own in members):
+    if len(listed) != len(members) or PRESENT in (storage_of(incident.state, own).data for own in members):
         return None
     step = "find or mount the data directories, or restore a snapshot"
     if not any(map(incident.good_start, members)):
@@ -158,7 +159,7 @@ def exited(incident: Incident, row: EndpointRow) -> Cause | None:
         reason = "It has served until this error, so a start may succeed."
     elif is_about_settings and node.trial is not None:
         reason = "A trial start with its current settings succeeds."
-    elif failure and failure.check == "lost data" and storage_of(incident.state, row).has_data:
+    elif failure and failure.check == "lost data" and storage_of(incident.state, row).data is PRESENT:
         reason = "Its data directory has a WAL and a database again, so a start may succeed."
     elif failure and failure.is_in_facts and not is_about_settings:
         # Otherwise the check of the certificates or the addresses would have explained the error.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import startup
@@ -32,12 +32,12 @@ DEFAULT_MEMBER_ID = 0x8E9E05C52164694D
 Rows = Sequence[EndpointRow]
 
 
-def sides(incident: Incident, value_of: Callable[[EndpointRow], Hashable]) -> tuple[Rows, Rows]:
+def sides(incident: Incident, value_of: Callable[[EndpointRow], str | None]) -> tuple[Rows, Rows]:
     """Return the reference and the rows with another value. Both are empty if no side is clearly right.
 
     The reference is the side that has the data, then the side that is a quorum, then the side that serves.
     """
-    groups: dict[Hashable, list[EndpointRow]] = {}
+    groups: dict[str, list[EndpointRow]] = {}
     for row in incident.rows:
         if value := value_of(row):
             groups.setdefault(value, []).append(row)
@@ -234,6 +234,7 @@ def never_formed(incident: Incident, row: EndpointRow) -> Cause | None:
             "directories away and start them. Otherwise run recover-quorum from the member with the data",
         ),
         explains=tuple(incident.problems("cluster ID")),
+        proof="the cluster IDs were compared",
     )
 
 
@@ -261,6 +262,7 @@ def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
                     *incident.problems("membership", "network", "peer URLs"),
                     *incident.with_code(Code.CERTIFICATE_LACKS_ADVERTISED_NAME),
                 ),
+                proof="both have logged that member ID at their last start",
             )
     return None
 

@@ -5,15 +5,15 @@ Such a voter would vote for any candidate, even one that lacks writes the voter 
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 
 from msgspec import UNSET, UnsetType
 
-from etcdtui.errors import GuardRefused, NotOffered, OutcomeUnknown, ProviderError
+from etcdtui.errors import ConnectionLost, GuardRefused, NodeError, NotOffered, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Node, RunState
+from etcdtui.model.notes import Note, warning
 from etcdtui.model.observed.mounts import refuse_missing
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.effective import is_enabled
@@ -28,11 +28,13 @@ from etcdtui.ops.engine.safety.last_seen import LastSeen, last_seen
 from etcdtui.providers.base import Provider, RestartsInPlace
 from etcdtui.providers.capabilities import DataInspectable, HasHosts, has_hosts, managed
 from etcdtui.providers.inspection import HasMounts
-from etcdtui.providers.offline.data_dir import StoredData, find_gap, newest, stored_cluster_id
+from etcdtui.providers.offline.data_dir import DataDamaged, StoredData, find_gap, newest, stored_cluster_id
 from etcdtui.providers.settings.node_config import HasNodeConfig
+from etcdtui.providers.traits import traits
 
 REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies all data"
 UNDO = "if a restore or recovery was interrupted, resume or undo it on the machine that started it"
+CHECK_DISK = "check the host and its data disk, and try again"
 START_OTHERS = "start the others first; if they cannot form a quorum, recover the quorum from one of them"
 
 
@@ -50,19 +52,30 @@ def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData 
 
 
 def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefused]:
-    """Return a refusal for each node whose data disk is not mounted. Unreadable nodes are omitted."""
+    """Return a refusal for each reachable node whose data disk is not mounted, or may not be."""
 
     def refusal(name: str) -> GuardRefused | None:
-        with contextlib.suppress(ProviderError, OutcomeUnknown):
-            if isinstance(provider, HasMounts) and (mounts := provider.node_storage(name).missing()):
-                return GuardRefused(*refuse_missing(name, mounts))
-        return None
+        try:
+            return _missing_mount(provider, name)
+        except ConnectionLost:
+            return None
+        except (ProviderError, OutcomeUnknown) as error:
+            return GuardRefused(f"the mounts of {sanitize(name)} are unknown: {error.message}", CHECK_DISK)
 
     with ThreadPoolExecutor() as pool:
         return {name: own for name, own in zip(names, pool.map(refusal, names), strict=True) if own}
 
 
-def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState) -> str:
+def _missing_mount(provider: Provider, name: str) -> GuardRefused | None:
+    mounts = provider.node_storage(name).missing() if isinstance(provider, HasMounts) else ()
+    return GuardRefused(*refuse_missing(name, mounts)) if mounts else None
+
+
+def unread_warning(node: str, data: Unknown) -> Note:
+    return warning(sanitize(f"not checked: the data of {node} ({data.reason})", 400))
+
+
+def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState) -> str | Unknown:
     """Return the reason why a step must not touch its node's data, or an empty string if it may.
 
     While a cluster is down, only the data can reveal that the node now belongs to another cluster or member.
@@ -81,9 +94,11 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState
         ):
             return ""
         data = provider.inspect_data(name)
-    except ProviderError:
-        # Do not block the step: damaged data is a reason to restore, and unreadable data proves nothing.
+    except DataDamaged:
+        # Damaged data is a reason to restore.
         return ""
+    except (ProviderError, OutcomeUnknown) as error:
+        return Unknown(error.message)
     if data.empty:
         return ""
     if member is not None and data.member_id != member:
@@ -110,10 +125,14 @@ class StartCheck:
     """Whether overriding the problem can lose writes that no running member has."""
     awaits_others: bool = False
     """Whether the problem may disappear once the other nodes have a quorum."""
+    warnings: tuple[Note, ...] = ()
+    is_unread: bool = False
+    """Whether the data could not be read."""
 
-    def sentence(self) -> str:
-        """Describe the node's data, or return an empty string if it is unknown."""
-        return f"{sanitize(self.node)}: {self.held.sentence()}" if self.held is not None else ""
+    def notes(self) -> tuple[Note | str, ...]:
+        """Describe the node's data for the review, and the checks that could not run."""
+        held = [f"{sanitize(self.node)}: {self.held.sentence()}"] if self.held is not None else []
+        return (*held, *self.warnings)
 
     def guards(self) -> tuple[Check, ...]:
         """Return a guard that blocks the start unless the operator overrides it, if there is a problem.
@@ -182,15 +201,20 @@ def awaits_kubelet(provider: Provider, node: Node) -> bool:
 
 
 def check_start(provider: Provider, state: ClusterState, name: str) -> StartCheck:
-    """Check whether a node can safely start as its previous member. Raises ProviderError.
+    """Check whether a node can safely start as its previous member.
 
     The check is skipped for a running node and for providers that cannot inspect data.
+    Data that is always out of reach, as in a container without a mount, `is_unread`.
+    Raises ProviderError if a read fails.
     """
-    check = _check_data(provider, state, name)
-    is_suspect = check.held is not None and (check.held.empty or check.problem)
-    if is_suspect and (refusal := unmounted(provider, [name]).get(name)):
-        return StartCheck(name, check.held, refusal.message, refusal.hint)
-    return check
+    try:
+        check = _check_data(provider, state, name)
+        is_suspect = check.held is not None and (check.held.empty or check.problem)
+        refusal = _missing_mount(provider, name) if is_suspect else None
+    except OutcomeUnknown as error:
+        # A read has changed nothing.
+        raise NodeError(error.message, CHECK_DISK) from None
+    return StartCheck(name, check.held, refusal.message, refusal.hint) if refusal else check
 
 
 def _check_data(provider: Provider, state: ClusterState, name: str) -> StartCheck:
@@ -202,34 +226,53 @@ def _check_data(provider: Provider, state: ClusterState, name: str) -> StartChec
         return StartCheck(name)
     try:
         held = provider.inspect_data(name)
-    except (ProviderError, OutcomeUnknown) as error:
-        # A node in an unknown state may be running and modifying its files, or its host may hang.
-        if unknown or isinstance(error, NotOffered):
-            return StartCheck(name)
+    except NotOffered as error:
+        return _check_out_of_reach(provider, state, name, Unknown(error.message))
+    except DataDamaged as error:
+        # A node in an unknown state may be running and modifying its files. In any case, it has data.
+        if unknown:
+            return StartCheck(name, warnings=(unread_warning(name, Unknown(error.message)),))
         raise
     if held.empty:
         check = _check_empty(provider, state, node, held)
         return (
             replace(check, hint=f"{UNDO}; else {check.hint}", awaits_others=False) if held.archived else check
         )
-    if held.members != 1 and (where := _force_new_source(provider, name)):
+    where = "" if held.members == 1 else attempt(lambda: _force_new_source(provider, name))
+    warnings: tuple[Note, ...] = ()
+    if isinstance(where, Unknown):
+        warnings = (
+            warning(sanitize(f"not checked: whether {name} has {FORCE_NEW_CLUSTER} ({where.reason})")),
+        )
+    elif where:
         text = f"{sanitize(name)} has {FORCE_NEW_CLUSTER} set, which would split it from the cluster"
         return StartCheck(name, held, text, f"remove the setting from {sanitize(where, 200)}")
     last = last_seen(held.cluster_id, state).get(held.member_id)
     if last is None or held.raft_index >= last.raft_index or _is_outdated(state, last):
-        return StartCheck(name, held)
+        return StartCheck(name, held, warnings=warnings)
     text = f"{sanitize(name)} holds older data than before: {held.sentence()}"
     was = f"at {last.when} it was at revision {last.revision}, raft index {last.raft_index}"
-    return StartCheck(name, held, f"{text}; {was}", overridable=True)
+    return StartCheck(name, held, f"{text}; {was}", overridable=True, warnings=warnings)
+
+
+def _check_out_of_reach(provider: Provider, state: ClusterState, name: str, data: Unknown) -> StartCheck:
+    """Without a leader, nodes that have lost their data could elect one among themselves."""
+    check = StartCheck(name, warnings=(unread_warning(name, data),), is_unread=True)
+    if state.leader_id is not None or quorum_to_elect(state) == 1 or traits(provider).has_volumes:
+        return check
+    text = (
+        f"the data of {sanitize(name)} cannot be read, and without it the node could found an empty cluster"
+    )
+    hint = "check that its data directory has files in member/wal, and override if it does"
+    return replace(check, problem=text, hint=hint, overridable=True)
 
 
 def _force_new_source(provider: Provider, node: str) -> str:
-    """Return the file in which force-new-cluster is enabled; empty if it is not, or if that is unknown."""
-    if isinstance(provider, HasHosts) and isinstance(provider, HasNodeConfig):
-        with contextlib.suppress(ProviderError, OutcomeUnknown):
-            if is_enabled(settings := provider.node_config(node).settings, FORCE_NEW_CLUSTER):
-                return settings.values[FORCE_NEW_CLUSTER].where
-    return ""
+    """Return the file in which force-new-cluster is enabled; empty if it is not. Raises ProviderError."""
+    if not (isinstance(provider, HasHosts) and isinstance(provider, HasNodeConfig)):
+        return ""
+    settings = provider.node_config(node).settings
+    return settings.values[FORCE_NEW_CLUSTER].where if is_enabled(settings, FORCE_NEW_CLUSTER) else ""
 
 
 def check_votes(provider: Provider, state: ClusterState, check: StartCheck) -> StartCheck:
@@ -337,7 +380,10 @@ def _data_of_others(
                 unread.append(other.name)
             else:
                 data[other.name] = provider.inspect_data(other.name)
-        except ProviderError:
-            # Ignore errors from a running node, because its files can change while they are read.
-            unread += [other.name] if other.run_state.has_ended else []
+        except (ProviderError, OutcomeUnknown) as error:
+            # The files of a running node can change while they are read, and those of a pod are in use.
+            row = state.row_of_node(other.name)
+            is_in_use = isinstance(error, DataDamaged) or traits(provider).has_volumes
+            if other.run_state.has_ended or not (is_in_use or (row and row.reading.answered)):
+                unread.append(other.name)
     return data, unread

@@ -24,6 +24,7 @@ from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.parse import describe, load, trust_anchor
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.setup import bootstrap
 from etcdtui.providers.ssh.connection.shell import HostCommand
@@ -156,16 +157,18 @@ def _writable_dir(data_dir: str) -> str:
 
 
 _MOVE_DATA = Script(
+    EXISTS,
     r"""
-[ -e "$1" ] || { echo "no data there"; exit 0; }
+exists "$1" || { echo "no data there"; exit 0; }
 to=$1.destroyed.$(date -u +%Y%m%dT%H%M%SZ) || exit
 mv -T -- "$1" "$to" && echo "data moved to $to"
 """,
     needs="date mv",
 )
 _DELETE_DATA = Script(
+    EXISTS,
     r"""
-[ -e "$1" ] || { echo "no data there"; exit 0; }
+exists "$1" || { echo "no data there"; exit 0; }
 rm -rf -- "$1" && echo "deleted $1"
 """,
     needs="rm",
@@ -509,7 +512,7 @@ class MemberInstall:
                 "create a new plan",
                 final=True,
             )
-        if data and not text and not self.run(["test", "-e", f"{self.data}/member"]).code:
+        if data and not text and self.host.exists(f"{self.data}/member"):
             raise NodeError(
                 f"{self.host.name}: {self.data} contains member data, but {self.config} is missing, "
                 "so its cluster is unknown",

@@ -18,6 +18,7 @@ from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import BACKDATE_PERIOD, utc_now
+from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.setup.bootstrap import PreflightResult, changes, is_bootstrapped
 from etcdtui.providers.ssh.bootstrap import files
@@ -42,6 +43,7 @@ FSYNC_SAMPLES = 100
 # no files behind.
 PROBE = Script(
     SAFELY,
+    EXISTS,
     r"""
 data=$1 config=$2 unit=$3 program=$4 folders=$5 tools=$6 names=$7; shift 7
 echo "clock $(date +%s.%N)"
@@ -56,11 +58,12 @@ for port in "$@"; do
     fi
 done
 if [ -d "$data" ]; then
-    if [ -r "$data" ] && [ -x "$data" ]; then
-        if [ -n "$(ls -A "$data" | head -n 1)" ]; then echo "data full"; else echo "data empty"; fi
+    if [ -x "$data" ] && names=$(ls -A "$data" 2>/dev/null); then
+        if [ -n "$names" ]; then echo "data full"; else echo "data empty"; fi
     else echo "data hidden"; fi
 elif [ -e "$data" ]; then echo "data file"
-else echo "data absent"; fi
+elif is_absent "$data"; then echo "data absent"
+else echo "data hidden"; fi
 if [ -e "$config" ]; then
     echo "config $(grep -c 'written by etcdtui' "$config" 2>/dev/null)"
     grep -q 'written by etcdtui' "$config" 2>/dev/null && sed 's/^/set /' "$config"

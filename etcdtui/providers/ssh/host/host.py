@@ -7,19 +7,24 @@ import json
 import threading
 import time
 from collections.abc import Container, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from etcdtui.errors import ManagedElsewhere, NodeError, ProviderError
+from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import newer
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.effective import ReadFile, read_settings
 from etcdtui.model.settings.environment import read_environment_file
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.model.untrusted import read_json
+from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.connection.read_ahead import ReadAhead
+from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.shell import TAKE, CommandLost, Shell, Watch, checked
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.host.detect import detection as detect
@@ -98,7 +103,8 @@ RETIRED = "retired"
 """Name of the record that stores a decommissioned host's former service, for setting the host up again."""
 RECORDS = ".local/state/etcdtui"
 """Directory under the login account's home that stores the command lines of stopped etcd processes."""
-_IS_GONE = Script('[ -x "$(dirname "$1")" ] && [ ! -e "$2" ]', needs="dirname")
+_IS_GONE = Script(EXISTS, '[ -x "$(dirname "$1")" ] && is_absent "$2"', needs="dirname")
+_EXISTS = Script(EXISTS, '! exists "$1" || echo yes')
 _KEEP = Script(
     TAKE,
     "umask 077; ",
@@ -133,11 +139,15 @@ class Host:
         """Whether a full probe has succeeded."""
         self.available = False
         """Whether the host is free: as far as known, it runs no member and is not set up for one."""
+        self.unlisted = ""
+        """`ProbeResult.unlisted` of the last full probe."""
         self._beside: frozenset[str] | None = None
         """Units of other clusters' members, recorded when the host was decommissioned. None until loaded."""
         self.hints = Hints()
         self._read_ahead: dict[str, bytes | None] = {}
         """The files that came with the first probe. The next full probe drops them."""
+        self._read_errors: dict[str, str] = {}
+        """By path, the errors of the files that the detection could not read, or did not find."""
         self._last_probe: ProbeResult | None = None
         self._watch: Watch | None = None
         self._last_full_probe = float("-inf")
@@ -207,17 +217,23 @@ class Host:
         pid_file = self.configured.pid_file
         args = probe_arguments(unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS)
         if full:
-            probe = parse_probe(self._run_survey(script(FULL_PROBE, *args), timeout))
+            result = self._run_survey(script(FULL_PROBE, *args), timeout)
+            probe = parse_probe(checked(result, f"{self.name}: its probe has failed").text)
         else:
             if self._watch is None or self._watch.args != tuple(args):
                 self.stop_probing()
                 self._watch = Watch(self.name, self.connection, PROBE, args)
             probe = parse_probe(self._watch.ask(timeout * self.connection.time_factor))
+            is_blind = probe.hides_processes and not probe.processes and not unit
+            if is_blind and self.shell.has_passwordless_root():
+                probe = parse_probe(self.shell.run_privileged(script(PROBE, *args), timeout=timeout).text)
             if self._last_probe is not None:
                 probe.owner = self._last_probe.owner
                 runners = {process.pid: process.runner for process in self._last_probe.processes}
                 for process in probe.processes:
                     process.runner = runners.get(process.pid, "")
+        if not probe.has_searched:
+            raise NodeError(f"{self.name}: its processes cannot be listed", "check that grep works there")
         probe = detect.exclude_unrelated_processes(probe, self.configured, detected, self.shell.uid)
         if full:
             exclude_others(probe, self.configured, detected, self._read)
@@ -229,10 +245,10 @@ class Host:
             probe.processes = [process for process in probe.processes if process.unit != name]
         return probe
 
-    def _run_survey(self, argv: Sequence[str], timeout: float) -> str:
-        """Return the output of a full probe. The first one also reads all that the detection will need."""
+    def _run_survey(self, argv: Sequence[str], timeout: float) -> CommandResult:
+        """Return the result of a full probe. The first one also reads all that the detection will need."""
         if self._beside is not None:
-            return self.shell.run_privileged(argv, timeout=timeout).text
+            return self.shell.run_privileged(argv, timeout=timeout)
         hinted = () if self._last_probe else tuple(self.hints.files)
         command = ReadAhead(hinted, argv)
         record, result = self.shell.run_both(self._record_reader(RETIRED), command.argv, timeout)
@@ -241,7 +257,7 @@ class Host:
         if hinted:
             # The files that are still needed are added again.
             self.hints.files = []
-        return result.text
+        return result
 
     def _load_other_units(self, record: str | None = None) -> frozenset[str]:
         if (units := self._beside) is None:
@@ -279,8 +295,26 @@ class Host:
             # The manifest is not at the path that was probed, so probe again.
             probe = self._run_probe(detected, timeout, full=True)
         self.etcd = DetectedService() if self._was_decommissioned(probe, detected) else detected
-        self.available = self._is_available(probe)
+        self.unlisted = probe.unlisted
+        self.available = self._is_available(probe) and self._unread_settings(probe) is None
         return probe
+
+    def unread_settings(self) -> Unknown | None:
+        """Return why the detected settings may be incomplete. etcd may then use another data directory."""
+        return self._unread_settings(self._last_probe or ProbeResult())
+
+    def _unread_settings(self, probe: ProbeResult) -> Unknown | None:
+        if self.etcd.unit and not probe.unit:
+            return Unknown(f"{self.name}: systemctl does not show {self.etcd.unit}")
+        config = "" if self.etcd.contained else parse_flags(self.etcd.argv).get("config-file", "")
+        for path in (config, *environment_files(probe.unit)):
+            if (error := self._read_errors.get(path)) and attempt(partial(self.exists, path)) is not False:
+                return Unknown(error)
+        return None
+
+    def exists(self, path: str) -> bool:
+        """Return whether a path exists, without a prompt. Raises NodeError if that is unknown."""
+        return bool(checked(self.shell.run_privileged(script(_EXISTS, path)), self.name).out)
 
     def _runs(self, probe: ProbeResult) -> bool:
         """Return whether etcd is running. If a pid file is configured, only that process is considered."""
@@ -329,12 +363,14 @@ class Host:
             raise ManagedElsewhere(message, hint, row.procedures, row.is_distribution)
 
     def require_stopped(self, what: str) -> ProbeResult:
-        """Run a full probe and return it. Raises NodeError if etcd is running."""
+        """Run a full probe and return it. Raises NodeError if etcd is running, or may be."""
         probe = self.probe(full=True)
         state, detail, _ = describe(probe, self.etcd, self.configured, "")
         waits = probe.unit.get("SubState") == "auto-restart"
         if waits or state.has_process:
             raise NodeError(f"{self.name}: etcd is running ({detail}) and cannot be {what}", "stop it first")
+        if state is RunState.UNKNOWN and (probe.hides_pidfile or (self.etcd.unit and not probe.unit)):
+            raise NodeError(f"{self.name}: etcd may be running ({detail}) and cannot be {what}")
         return probe
 
     def forget(self, detected: DetectedService | None = None) -> None:
@@ -352,19 +388,25 @@ class Host:
         return self.probe(full=True)
 
     def text(self, path: str) -> str:
-        """Return a file's text, or an empty string if it does not exist. May prompt for the sudo password."""
+        """Return a file's text, or an empty string if it does not exist. May prompt for the sudo password.
+
+        Raises NodeError if it cannot be read, because an edit of the empty text would drop its content.
+        """
         if not path:
             return ""
         result = self.shell.run_privileged(["cat", "--", path])
         if result.code and self.shell.root is Root.PASSWORD:
             result = self.shell.sudo(["cat", "--", path])
-        return "" if result.code else result.text
+        return "" if result.code and not self.exists(path) else checked(result, self.name).text
 
     def _read(self, path: str) -> str:
         try:
-            return self._read_bytes(path).decode("utf-8", "replace")
-        except NodeError:
+            content = self._read_bytes(path)
+        except NodeError as error:
+            self._read_errors[path] = error.message
             return ""
+        self._read_errors.pop(path, None)
+        return content.decode("utf-8", "replace")
 
     def _read_bytes(self, path: str) -> bytes:
         """Read a file that every connection to this host needs. Raises NodeError."""

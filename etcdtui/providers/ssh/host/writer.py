@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from etcdtui.providers.preludes import LIKE
+from etcdtui.providers.preludes import EXISTS, LIKE
 from etcdtui.providers.script import Script
 
 WRITER = Script(
+    EXISTS,
     LIKE,
     r"""
 fail() { echo "$*" >&2; exit 1; }
@@ -101,7 +102,7 @@ for path; do
     file=$(real "$path"); owner=
     read -r mode size content end && [ "$end" = end ] || fail "$path: only a part of it arrived"
     mkdir -p -- "${file%/*}/"
-    if [ -e "$file" ]; then
+    if exists "$file"; then
         [ -e "$file.$backup" ] || [ -e "$file.$backup.absent" ] || back_up "$file" "$file.$backup"
     else
         [ -e "$file.$backup" ] || : > "$file.$backup.absent"
@@ -124,7 +125,7 @@ set -e
 backup=before-$1 undone=undone-$1; shift
 for path; do
     file=$(real "$path")
-    [ -e "$file.$backup" ] || [ -e "$file.$backup.absent" ] || continue
+    exists "$file.$backup" || exists "$file.$backup.absent" || continue
     if [ -e "$file.$backup" ]; then commit "$file.$backup" "$file" "$file.$undone"
     else
         [ ! -e "$file" ] || mv -fT -- "$file" "$file.$undone"
@@ -138,8 +139,8 @@ READ = Script(
     WRITER,
     r"""
 set -e
-[ -e "$1" ] || { [ ! -d "$(dirname "$1")" ] || [ -x "$(dirname "$1")" ] || fail "$1: not readable"; exit 0; }
+exists "$1" || exit 0
 echo present; base64 < "$1"
 """,
-    needs="base64 dirname",
+    needs="base64",
 )

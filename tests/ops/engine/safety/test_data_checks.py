@@ -25,7 +25,7 @@ from etcdtui.ops.engine.safety.data_checks import (
     check_start,
     foreign_data,
 )
-from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.offline.data_dir import DataDamaged, StoredData
 from tests.ops.random_worlds import peer
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, simple
@@ -51,7 +51,7 @@ class Disks(PlanningProvider):
     def inspect_data(self, node: str) -> StoredData:
         self.asked.append(node)
         if (data := self.held[node]) is None:
-            raise NodeError(f"{node}: damaged")
+            raise DataDamaged(f"{node}: damaged", "", is_database=True)
         return data
 
 
@@ -153,9 +153,9 @@ def test_data_older_than_last_seen_needs_override() -> None:
     assert (verdict.ok, verdict.overridable) == (False, True)
     assert verdict.reason == f"{check.problem}; {REPLACE}"
     assert check.accepted() == 98
-    assert check.sentence().startswith("n3: revision 10")
+    assert check.notes()[0].startswith("n3: revision 10")
     well = check_start(Disks(n3=full(3)), ONE_DOWN, "n3")
-    assert (well.accepted(), StartCheck("n3").accepted(), StartCheck("n3").sentence()) == (UNSET, UNSET, "")
+    assert (well.accepted(), StartCheck("n3").accepted(), StartCheck("n3").notes()) == (UNSET, UNSET, ())
 
 
 def test_node_with_unknown_state_is_checked_too() -> None:
@@ -163,13 +163,15 @@ def test_node_with_unknown_state_is_checked_too() -> None:
     late = tuple(replace(n, run_state=RunState.UNKNOWN) if n.name == "n3" else n for n in ONE_DOWN.nodes)
     shot = replace(ONE_DOWN, nodes=late)
     assert "n3 has lost its data" in check_start(Disks(n3=EMPTY), shot, "n3").problem
-    assert check_start(Disks(n3=None), shot, "n3") == StartCheck("n3")
+    changing = check_start(Disks(n3=None), shot, "n3")
+    assert (changing.problem, changing.warnings[0].text) == ("", "not checked: the data of n3 (n3: damaged)")
 
     class Hangs(Disks):
         def inspect_data(self, node: str) -> StoredData:
             raise OutcomeUnknown(f"{node}: `sh` has not ended after 60 s")
 
-    assert check_start(Hangs(), shot, "n3") == StartCheck("n3")
+    with pytest.raises(NodeError, match="has not ended"):
+        check_start(Hangs(), shot, "n3")
 
 
 def read(wall_time: float, index: int, term: int = 5, taken_at: float = 0.0) -> ClusterState:

@@ -263,7 +263,10 @@ class DataDir:
             self.staged = None
             return replace(staged[1], path=files.path)
         with self.host.shell.series():
-            return inspect(self.host.name, files)
+            data = inspect(self.host.name, files)
+        if data.empty and (unread := self.host.unread_settings()):
+            raise NodeError(unread.reason, "it may name another data directory")
+        return data
 
     def data_files(self) -> ShellFiles:
         """Return read-only access to the database and the WAL."""

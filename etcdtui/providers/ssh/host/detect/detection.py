@@ -24,7 +24,13 @@ from etcdtui.providers.ssh.host.detect.manifest import (
     runs_member,
 )
 from etcdtui.providers.ssh.host.detect.pod_name import PodName
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process, StoppedContainer, host_path
+from etcdtui.providers.ssh.host.detect.probe import (
+    ProbeResult,
+    Process,
+    StoppedContainer,
+    host_path,
+    with_host_paths,
+)
 from etcdtui.providers.ssh.host.detect.servers import (
     RKE2_ANNOTATION,
     etcd_settings,
@@ -325,7 +331,7 @@ def _detect(
         return known
     containers = [container for container in probe.stopped if _starts_etcd(container.argv)]
     if containers and not at_boot:
-        return _stopped(containers)
+        return _stopped(containers, read)
     if units := at_boot or list(probe.candidates):
         return _one_of(units)
     if probe.strangers:
@@ -351,7 +357,7 @@ def _starts_etcd(argv: Sequence[str]) -> bool:
     return bool(argv) and (is_server(argv[0]) or "/etcd/" in argv[0])
 
 
-def _stopped(containers: Sequence[StoppedContainer]) -> DetectedService:
+def _stopped(containers: Sequence[StoppedContainer], read: ReadFile) -> DetectedService:
     """Return the service for a stopped etcd container, so that it can be started again."""
     if len(containers) > 1:
         names = ", ".join(f"{candidate.tool} {candidate.name}" for candidate in containers)
@@ -359,17 +365,20 @@ def _stopped(containers: Sequence[StoppedContainer]) -> DetectedService:
             why=f"several stopped containers run etcd: {names}; start the right one on the host"
         )
     (container,) = containers
-    settings = parse_flags(container.argv)
-    for path in ("data-dir", "wal-dir"):
-        # These paths are inside the container and are not valid on the host.
-        settings.pop(path, None)
+
+    def read_mounted(path: str) -> str:
+        return read(outside) if (outside := host_path(path, container.mounts)) else ""
+
+    # An entrypoint script may choose another data directory than etcd's default.
+    cwd = container.cwd if is_server(container.argv[0]) else ""
+    settings = read_settings(container.argv, container.env, read_mounted, cwd)
     return DetectedService(
         manager=ServiceManager.SUPERVISED,
         supervisor=supervisor_of_tool(container.tool),
         service=container.id[:12],
         label=container.name,
         argv=container.argv,
-        settings=settings,
+        settings=with_host_paths(settings, container.mounts),
         contained=True,
     )
 

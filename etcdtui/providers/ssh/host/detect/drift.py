@@ -7,6 +7,7 @@ from etcdtui.model.findings.hosts import HostFacts, failed_login, missing_tool, 
 from etcdtui.model.health import Finding
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.state.membership import hardening_changes
+from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.host.detect.mounts import host_storage
 from etcdtui.providers.ssh.host.detect.supervision import Action
@@ -21,9 +22,12 @@ def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
     has_etcd, config_file = not host.available, parse_flags(host.etcd.argv).get("config-file", "")
     lost_file = "" if has_etcd or host.etcd.settings else config_file
     unmounted = host_storage(host).missing() if is_suspect and not has_etcd else ()
+    etcd: Presence = PRESENT if has_etcd else ABSENT
+    if host.unlisted and not has_etcd:
+        etcd = Unknown(f"{host.unlisted} has failed, so a stopped etcd cannot be found")
     starts_empty = _starts_empty(host)
     return HostFacts(
-        host.name, address, has_etcd, host.mismatches, starts_empty, needs_password, lost_file, unmounted,
+        host.name, address, etcd, host.mismatches, starts_empty, needs_password, lost_file, unmounted,
         host.silence,
     )  # fmt: skip
 

@@ -11,6 +11,8 @@ from typing import NamedTuple
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage, refuse_missing
 from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.unknown import PRESENT
+from etcdtui.providers.preludes import LISTABLE
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect.supervision import SUPERVISORS
@@ -20,27 +22,27 @@ FSTAB = "/etc/fstab"
 UNIT_DIRECTORIES = ("/etc/systemd/system", "/run/systemd/system", "/usr/local/lib/systemd/system")
 """Highest precedence first. The operating system's own units, such as tmp.mount, are no data disks."""
 _TABLES = Script(
+    LISTABLE,
     r"""
 fstab=$1 service=$2 wal=$3 database=$4; shift 4
-exec 2>/dev/null
 cut -d ' ' -f 1,2,5 /proc/self/mountinfo | sed 's/^/mounted /'
-sed 's/^/fstab /' "$fstab"; echo
+! exists "$fstab" || sed 's/^/fstab /' "$fstab" || exit; echo
 for folder; do
     for file in "$folder"/*.mount; do
         [ -e "$file" ] || continue
-        printf 'unit %s\n' "$file"; sed 's/^/setting /' "$file"; echo
+        printf 'unit %s\n' "$file"; sed 's/^/setting /' "$file" || exit; echo
     done
     for link in "$folder"/*.wants/*.mount "$folder"/*.requires/*.mount; do
         [ ! -L "$link" ] || printf 'enabled %s\n' "${link##*/}"
     done
 done
 [ -z "$service" ] || systemctl show -p RequiresMountsFor -- "$service" | sed 's/^[^=]*=/needs /'
-is_hidden() { while [ ! -e "$1" ]; do set -- "$(dirname "$1")"; done; [ -d "$1" ] && [ ! -x "$1" ]; }
 set -- "$wal"/*.wal
-if [ -e "$1" ] && [ -e "$database" ]; then echo 'data present'
-elif ! is_hidden "$wal" && ! is_hidden "$database"; then echo 'data absent'; fi
+if state=$(exec 2>&1; listable "$wal"; exists "$1" && exists "$database" && echo present || echo absent)
+then printf 'data %s\n' "$state"
+else printf 'unread %s\n' "${state%%[[:cntrl:]]*}"; fi
 """,
-    needs="cut dirname sed",
+    needs="cut sed",
     optional="systemctl",
 )
 # `readlink -f` fails if a link's target is on the missing disk, and BusyBox has no `readlink -m`.
@@ -53,7 +55,8 @@ for path; do
         case $rest in */*) rest=${rest#*/};; *) rest='';; esac
         case $part in '' | .) continue;; ..) real=${real%/*}; continue;; esac
         if [ -L "$real/$part" ] && [ $((links += 1)) -le 40 ]; then
-            target=$(readlink "$real/$part") rest=$target/$rest
+            target=$(readlink "$real/$part") || exit
+            rest=$target/$rest
             case $target in /*) real='';; esac
         else
             real=$real/$part
@@ -94,8 +97,12 @@ def host_storage(host: Host) -> NodeStorage:
         # The files that name the data directory may be on the missing disk too.
         config = parse_flags(host.etcd.argv).get("config-file", "")
         usual = [config] if config.startswith("/") else [row.data for row in SUPERVISORS if row.data]
-        return read_storage(_runner(host), "/var/lib/etcd", others=usual)._replace(has_data=None)
-    return read_storage(_runner(host), host.etcd.data_dir, host.etcd.wal_dir, host.etcd.unit)
+        storage = NodeStorage(read_storage(_runner(host), "/var/lib/etcd", others=usual).mounts)
+    else:
+        storage = read_storage(_runner(host), host.etcd.data_dir, host.etcd.wal_dir, host.etcd.unit)
+    if storage.data is not PRESENT and (unread := host.unread_settings()):
+        return NodeStorage(storage.mounts, unchecked=unread.reason)
+    return storage
 
 
 def require_mounted(host: Host, data_dir: str, wal_dir: str = "") -> None:
@@ -123,12 +130,14 @@ def read_storage(
         return [rest for word, rest in lines if word == key]
 
     has_data = next((state == "present" for state in values("data")), None)
-    mounted = visible_mounts(values("mounted"))
+    storage = NodeStorage(has_data=has_data, data_error="".join(values("unread")))
+    if not (mounted := visible_mounts(values("mounted"))):
+        raise NodeError("the mount table cannot be read")
     declared = [*_units(lines, values("enabled")), *parse_fstab(values("fstab"))]
     # A path that is mounted needs no lookup, which could hang on a network file system.
     suspects = [own for own in declared if own.bound_from or own.point not in mounted]
-    if not suspects or not mounted:
-        return NodeStorage(has_data=has_data)
+    if not suspects:
+        return storage
     needed = " ".join(values("needs")).split()
     named = (path for own in suspects for path in (own.point, own.bound_from) if path)
     paths = list(dict.fromkeys((database, wal, *others, *named)))
@@ -140,7 +149,7 @@ def read_storage(
         own._replace(is_automatic=own.is_automatic or any(_is_below(path, own.point) for path in needed))
         for own in suspects
     ]
-    return NodeStorage(tuple(_missing([database, wal, *others], suspects, mounted, resolved)), has_data)
+    return storage._replace(mounts=tuple(_missing([database, wal, *others], suspects, mounted, resolved)))
 
 
 def _missing(

@@ -9,6 +9,7 @@ from pathlib import PurePosixPath
 
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.environment import parse_variables
+from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.host.detect.shell_command import SHELLS, may_start_etcd
 from etcdtui.providers.ssh.host.detect.unit import shown_commands
@@ -35,13 +36,17 @@ arguments() { # CMDLINE...: prints "FILE:ARGUMENT" lines
 # This runs every second, so it starts a small, fixed number of processes and avoids the slow pgrep.
 PROBE = Script(
     ARGUMENTS,
+    EXISTS,
     r"""
 unit=$1 manifest=$2 pidfile=$3 deep=$4 data=$6 wal=$8 path=$9 known=${10}
 # Omit values with control characters, because a line break in a path could forge further output.
 line() { case $2 in *[[:cntrl:]]*) echo "$1";; *) printf '%s %s\n' "$1" "$2";; esac; }
 about='' commands='' processes='' shown=''
+[ -r /proc/1/comm ] || echo hidepid
+# grep also fails if a process exits, so only the match in its last input shows that it has worked.
 # shellcheck disable=SC2013
-for p in $(grep -lxE 'etcd|k3s-server' /proc/[0-9]*/comm 2>/dev/null); do
+for p in $(echo etcd | grep -lxE 'etcd|k3s-server' /proc/[0-9]*/comm - 2>/dev/null); do
+    case $p in /proc/*) ;; *) echo searched; break;; esac
     p=${p#/proc/} p=${p%/comm}
     [ -e "/proc/$p/cmdline" ] || continue
     processes="$processes $p" commands="$commands /proc/$p/cmdline"
@@ -64,22 +69,22 @@ fi
 if [ -n "$manifest" ]; then
     if [ -e "$manifest" ]; then echo 'manifest present'
     elif [ -e "$7" ]; then echo 'manifest aside'
-    elif folder=$(dirname "$manifest"); [ -x "$folder" ] || [ ! -e "$(dirname "$folder")" ]; then
-        echo 'manifest absent'
+    elif is_absent "$manifest"; then echo 'manifest absent'
     else echo 'manifest hidden'; fi
 fi
-if [ -n "$pidfile" ] && [ -r "$pidfile" ]; then read -r first < "$pidfile"; printf 'pidfile %s\n' "$first"; fi
+if [ -r "$pidfile" ]; then read -r first < "$pidfile"; printf 'pidfile %s\n' "$first"
+elif [ -n "$pidfile" ] && ! is_absent "$pidfile"; then echo 'pidfile hidden'; fi
 if [ -n "$data" ]; then
     if [ -d "$data" ]; then echo 'data present'
         [ "$deep" = 0 ] || stat -c 'owner %u' -- "$data" 2>/dev/null
-    elif [ -x "$(dirname "$data")" ]; then echo 'data absent'
+    elif [ -x "$(dirname "$data")" ] && is_absent "$data/"; then echo 'data absent'
     else echo 'data hidden'; fi
     for place in "$data" "$wal"; do
         [ -n "$place" ] || continue
         # If the directory is not accessible, measure its parent instead, unless it is a mount point.
         until stat -f -c 'space %a %b %S' -- "$place" 2>/dev/null; do
             [ "$place" != / ] && ! grep -qF " $place " /proc/mounts || break
-            place=$(dirname "$place")
+            place=$(dirname "$place") || break
         done
     done
 fi
@@ -157,15 +162,9 @@ class Process:
         return unit_of(self.cgroup)
 
     def on_host(self, settings: Mapping[str, str]) -> dict[str, str]:
-        """Return the settings with container data paths translated to host paths.
-
-        Unmounted paths are dropped.
-        """
-        out = dict(settings)
-        for key in ("data-dir", "wal-dir") if self.contained and not self.in_pod else ():
-            if path := host_path(out.pop(key, "") or "/", self.mounts):
-                out[key] = path
-        return out
+        return (
+            with_host_paths(settings, self.mounts) if self.contained and not self.in_pod else dict(settings)
+        )
 
     @property
     def in_pod(self) -> bool:
@@ -196,11 +195,22 @@ class StoppedContainer:
     id: str
     name: str
     argv: tuple[str, ...] = ()
+    env: dict[str, str] = field(default_factory=dict)
+    cwd: str = "/"
+    mounts: dict[str, str] = field(default_factory=dict)
+    """As `Process.mounts`. The directory is empty for a volume that is mounted only while it is in use."""
 
 
 @dataclass(slots=True)
 class ProbeResult:
     processes: list[Process] = field(default_factory=list)
+    has_searched: bool = False
+    """Whether the search for processes has finished."""
+    hides_processes: bool = False
+    """Whether /proc hides the processes of other accounts."""
+    hides_pidfile: bool = False
+    unlisted: str = ""
+    """The tool that has failed to list the units or the stopped containers, if any."""
     unit: dict[str, str] = field(default_factory=dict)
     manifest: str = ""
     """``present``, ``aside`` (moved away by etcdtui), ``absent`` or ``hidden`` (unreadable directory).
@@ -242,7 +252,14 @@ def host_path(path: str, mounts: Mapping[str, str]) -> str:
     """Translate a path in a container, given the host directory of each mount point. Empty if unmounted."""
     inside = PurePosixPath(path)
     nearest = max(filter(inside.is_relative_to, mounts), key=len, default=None)
-    return "" if nearest is None else str(mounts[nearest] / inside.relative_to(nearest))
+    return str(mounts[nearest] / inside.relative_to(nearest)) if nearest and mounts[nearest] else ""
+
+
+def with_host_paths(settings: Mapping[str, str], mounts: Mapping[str, str]) -> dict[str, str]:
+    """Translate a container's data and WAL directories. Both are dropped unless the host has both."""
+    paths = {key: host_path(settings[key], mounts) for key in ("data-dir", "wal-dir") if settings.get(key)}
+    others = {key: value for key, value in settings.items() if key not in paths}
+    return others | paths if all(paths.values()) else others
 
 
 def unit_of(cgroup: str) -> str:
@@ -315,7 +332,14 @@ def parse_probe(text: str) -> ProbeResult:
             probe.unit[key] = f"{probe.unit[key]}\n{value}" if key in probe.unit else value
         elif word == "manifest":
             probe.manifest = rest
+        elif word == "searched":
+            probe.has_searched = True
+        elif word == "unlisted":
+            probe.unlisted = rest
+        elif word == "hidepid":
+            probe.hides_processes = True
         elif word == "pidfile":
+            probe.hides_pidfile = rest == "hidden"
             probe.pidfile = int(rest) if rest.strip().isdecimal() else None
         elif word == "data":
             probe.data = rest
@@ -346,6 +370,14 @@ def parse_probe(text: str) -> ProbeResult:
             probe.stopped.append(StoppedContainer(parts[0], parts[1], parts[2]))
         elif word == "argument" and probe.stopped:
             probe.stopped[-1].argv += (rest,)
+        elif word == "variable" and probe.stopped:
+            key, _, value = rest.partition("=")
+            probe.stopped[-1].env[key] = value
+        elif word == "workdir" and probe.stopped:
+            probe.stopped[-1].cwd = rest or "/"
+        elif word == "volume" and probe.stopped:
+            target, _, source = rest.partition("|")
+            probe.stopped[-1].mounts[target] = source
         elif word == "pod" and rest.startswith("/"):
             probe.pods.append(rest)
         elif process is not None:

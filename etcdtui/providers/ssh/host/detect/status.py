@@ -85,7 +85,8 @@ def _systemd(
     active, sub = unit.get("ActiveState", ""), unit.get("SubState", "")
     process = unit_process(probe)
     if unit.get("LoadState") == "not-found" or not active:
-        return _outside_unit(probe, detected, RunState.UNKNOWN, [f"unit {detected.unit} not found"])
+        why = f"unit {detected.unit} not found" if unit else f"systemctl does not show {detected.unit}"
+        return _outside_unit(probe, detected, RunState.UNKNOWN, [why])
     state = _STATES.get(active, RunState.UNKNOWN)
     if sub == "auto-restart":
         state = RunState.FAILED
@@ -106,7 +107,7 @@ def _systemd(
         parts.append(_EXIT.get(code, f"{unit.get('Result', '')}, exit status {code}"))
     if (restarts := unit.get("NRestarts", "0")) not in ("", "0"):
         parts.append(f"restarted {plural(int(restarts), 'time')} by systemd" if restarts.isdecimal() else "")
-    if state is RunState.RUNNING and process is None:
+    if state is RunState.RUNNING and process is None and not probe.hides_processes:
         if detected.server is not None and active != "deactivating":
             state = RunState.STARTING
         parts.append(Mismatch("the unit is active but has no etcd process"))
@@ -188,6 +189,8 @@ def _process(
     if others:
         wrong = Mismatch(f"the pid file {configured.pid_file} points to another process")
         return RunState.RUNNING, [f"pid {others[0].pid}", wrong], others[0]
+    if probe.hides_pidfile and (probe.processes or probe.strangers):
+        return RunState.UNKNOWN, [f"the pid file {configured.pid_file} cannot be read"], None
     if probe.pidfile is not None:
         return RunState.STOPPED, [f"pid {probe.pidfile} of {configured.pid_file} is gone"], None
     if detected.respawns:

@@ -167,8 +167,11 @@ names=$(printf '%s\n' "$matches" | sed -n 's/^etcd //p' | while read -r name; do
     esac
 done)
 # Query all units in one call. There may be many, and some only mention etcd.
-[ -z "$names" ] || systemctl show -pId -pUnitFileState -pActiveState -pExecStart -- $names 2>/dev/null |
-    sed 's/^/likely /'
+if [ -n "$names" ]; then
+    listed=$(systemctl show -pId -pUnitFileState -pActiveState -pExecStart -- $names 2>/dev/null) ||
+        is_absent /run/systemd/system || echo 'unlisted systemctl'
+    printf '%s\n' "$listed" | sed 's/^/likely /'
+fi
 # The services of k3s, RKE2 and k0s, and the files that add to their configuration.
 names=$(printf '%s\n' "$matches" | sed -n '/@[.]service$/d; s/^server //p')
 [ -z "$names" ] || systemctl show -pId -pUnitFileState -pActiveState -pSubState -pExecStart -pEnvironment \
@@ -185,13 +188,30 @@ for file in /etc/rancher/*/*.d/*.yaml /etc/rancher/*/*.d/*.yml; do
 done
 # Inspect stopped containers, because nothing else reveals their etcd.
 path='{{println .Path}}' arguments='{{range .Args}}{{println .}}{{end}}'
+variables='{{range .Config.Env}}{{println "variable" .}}{{end}}workdir {{.Config.WorkingDir}}'
+volumes='{{range .Mounts}}{{.Type}}|{{.Destination}}|{{.Source}}|'
+volumes=$volumes'{{if eq (print .Type) "volume"}}{{.Name}}{{end}}{{println}}{{end}}'
 [ -n "$processes" ] || for tool in docker podman nerdctl; do
     command -v "$tool" >/dev/null || continue
-    "$tool" ps -a --no-trunc --format '{{.ID}} {{.Names}} {{.Command}}' 2>/dev/null |
+    case $tool in podman) state=/var/lib/containers;; *) state=/var/lib/$tool;; esac
+    # An engine without a state directory has never had a container.
+    listed=$("$tool" ps -a --no-trunc --format '{{.ID}} {{.Names}} {{.Command}}' 2>/dev/null) ||
+        is_absent "$state" || echo "unlisted $tool"
+    printf '%s\n' "$listed" |
         grep -E '^[^ ]+ [^ ]+ .*etcd' | while read -r id name _; do
             line stopped "$tool $id $name"
             "$tool" inspect --format "$path$arguments" "$id" 2>/dev/null |
                 sed '/^$/d; s/^/argument /'
+            "$tool" inspect --format "$variables" "$id" 2>/dev/null |
+                sed -nE '/[Pp][Aa][Ss][Ss][Ww]/d; /^(variable ETCD_|workdir )/p'
+            "$tool" inspect --format "$volumes" "$id" 2>/dev/null |
+                while IFS='|' read -r kind target source volume; do
+                    # Volumes with a driver or with options look empty while no container uses them.
+                    [ "$kind" != volume ] ||
+                        kind=$("$tool" volume inspect --format '{{.Driver}}{{len .Options}}' "$volume")
+                    case $kind in '') continue;; bind | local0) ;; *) source='';; esac
+                    line volume "$target|$source"
+                done
         done
 done
 folders='' static='s/^[[:space:]]*"?staticPodPath"?:[[:space:]]*"?([^",]*[^",[:space:]]).*/\1/p'

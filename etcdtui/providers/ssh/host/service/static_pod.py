@@ -137,7 +137,7 @@ class StaticPod:
                 f"{host.name}: {self._manifest} is missing, so etcd would not start again", "put it back"
             )
         wal = host.etcd.wal_dir or f"{host.etcd.data_dir}/member/wal"
-        if host.etcd.data_dir.startswith("/") and host.shell.sudo(["test", "-d", wal]).code:
+        if host.etcd.data_dir.startswith("/") and not host.exists(wal):
             problem = f"{host.name}: {sanitize(wal, 200)} is missing, so etcd would start without its data"
             raise NodeError(
                 problem, "save a snapshot if it still responds, then run", command=Command("diagnose")

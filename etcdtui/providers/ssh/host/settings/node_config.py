@@ -15,6 +15,7 @@ from etcdtui.model.settings.environment import of_environment, parse_environment
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import sanitize
+from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_config import NodeConfig, flag_problems, missing_address, tls_paths
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
@@ -34,6 +35,7 @@ from etcdtui.providers.ssh.host.tls.content import tls_file
 _INSPECT = Script(
     SAFELY,
     KUBEADM_FILES,
+    EXISTS,
     r"""
 pid=$1 cwd=$2; shift 2
 root=''; [ -z "$pid" ] || [ ! -d "/proc/$pid/root/." ] || root=/proc/$pid/root
@@ -52,10 +54,7 @@ denied() { # whether the account of the running etcd fails `test $1 $2`
     as="setpriv --reuid=$uid --regid=$gid --groups=$gid$groups --"
     ! $as test "$1" "$2" 2>/dev/null && $as true 2>/dev/null
 }
-absent() { # distinguishes a missing file from one that this account may not see
-    at=$1; while [ ! -e "$at" ] && [ ! -L "$at" ]; do at=$(dirname "$at"); done
-    if [ -d "$at" ] && [ -x "$at" ]; then echo '@ missing'; else echo '@ hidden'; fi
-}
+absent() { if is_absent "$1"; then echo '@ missing'; else echo '@ hidden'; fi; }
 shared() { # prints the mode and the path if accounts other than root, the owner and etcd can write to it
     # shellcheck disable=SC2046
     set -- "$1" $(stat -c '%a %g %u' -- "$1")
@@ -100,7 +99,6 @@ while [ $# -gt 1 ]; do
     else tls_content "$kind" "$file"; fi
 done
 """,
-    needs="dirname",
     optional="ip",
 )
 
@@ -204,7 +202,7 @@ def read_launch(host: Host, probe: ProbeResult, texts: dict[str, str]) -> Launch
         """Return the text of a file, or an empty string if it does not exist."""
         if path not in texts:
             result = host.shell.run_privileged(["cat", "--", path])
-            if result.code and "No such file" not in result.err:
+            if result.code and (result.code != 1 or "No such file" not in result.err):
                 raise NodeError(f"{host.name}: {sanitize(result.last_error, 200)}")
             texts[path] = result.text
         return texts[path]
@@ -220,7 +218,7 @@ def read_launch(host: Host, probe: ProbeResult, texts: dict[str, str]) -> Launch
         for path in environment_files(probe.unit):
             variables += of_environment(parse_environment_file(read(path)), path)
             is_required = f"{path} (ignore_errors=no)" in probe.unit.get("EnvironmentFiles", "")
-            if is_required and not read(path) and host.shell.run_privileged(["test", "-e", path]).code:
+            if is_required and not read(path) and not host.exists(path):
                 problems.append(f"the environment file {sanitize(path, 200)} of {where} does not exist")
     elif service.manager is ServiceManager.STATIC_POD and service.manifest:
         argv, env, _ = command_in(read_pod(service.manifest, read))
