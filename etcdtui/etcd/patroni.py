@@ -8,7 +8,7 @@ import time
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from etcdtui.errors import EtcdtuiError, NotPermitted
+from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.untrusted import read_json
@@ -40,7 +40,7 @@ def find_clusters(
     """Return the clusters that can be found and read in about `timeout` seconds for each API.
 
     Args:
-        strict: raise EtcdError if a v3 request fails.
+        strict: raise EtcdError if a v3 request fails, or if the search times out without a result.
     """
     values: dict[str, str] = {}
     deadline = time.monotonic() + timeout
@@ -50,6 +50,8 @@ def find_clusters(
                 if time.monotonic() < deadline and (stored := reader.get(key, timeout, serializable=True)):
                     values[key.decode(errors="replace")] = stored.value.decode(errors="replace")
     clusters = list(_parse(values, is_v2=False))
+    if strict and not clusters and time.monotonic() >= deadline:
+        raise DeadlineExceeded(f"the search for Patroni's keys did not finish within {timeout:g} s")
     # The whole v2 store may be too large to list, or not permitted.
     for directory in ("/", DEFAULT_NAMESPACE) if with_v2 else ():
         with contextlib.suppress(EtcdtuiError):

@@ -466,7 +466,9 @@ class SshProvider(NodeCapabilities, LoggedIn):
         )
 
     def _node(self, host: EtcdHost, *, late: bool) -> Node:
-        node = replace(host.latest, unreachable=host.connection.status is Status.LOST)
+        # A recovery leaves out unreachable hosts. A jump host's refusal says nothing about the host.
+        is_barred = any(hop.status is Status.REFUSED for hop in host.connection.chain())
+        node = replace(host.latest, unreachable=host.connection.status is Status.LOST and not is_barred)
         address = (("address", host.address),) if host.address else ()
         node = replace(node, name=host.name, alias=host.given_name if host.given_name != host.name else "")
         discovered_at = self._discovered_at.get(host.name, "")

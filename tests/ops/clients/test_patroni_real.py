@@ -8,6 +8,7 @@ from unittest.mock import Mock
 
 import pytest
 
+from etcdtui.errors import DeadlineExceeded
 from etcdtui.etcd import patroni
 from etcdtui.ops.clients.patroni import interrupts_quorum
 from etcdtui.ops.engine.plan import Step
@@ -98,6 +99,8 @@ def test_search_skips_large_directories(tmp_path, monkeypatch):
         for path in ("/apq/one", "/pg/two", "/service/three", "/z/four"):
             put(api, keys_of(path))
         counted = Mock(wraps=api)
+        with pytest.raises(DeadlineExceeded):
+            patroni.find_clusters(counted, 0, with_v2=False, strict=True)
         clusters = patroni.find_clusters(counted, 60, with_v2=False)
         assert [found.scope for found in clusters] == ["one", "two", "three", "four"]
         assert counted.read_range.call_count == 14

@@ -93,6 +93,13 @@ def test_hosts_and_profiles_share_a_failure_at_their_jump_host(servers, opened, 
     assert servers[0].log.count("Failed ") == 1
 
 
+def test_host_behind_a_refusing_jump_host_is_not_taken_for_lost(servers, opened):
+    servers[0].authorized_keys.write_text("")
+    provider, links = opened("ProxyJump gate")
+    wait_for_refusal(links)
+    assert [(node.run_state, node.unreachable) for node in provider.nodes()] == [("unknown", False)]
+
+
 def test_disconnect_after_the_only_key_is_a_failed_login(servers, opened):
     servers[1].authorized_keys.write_text("")
     restart(servers[1], "MaxAuthTries 1")
