@@ -136,6 +136,13 @@ def record_hosts(checkout: Path, folder: Path) -> None:
     (folder / "hosts.jsonl").write_text(neutral("".join(lines)))
 
 
+def record_schema(checkout: Path, folder: Path) -> None:
+    with tempfile.TemporaryDirectory(prefix="etcdtui-") as home:
+        (folder / "schema.jsonl").write_text(
+            Release(checkout, Path(home)).ask((HERE / "schema.py").read_text())
+        )
+
+
 def record(checkout: Path, folder: Path, home: Path) -> None:
     """Record all interfaces of a checkout."""
     release = Release(checkout, home)
@@ -204,13 +211,17 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Record what a release offers.")
     parser.add_argument("checkout", type=Path, help="clean checkout of the release")
     parser.add_argument("--only-hosts", action="store_true", help="record only the behavior on SSH hosts")
+    parser.add_argument("--only-schema", action="store_true", help="record only the schemas")
     args = parser.parse_args()
     checkout = args.checkout.resolve()
     commit = subprocess.check_output(["git", "-C", checkout, "rev-parse", "--short=8", "HEAD"], text=True)
     folder = next(HERE.glob(f"{commit[:7]}*"), HERE / commit.strip())
     folder.mkdir(exist_ok=True)
-    record_hosts(checkout, folder)
     if not args.only_hosts:
+        record_schema(checkout, folder)
+    if not args.only_schema:
+        record_hosts(checkout, folder)
+    if not args.only_hosts and not args.only_schema:
         with tempfile.TemporaryDirectory(prefix="etcdtui-") as home:
             record(checkout, folder, Path(home))
     print(*sorted(folder.iterdir()), sep="\n")

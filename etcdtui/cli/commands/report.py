@@ -69,10 +69,11 @@ class Report:
     ) -> None:
         self._now = now
         self._since = since
-        self._events = history.events(now.wall_time, since)
         evidence = tuple(evidence)
         self._unchecked = unchecked((*findings(now), *evidence))
         self._findings = _over_time([*history.changes(since, now.wall_time), now], evidence)
+        # Read after the states, so that the events count the unreadable ones.
+        self._events = history.events(now.wall_time, since)
         self._charts = {
             sanitize(row.name, 60): history.charts(
                 row.key, now.wall_time, now.wall_time - since, _CHART_WIDTH

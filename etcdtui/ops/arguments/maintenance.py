@@ -11,6 +11,8 @@ class Compact(StepArgs, frozen=True):
     revision: int
     physical: bool
     """Whether to wait until the history is removed from the backend databases."""
+    or_older: bool = True
+    """Only for scripts that read the plan: a history that is already compacted further is no error."""
 
 
 class Defragment(StepArgs, frozen=True):
@@ -89,6 +91,9 @@ class Defragmented(CheckArgs, frozen=True):
     """Seconds for which all members must be healthy."""
     size: int
     """The bytes of the database at planning time."""
+    apart: tuple[int, ...] = ()
+    """With `version`, only for scripts that read the plan."""
+    version: str | None = None
 
 
 class SpaceReclaimed(CheckArgs, frozen=True):

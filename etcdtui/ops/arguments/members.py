@@ -211,6 +211,8 @@ class NoMember(CheckArgs, frozen=True):
     traits = Trait.FAILS_WHEN_DONE
     node: str
     peer_urls: tuple[str, ...]
+    member: int | None = None
+    """Only for scripts that read the plan."""
 
 
 # -- verifications -------------------------------------------------------------------------
@@ -220,6 +222,8 @@ class MemberListed(OfMember, CheckArgs, frozen=True, kw_only=True):
     check = "member-listed"
     voter: bool
     """Whether it must be a voter."""
+    learner: bool = False
+    """Whether it is added as a learner. Only for scripts that read the plan."""
 
 
 class MemberGone(OfMember, CheckArgs, frozen=True):
@@ -229,6 +233,9 @@ class MemberGone(OfMember, CheckArgs, frozen=True):
 class NodeDecommissioned(CheckArgs, frozen=True):
     check = "node-retired"
     node: str
+    member: int | None = None
+    """With `peer_urls`, only for scripts that read the plan."""
+    peer_urls: tuple[str, ...] = ()
 
 
 class LearnerInSync(OfMember, CheckArgs, frozen=True):

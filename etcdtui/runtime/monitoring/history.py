@@ -203,9 +203,12 @@ class History:
     # -- reading ---------------------------------------------------------------------------
 
     def moment(self, at: float) -> ClusterState | None:
-        """Return the last state at or before this time, or None if there is none."""
-        query = "SELECT data FROM snapshots WHERE at <= ? ORDER BY at DESC LIMIT 1"
-        return next((self._decoded(data, ClusterState) for (data,) in self._read(query, at)), None)
+        """Return the last state at or before this time, or None if there is none. Raises ProviderError."""
+        for (data,) in self._read("SELECT data FROM snapshots WHERE at <= ? ORDER BY at DESC LIMIT 1", at):
+            if (state := self._decoded(data, ClusterState)) is None:
+                raise ProviderError("the history's record of that time cannot be read", "choose another time")
+            return state
+        return None
 
     def changes(self, since: float, until: float) -> Iterator[ClusterState]:
         """Yield the first state in a time range, and each later one that differs from its predecessor."""
@@ -218,7 +221,7 @@ class History:
     def events(self, until: float, since: float = 0.0) -> tuple[Event, ...]:
         """Return the events in a time range, oldest first.
 
-        If records are unreadable, a warning event is appended.
+        A warning event is appended if this call or an earlier one has met unreadable records.
         """
         query = "SELECT data FROM events WHERE at > ? AND at <= ? ORDER BY at"
         decoded = (self._decoded(data, Event) for (data,) in self._read(query, since, until))
@@ -247,8 +250,16 @@ class History:
     def _decoded(self, data: bytes, kind: type[T]) -> T | None:
         """Decode a stored record. An unreadable record is counted, and None is returned."""
         try:
-            return msgspec.json.decode(zlib.decompress(data) if kind is ClusterState else data, type=kind)
-        except (msgspec.ValidationError, msgspec.DecodeError, zlib.error):
+            return decode(zlib.decompress(data) if kind is ClusterState else data, kind)
+        except (
+            msgspec.DecodeError,
+            zlib.error,
+            ValueError,
+            TypeError,
+            KeyError,
+            AttributeError,
+            RecursionError,
+        ):
             self._unreadable.add(hash(data))
             return None
 
@@ -269,6 +280,18 @@ class History:
     def _one(self, query: str, *values: object) -> float | None:
         row = self._db.execute(query, values).fetchone()
         return row[0] if row else None
+
+
+def decode(record: bytes, kind: type[T]) -> T:
+    """Decode the JSON of a state or event that any release has stored."""
+    try:
+        return msgspec.json.decode(record, type=kind)
+    except msgspec.ValidationError:
+        data = msgspec.json.decode(record)
+    # Consoles of several releases can share a file, so its format number does not describe each record.
+    for settings in data["facts"]["settings"].values():
+        settings["problems"] = [{"text": p} if isinstance(p, str) else p for p in settings["problems"]]
+    return msgspec.json.decode(msgspec.json.encode(data), type=kind)
 
 
 def _visible_state(state: ClusterState) -> Hashable:
