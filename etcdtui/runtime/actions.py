@@ -19,8 +19,6 @@ from etcdtui.model.state.topology import moved
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import WaitForDependents
-from etcdtui.ops.arguments.nodes import RestartNode, StartNode, StopNode
-from etcdtui.ops.arguments.recovery import CopyData, ForceNewCluster, SaveV2Keys
 from etcdtui.ops.backups import files as snapshot_copies
 from etcdtui.ops.clients.dependent_plans import with_dependents
 from etcdtui.ops.clients.patroni import with_patroni
@@ -31,6 +29,7 @@ from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Rollback, check_plan
 from etcdtui.ops.engine.records.node_names import find_target, with_current_node_names
+from etcdtui.ops.engine.records.saved_steps import has_same_steps
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
@@ -48,6 +47,7 @@ from etcdtui.ops.statefulset.owner_plans import with_owner_warnings
 from etcdtui.ops.summary import summarize
 from etcdtui.providers.base import StartStop, reach_hint
 from etcdtui.providers.traits import traits
+from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.suggestions import Command
 
@@ -60,33 +60,6 @@ _SEVERITY = {
 _RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-all", "stop-all"})
 _REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
 """Actions whose source of data depends on `ClusterState.data_loss`."""
-
-
-def _outline(plan: Plan, saved: Plan) -> list[tuple[str, str, int | None]]:
-    """Return the changes that a plan makes, for a comparison with the saved plan.
-
-    Titles and checks are omitted: they differ between releases.
-    """
-    # A plan may now keep v2 keys that it used to drop, but not the reverse.
-    may_save_v2 = not any(step.is_a(SaveV2Keys) for step in saved.steps)
-    optional = (
-        step for step in plan.steps if step.has(Trait.AUXILIARY) or (may_save_v2 and step.is_a(SaveV2Keys))
-    )
-    ignored = {step.verb for step in optional}
-    changing = [step for step in plan.steps if step.verb not in ignored and not only_reads([step])]
-    # The steps of earlier releases name their member less often.
-    unbound = {step.verb for step in saved.steps if "member" not in step.args}
-    changes = [
-        (verb, step.node, None if verb in unbound else step.member)
-        for step in changing
-        # Released versions restart a static pod in two steps.
-        for verb in ((StopNode.verb, StartNode.verb) if step.is_a(RestartNode) else (step.verb,))
-    ]
-    survivor = next((step.node for step in changing if step.is_a(CopyData, ForceNewCluster)), None)
-    if plan.action != "recover-quorum" or survivor is None:
-        return changes
-    # Releases rebuild the survivor in different ways, and archive the other nodes before or after that.
-    return [("recover", survivor, None), *sorted((c for c in changes if c[1] != survivor), key=repr)]
 
 
 def _refuse_other_cluster(action_id: str, state: ClusterState, row: EndpointRow) -> None:
@@ -182,6 +155,7 @@ class ActionService:
             action, replace(request, state=state, reader=session.reader, scan=session.scan)
         )
         plan = with_owner_warnings(plan, session.provider, state)
+        plan = guards.with_unreadable_records(plan, state, held_before.unreadable(state))
         plan = guards.record_timeout(with_dependents(plan, session.provider, state), state)
         require_tools(plan, session.provider, state)
         plan = with_patroni(plan, state, session.reader)
@@ -230,7 +204,7 @@ class ActionService:
         plan = with_current_node_names(plan, state)
         row = find_target(plan, state, self._session.provider) if plan.target else None
         new_plan = self.prepare(plan.action, row, plan.options)
-        if _outline(new_plan, plan) != _outline(plan, plan):
+        if not has_same_steps(plan, new_plan, state, self._session.provider):
             steps = ", ".join(step.title for step in new_plan.steps)
             raise PlanStale(f"the steps have changed since the plan was saved: {steps}", "make a new plan")
         return new_plan
@@ -441,6 +415,7 @@ class ActionService:
         rest = resume.finish_plan(interrupted, state, uuid.uuid4().hex[:12])
         rest = nodes.stopped_first(rest, state, self._session.provider)
         rest = check_resumed(rest, self._session.provider, state)
+        rest = guards.with_unreadable_records(rest, state, held_before.unreadable(state))
         rest = with_dependents(rest, self._session.provider, state, interrupted.executed)
         require_tools(rest, self._session.provider, state)
         rest = with_patroni(rest, state, self._session.reader)

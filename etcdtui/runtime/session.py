@@ -450,6 +450,7 @@ class Session:
         if not self._reported_interrupted and self.ready:
             self._reported_interrupted = True
             self._report_interrupted()
+            self._report_unreadable(state)
 
     def _last_agreed(self, state: ClusterState) -> ClusterState:
         """Return the state to compare leader and quorum with. During an election it is `state` itself."""
@@ -465,6 +466,12 @@ class Session:
             from etcdtui.ops.engine.safety.last_seen import remember
 
             remember(state)
+
+    def _report_unreadable(self, state: ClusterState) -> None:
+        from etcdtui.runtime.diagnosis.held_before import unreadable
+
+        for problem in unreadable(state):
+            self.note(Severity.WARNING, problem)
 
     def _report_interrupted(self) -> None:
         if not self._may_have_interrupted():

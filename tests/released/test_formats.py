@@ -37,11 +37,12 @@ def test_column_choice_in_a_newer_format_is_ignored() -> None:
     assert column_store.remembered(UiSettings()) is None
 
 
-def test_last_seen_record_in_a_newer_format_is_ignored() -> None:
+def test_last_seen_record_in_a_newer_format_is_reported() -> None:
     last_seen.remember(simple(3))
     assert len(last_seen.last_seen(CLUSTER)) == 3
     number(paths.state_dir() / f"members/{CLUSTER:x}.json", 2)
     assert last_seen.last_seen(CLUSTER) == {}
+    assert "written by a newer etcdtui" in last_seen.unreadable(CLUSTER)[0].reason
 
 
 def test_backup_state_is_read_in_format_1_and_ignored_in_a_newer_one() -> None:

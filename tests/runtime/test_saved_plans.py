@@ -1,7 +1,13 @@
 """Tests which differences between a saved plan and today's plan `run` accepts."""
 
+from types import SimpleNamespace
+
+import pytest
+
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.runtime.actions import _outline
+from etcdtui.ops.engine.records import saved_steps
+from tests.ops.worlds import simple
 
 
 def plan(action, *steps):
@@ -12,7 +18,63 @@ def plan(action, *steps):
 
 
 def is_accepted(saved, new):
-    return _outline(new, saved) == _outline(saved, saved)
+    """n1 is the leader, and n5 is down."""
+    return saved_steps.has_same_steps(saved, new, simple(5, down=(5,)), None)
+
+
+def each(verbs, order):
+    return [f"{verb} n{number}" for number in order for verb in verbs.split()]
+
+
+RESTART = "node.stop node.start"
+
+
+@pytest.mark.parametrize(
+    ("saved", "new", "expected"),
+    [
+        (each("restore.unstage", "312"), each("restore.unstage", "123"), True),
+        (each(RESTART, "54231"), each(RESTART, "52341"), True),
+        (
+            each("node.stop", "321") + each("node.start", "312"),
+            each("node.stop", "231") + each("node.start", "123"),
+            True,
+        ),
+        pytest.param(each(RESTART, "123"), each(RESTART, "231"), False, id="new leader"),
+        pytest.param(each(RESTART, "251"), each(RESTART, "521"), False, id="failed member"),
+        pytest.param(each(RESTART, "23"), each(RESTART, "24"), False, id="other member"),
+        pytest.param(
+            each(RESTART, "23"), each("node.stop", "23") + each("node.start", "23"), False, id="all at once"
+        ),
+        (each("data.shelve node.restore", "2"), each("node.restore data.shelve", "2"), False),
+        (
+            ["node.stop n2", "downgrade.enable", "node.stop n3"],
+            ["node.stop n3", "downgrade.enable", "node.stop n2"],
+            False,
+        ),
+        (["member.remove n5", "member.add n6"], ["member.add n6", "member.remove n5"], False),
+    ],
+)
+def test_only_members_of_equal_rank_may_swap_their_turns(saved, new, expected):
+    assert is_accepted(plan("any", *saved), plan("any", *new)) is expected
+
+
+def test_defragmentation_keeps_the_leader_last():
+    def defrag(*members):
+        return Plan(
+            "1", "defrag", "", "prod", 1, tuple(Step("member.defrag", {"member": m}, "", "") for m in members)
+        )
+
+    assert is_accepted(defrag(3, 2, 1), defrag(2, 3, 1))
+    assert not is_accepted(defrag(1, 2, 3), defrag(2, 3, 1))
+
+
+@pytest.mark.parametrize(("order", "expected"), [("13245", True), ("21345", False), ("12354", False)])
+def test_nodes_may_start_in_another_order_only_if_their_logs_are_equal(monkeypatch, order, expected):
+    newer, older, unread = SimpleNamespace(progress=(2, 9)), SimpleNamespace(progress=(2, 8)), Unknown("EIO")
+    held = {"n1": newer, "n2": older, "n3": older, "n4": unread, "n5": unread}
+    monkeypatch.setattr(saved_steps, "read_data", lambda *_: held)
+    saved, new = (plan("start-all", *each("node.start", own)) for own in (order, "12345"))
+    assert is_accepted(saved, new) is expected
 
 
 def test_restore_may_begin_to_keep_v2_keys_but_not_stop_to():

@@ -28,6 +28,7 @@ from etcdtui.ops.backups import save_snapshot
 from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.snapshots import directory_for, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 
@@ -109,7 +110,7 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
             name=file.name if file else "",
             recipient=recipient,
         )
-    if warning := save_snapshot.v2_warning(api, row):
+    for warning in filter(None, (save_snapshot.v2_warning(api, row), *held_before.unreadable(state))):
         print(f"{sanitize(profile)}: warning: {warning}", file=sys.stderr)
     behind = save_snapshot.revisions_behind(state, row, saved.status.revision)
     deleted = save_snapshot.apply_retention(api, saved, args.keep or settings.keep, args.days)
@@ -167,6 +168,7 @@ def list_snapshots(args: argparse.Namespace) -> int:
             | {name: getattr(item.origin, name) for name in names}
             for item in saved
         ])  # fmt: skip
+        sys.stderr.writelines(f"etcdtui: warning: {line}\n" for line in damaged)
         return 0
     if saved:
         rows = (
@@ -211,6 +213,8 @@ def verify(args: argparse.Namespace) -> int:
         path = Path(args.file).expanduser()
         location, status, record = str(path), snapshot_status(path), origin_of(path)
     print(f"{location}: {status.sentence()}")
+    if record is None and (problem := store.record_problem(name)):
+        print(f"etcdtui: warning: {problem}", file=sys.stderr)
     revision = status.revision
     if record is not None and revision and (record.revision or 0) > revision:
         text = f"its record says revision {record.revision}, which is wrong; restore uses the file"
@@ -225,7 +229,9 @@ def delete(args: argparse.Namespace) -> int:
     for store, name in targets:
         if store.record(name) is None:
             hint = "this command deletes only snapshots that etcdtui has saved"
-            raise UsageError(f"{store.location(name)}: no snapshot with a record", hint)
+            raise UsageError(
+                store.record_problem(name) or f"{store.location(name)}: no snapshot with a record", hint
+            )
     for store, name in targets:
         if not args.yes:
             confirm(f"Delete {store.location(name)}", "--yes", "nothing was deleted")

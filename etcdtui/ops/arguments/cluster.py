@@ -86,6 +86,13 @@ class OnlyCopy(CheckArgs, frozen=True):
     check = "only-copy"
 
 
+class RecordsReadable(CheckArgs, frozen=True):
+    check = "records-readable"
+    traits = Trait.FAILS_WHEN_DONE
+    reason: str
+    """Why the records of the cluster's earlier data could not be read at planning time."""
+
+
 class OnlyControlPlane(CheckArgs, frozen=True):
     check = "only-control-plane"
     endpoint: str

@@ -29,8 +29,10 @@ from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.storage.database import DAMAGED, Database, read_file
 from etcdtui.etcd.storage.stream_hash import Contents
+from etcdtui.model.formats import newer
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.unknown import Unknown
 from etcdtui.model.untrusted import read_json
 from etcdtui.ops.engine.records.audit import sync_directory
 from etcdtui.paths import find_binaries
@@ -355,16 +357,20 @@ def origin_of(path: Path) -> Origin | None:
         origin = parse_origin(origin_file(path).read_bytes())
         with path.open("rb") as stream:
             size = stream.seek(-TRAILER, os.SEEK_END) + TRAILER
-            matches = origin is not None and (size, stream.read().hex()) == (origin.size, origin.sha256)
-        return origin if matches else None
+            actual = size, stream.read().hex()
+        return origin if isinstance(origin, Origin) and actual == (origin.size, origin.sha256) else None
     except (OSError, ValueError):
         return None
 
 
-def parse_origin(record: bytes) -> Origin | None:
-    """Parse a record; None if it is invalid or has a newer format."""
-    try:
+def parse_origin(record: bytes) -> Origin | Unknown | None:
+    """Parse a record; None if it is the JSON of another tool."""
+    with contextlib.suppress(ValueError, TypeError):
         data: Any = read_json(record)
+        if not isinstance(data, dict) or data.get("by") != _WRITER:
+            return None
+        if why := newer(data):
+            return Unknown(why)
         # Ignore fields that a later version has added.
         origin = Origin(**{"format": 0, **{key: data[key] for key in data if key in Origin.__slots__}})
         numbers = (
@@ -375,12 +381,11 @@ def parse_origin(record: bytes) -> Origin | None:
             origin.stored,
             origin.format,
         )
-        valid = origin.by == _WRITER and all(isinstance(number, int | float) for number in numbers)
+        valid = all(isinstance(number, int | float) for number in numbers)
         texts = (origin.cluster, origin.cluster_id, origin.member, origin.version, origin.sha256)
-        valid = valid and all(isinstance(text, str) for text in texts) and int(origin.format) <= FORMAT
-        return origin if valid else None
-    except (ValueError, TypeError):
-        return None
+        if valid and all(isinstance(text, str) for text in texts):
+            return origin
+    return Unknown("damaged")
 
 
 def list_snapshots(directory: Path) -> tuple[Saved, ...]:

@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 from etcdtui.etcd.storage.stream_hash import DatabaseHash
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.retention import expired
 from etcdtui.ops.backups.snapshots import Checksum, Origin, Saved, SnapshotError, SnapshotStatus
@@ -63,7 +64,7 @@ class Listing(NamedTuple):
     saved: tuple[Saved, ...]
     """The complete snapshots, oldest first. Their paths are relative to the store."""
     damaged: tuple[str, ...]
-    """One message for each incomplete snapshot."""
+    """One message for each incomplete snapshot and each unreadable record."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,11 +84,16 @@ class SnapshotStore:
         return f"{self.storage}{sanitize(name)}"
 
     def listing(self, *, skip_denied: bool = False) -> Listing:
-        """Return the snapshots that etcdtui has saved. A record that cannot be read is an error.
+        """Return the snapshots that etcdtui has saved. A record that cannot be fetched is an error.
 
         Args:
             skip_denied: leave out records that this user may not read, as in a shared directory.
         """
+        listing, unreadable = self._list(skip_denied=skip_denied)
+        return Listing(listing.saved, (*listing.damaged, *unreadable))
+
+    def _list(self, *, skip_denied: bool) -> tuple[Listing, list[str]]:
+        """Return the listing of the readable records, and a message for each of the others."""
         try:
             sizes = self.storage.sizes()
         except AccessDenied:
@@ -97,9 +103,9 @@ class SnapshotStore:
         names = [name for name in sorted(sizes) if f"{name}{_RECORD_SUFFIX}" in sizes]
         names = [name for name in names if self.is_local or name.endswith(_SNAPSHOT_SUFFIXES)]
 
-        def read(name: str) -> Origin | None:
+        def read(name: str) -> Origin | Unknown | None:
             try:
-                return self._records.get(name) or self.record(name)
+                return self._records.get(name) or self._read_record(name)
             except AccessDenied:
                 if not skip_denied:
                     raise
@@ -107,7 +113,9 @@ class SnapshotStore:
 
         with ThreadPoolExecutor(_PARALLEL_READS) as pool:
             origins = list(pool.map(read, names))
-        records = {name: origin for name, origin in zip(names, origins, strict=True) if origin is not None}
+        records = {
+            name: origin for name, origin in zip(names, origins, strict=True) if isinstance(origin, Origin)
+        }
         self._records.clear()
         self._records.update(records)
         saved, damaged = [], []
@@ -117,7 +125,10 @@ class SnapshotStore:
                 damaged.append(f"{self.location(name)}: incomplete: {sizes_text}")
             elif not self._was_overwritten(name, origin):
                 saved.append(Saved(Path(name), origin))
-        return Listing(snapshots.oldest_first(saved), tuple(damaged))
+        pairs = zip(names, origins, strict=True)
+        # An empty object is a placeholder of another tool.
+        unreadable = [origin.reason for name, origin in pairs if isinstance(origin, Unknown) and sizes[name]]
+        return Listing(snapshots.oldest_first(saved), tuple(damaged)), unreadable
 
     @property
     def is_local(self) -> bool:
@@ -131,11 +142,27 @@ class SnapshotStore:
         return snapshots.origin_of(self.storage.path / name) is None
 
     def record(self, name: str) -> Origin | None:
-        """Return the record of a snapshot; None if it has none that this version understands."""
+        """Return the record of a snapshot; None if it has none, or has a `record_problem`."""
+        origin = self._read_record(name)
+        return None if isinstance(origin, Unknown) else origin
+
+    def record_problem(self, name: str) -> str:
+        """Return why a snapshot's record cannot be read; empty if it can, or if there is none."""
         try:
-            return snapshots.parse_origin(self.storage.read(f"{name}{_RECORD_SUFFIX}", 0, _MAX_RECORD_BYTES))
+            origin = self._read_record(name)
+        except SnapshotError as error:
+            return error.message
+        return origin.reason if isinstance(origin, Unknown) else ""
+
+    def _read_record(self, name: str) -> Origin | Unknown | None:
+        file = f"{name}{_RECORD_SUFFIX}"
+        try:
+            origin = snapshots.parse_origin(self.storage.read(file, 0, _MAX_RECORD_BYTES))
         except NotFound:
             return None
+        if isinstance(origin, Unknown):
+            return Unknown(f"the record {self.location(file)} cannot be read: {origin.reason}")
+        return origin
 
     # -- saving ----------------------------------------------------------------------------
 
@@ -244,12 +271,18 @@ class SnapshotStore:
         """Delete the `expired` snapshots of a cluster after `written` was saved; return their names."""
         if not keep and not days:
             return ()
+        listing, unreadable = self._list(skip_denied=self.is_local)
         candidates = tuple(
             saved
-            for saved in self.listing(skip_denied=self.is_local).saved
+            for saved in listing.saved
             if saved.origin.cluster_id == cluster_id and saved.path.name.endswith(_SNAPSHOT_SUFFIXES)
         )
         names = [saved.path.name for saved in expired(candidates, Path(written), keep, days, now)]
+        if names and unreadable:
+            # That record may be the only sign of a loss of data, after which all earlier snapshots must stay.
+            raise SnapshotError(
+                unreadable[0], "nothing was deleted; move that record away to resume retention"
+            )
         for name in names:
             self.delete(name)
         return tuple(map(sanitize, names))

@@ -6,17 +6,25 @@ right before the step. To add a guard, write a function and decorate it with `@g
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import partial, wraps
 from typing import Any, TypeVar, overload
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.notes import warning
 from etcdtui.model.state.quorum import QuorumStatus, after_losing, is_responding, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import CheckArgs, Trait
-from etcdtui.ops.arguments.cluster import MembersPresent, OnlyCopy, SameCluster, SameMembers, Settled
+from etcdtui.ops.arguments.cluster import (
+    MembersPresent,
+    OnlyCopy,
+    RecordsReadable,
+    SameCluster,
+    SameMembers,
+    Settled,
+)
 from etcdtui.ops.arguments.members import RemoveMember, UpdatePeerUrls
 from etcdtui.ops.arguments.nodes import Loss, NodeRunning, NodeStopped, QuorumAfterLoss
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
@@ -213,6 +221,26 @@ def _only_copy(_args: OnlyCopy, state: ClusterState) -> Answer:
         return Answer(True, "")
     way = f"recover the quorum from {sanitize(loss.keeper)}" if loss.keeper else "restore a snapshot"
     return Answer(False, f"{loss.sentence()}; {way}", loses_data=True)
+
+
+def with_unreadable_records(plan: Plan, state: ClusterState, problems: Sequence[str]) -> Plan:
+    """Guard a plan whose data checks had to do without the records of the cluster's earlier data.
+
+    A warning is enough for a snapshot, and while all voters respond and can be compared with each other.
+    """
+    if not problems or not depends_on_data(plan):
+        return plan
+    text = sanitize("; ".join(problems))
+    all_respond = bool(state.voters) and all(row.reading.answered for row in state.voters)
+    if all_respond or all(step.has(Trait.SAVES_SNAPSHOT) for step in plan.steps):
+        return replace(plan, notes=(*plan.notes, warning(text)))
+    return replace(plan, steps=with_guard(plan.steps, RecordsReadable(text)))
+
+
+@guard(RecordsReadable)
+def _records_readable(args: RecordsReadable, _state: ClusterState) -> Answer:
+    """Always refuse."""
+    return Answer(False, sanitize(args.reason), overridable=True)
 
 
 # -- the cluster ---------------------------------------------------------------------------

@@ -40,8 +40,10 @@ def prepare(
         AlreadyDone: no selected key is missing.
         GuardRefused: none of the missing keys can be restored.
     """
-    steps = (step for entry in store.entries() for step in entry.plan.steps)
-    delete_abandoned([args.chosen for args in all_args(steps, UndeleteKeys)])
+    steps = [step for entry in store.entries() for step in entry.plan.steps]
+    # A plan that cannot be read may need its values too.
+    if not store.problems:
+        delete_abandoned([args.chosen for args in all_args(steps, UndeleteKeys)])
     chosen, scope = ChosenKeys(request.plan_id, new=True), Scope(options, source, now)
     try:
         selection = Selector(scope, now, chosen).select()

@@ -9,11 +9,12 @@ import contextlib
 import json
 from collections.abc import Mapping
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from etcdtui import paths
+from etcdtui.config.state_file import read_record
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.untrusted import read_json
+from etcdtui.model.unknown import Unknown
 
 FORMAT = 1
 
@@ -39,27 +40,42 @@ class HeldBefore(NamedTuple):
         return max(listed or self.revisions.values(), default=0)
 
 
+def _read(state: ClusterState) -> HeldBefore | Unknown:
+    def parse(data: Any) -> HeldBefore:
+        record = HeldBefore(
+            int(data["cluster_id"]),
+            {int(member): int(revision) for member, revision in data["revisions"].items()},
+            int(data["first_write"]),
+            float(data["lost_at"]),
+            tuple(map(int, data["leadership"])),
+            {name: int(revision) for name, revision in data["keepers"].items()},
+        )
+        is_same = data["place"] == state.place and state.cluster_id in (None, record.cluster_id)
+        return record if is_same else HeldBefore()
+
+    return read_record(_file(state), parse, HeldBefore())
+
+
 def load(state: ClusterState) -> HeldBefore:
-    """Return the stored record. It is empty if the file is invalid or describes another cluster."""
-    with contextlib.suppress(OSError, ValueError, KeyError, TypeError, AttributeError, OverflowError):
-        data = read_json(_file(state).read_bytes())
-        is_same = data["place"] == state.place and state.cluster_id in (None, data["cluster_id"])
-        if data["format"] == FORMAT and is_same:
-            return HeldBefore(
-                int(data["cluster_id"]),
-                {int(member): int(revision) for member, revision in data["revisions"].items()},
-                int(data["first_write"]),
-                float(data["lost_at"]),
-                tuple(map(int, data["leadership"])),
-                {name: int(revision) for name, revision in data["keepers"].items()},
-            )
-    return HeldBefore()
+    """Return the stored record. It is empty if it describes another cluster, or is `unreadable`."""
+    record = _read(state)
+    return HeldBefore() if isinstance(record, Unknown) else record
+
+
+def unreadable(state: ClusterState) -> list[str]:
+    """Return a message for each record of the cluster's earlier data that cannot be read."""
+    records = [_read(state)]
+    if paths.may_contain(paths.state_dir() / "members"):
+        from etcdtui.ops.engine.safety import last_seen
+
+        records += last_seen.unreadable(state.cluster_id or load(state).cluster_id)
+    return [f"the cluster's earlier data is unknown: {r.reason}" for r in records if isinstance(r, Unknown)]
 
 
 def save(state: ClusterState, record: HeldBefore) -> None:
-    """Store a record if it has changed. Disk errors are ignored."""
+    """Store a record if it has changed. An unreadable file is kept, and disk errors are ignored."""
     record = record._replace(cluster_id=state.cluster_id or record.cluster_id)
-    if record != load(state):
+    if not isinstance(stored := _read(state), Unknown) and record != stored:
         text = json.dumps({"format": FORMAT, "place": state.place, **record._asdict()})
         paths.save_record(_file(state), text)
 

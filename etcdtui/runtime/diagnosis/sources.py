@@ -11,6 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from etcdtui import paths
+from etcdtui.config.state_file import read_record
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.findings import (
@@ -35,18 +36,20 @@ from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.surroundings import without_credentials
 from etcdtui.model.state.dependents import Readiness
 from etcdtui.model.state.quorum import cut_off
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.safety.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
 from etcdtui.providers.base import HasNodes
 from etcdtui.providers.capabilities import HasDependents
 from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.providers.traits import traits
-from etcdtui.runtime.diagnosis import slow_clients
+from etcdtui.runtime.diagnosis import held_before, slow_clients
 from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.diagnosis.floods import find_flood
 from etcdtui.runtime.diagnosis.lockout import explain_server, find_lockout
 from etcdtui.runtime.diagnosis.logs import last_hour, read_log
 from etcdtui.runtime.monitoring.alerts import failed_deliveries
+from etcdtui.runtime.monitoring.backups import read_state
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.polling.readings import is_proxy_list
 from etcdtui.shared_threads import spawn
@@ -296,12 +299,26 @@ def _earlier_revision(_: OpenCluster, state: ClusterState) -> Iterable[Finding]:
     if status is None or state.cluster_id is None:
         return
     file = paths.state_dir() / "revisions" / f"{state.cluster_id:x}.json"
-    with contextlib.suppress(OSError, ValueError, TypeError):
-        revision, index, when = json.loads(file.read_bytes())
-        if restored := list(data_loss.restored_data(status, revision, index, state.wall_time - when)):
-            yield from restored
-            return
+
+    def compare(record: tuple[int, int, float]) -> list[Finding]:
+        revision, index, when = record
+        return list(data_loss.restored_data(status, revision, index, state.wall_time - when))
+
+    if isinstance(restored := read_record(file, compare, list[Finding]()), Unknown):
+        restored = [not_checked("restored data", restored.reason)]
+    if restored:
+        yield from restored
+        return
     paths.save_record(file, json.dumps([status.revision, status.raft_index, state.wall_time]))
+
+
+def _records(session: OpenCluster, state: ClusterState) -> Iterable[Finding]:
+    """Report the unreadable records that other checks depend on."""
+    yield from (not_checked("lost data", problem) for problem in held_before.unreadable(state))
+    if (every := session.snapshots.every) and isinstance(
+        stored := read_state(session.profile, every), Unknown
+    ):
+        yield not_checked("backups", stored.reason)
 
 
 def _alert_deliveries(session: OpenCluster, _: ClusterState) -> Iterable[Finding]:
@@ -311,6 +328,7 @@ def _alert_deliveries(session: OpenCluster, _: ClusterState) -> Iterable[Finding
 
 SOURCES = (
     Source("alerts", observing(_alert_deliveries), per_row=False),
+    Source("records", _records, per_row=False),
     Source("logs", _log),
     Source("lost data", observing(_data)),
     Source("stuck member", observing(_hanging)),

@@ -27,6 +27,8 @@ from urllib.request import HTTPRedirectHandler, Request, build_opener
 
 from etcdtui import paths
 from etcdtui.config.profiles import OnFinding
+from etcdtui.config.state_file import read_record
+from etcdtui.errors import StoreError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import names
@@ -34,7 +36,7 @@ from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
-from etcdtui.model.untrusted import read_json
+from etcdtui.model.unknown import Unknown
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import spawn
 
@@ -60,6 +62,8 @@ class Alerts:
     def __init__(self, session: OpenCluster, settings: OnFinding) -> None:
         self._session = session
         self._last_errors: dict[str, str] = {}
+        if problem := _Record.read(session.profile).problem:
+            session.note(Severity.WARNING, problem, EVENT_KIND)
         senders = {"command": partial(_run_command, settings.command), "url": partial(_post, settings.url)}
         self._targets = [
             _Target(name, session.profile, senders[name], self._on_attempt) for name in _configured(settings)
@@ -139,25 +143,31 @@ class _Record:
     """For each target, the messages of the unresolved findings that it has received, by finding."""
     failures: dict[str, tuple[float, str]] = field(default_factory=dict)
     """For each failing target, the Unix time and the error of its last attempt."""
+    problem: str = ""
+    """Why the file cannot be read. The record is empty then, and alerts are sent again."""
 
     @classmethod
     def read(cls, profile: str) -> _Record:
-        """Read the file. If it is missing, damaged or too new, the record is empty and alerts are resent."""
-        with contextlib.suppress(OSError, ValueError, AttributeError, KeyError, TypeError):
-            stored: Any = read_json(record_file(profile).read_bytes())
-            if "format" not in stored:
-                stored = {"format": _FORMAT, "told": stored}
-            if stored["format"] == _FORMAT:
-                # Earlier versions wrote only `told`, for all targets together.
-                targets = stored.get("targets") or dict.fromkeys(_TARGETS, stored["told"])
-                return cls(
-                    {
-                        name: {str(key): sanitize(str(text), 500) for key, text in messages.items()}
-                        for name, messages in targets.items()
-                    },
-                    {name: (float(at), str(why)) for name, (at, why) in stored.get("failures", {}).items()},
-                )
-        return cls()
+        record = read_record(record_file(profile), cls._parse, cls())
+        return (
+            cls(problem=f"earlier alerts are unknown: {record.reason}")
+            if isinstance(record, Unknown)
+            else record
+        )
+
+    @classmethod
+    def _parse(cls, stored: Any) -> _Record:
+        if "format" not in stored:
+            stored = {"told": stored}
+        # Earlier versions wrote only `told`, for all targets together.
+        targets = stored.get("targets") or dict.fromkeys(_TARGETS, stored["told"])
+        return cls(
+            {
+                name: {str(key): sanitize(str(text), 500) for key, text in messages.items()}
+                for name, messages in targets.items()
+            },
+            {name: (float(at), str(why)) for name, (at, why) in stored.get("failures", {}).items()},
+        )
 
     def write(self, profile: str) -> None:
         told = {key: text for messages in self.delivered.values() for key, text in messages.items()}
@@ -166,10 +176,13 @@ class _Record:
 
 
 def failed_deliveries(profile: str, settings: OnFinding) -> tuple[str, ...]:
-    """Return one line for each configured target whose last delivery failed, in any process."""
+    """Return one line for each configured target whose last delivery failed. Raises StoreError."""
+    record = _Record.read(profile)
+    if record.problem and _configured(settings):
+        raise StoreError(record.problem)
     return tuple(
         f"on_finding.{name}: {sanitize(error, 300)}"
-        for name, (failed_at, error) in sorted(_Record.read(profile).failures.items())
+        for name, (failed_at, error) in sorted(record.failures.items())
         if name in _configured(settings) and time.time() - failed_at < _FAILURE_TTL
     )
 

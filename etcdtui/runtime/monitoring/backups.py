@@ -9,19 +9,22 @@ import threading
 import time
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 from etcdtui import paths
 from etcdtui.config.profiles import Snapshots
+from etcdtui.config.state_file import read_record
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.cluster import BackupState
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
-from etcdtui.model.untrusted import read_json
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.backups import save_snapshot
 from etcdtui.ops.backups.claims import Claim
 from etcdtui.ops.backups.snapshots import directory_for
 from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.shared_threads import spawn
 from etcdtui.suggestions import Command
@@ -41,19 +44,23 @@ def state_file(profile: str) -> Path:
     return paths.of_profile("snapshots", profile, ".json")
 
 
-def last_state(profile: str, every: float) -> BackupState | None:
-    """Return the content of `state_file`; None if it is missing or invalid."""
-    try:
-        data = read_json(state_file(profile).read_bytes())
-        saved_at, error = data["saved_at"], str(data["trouble"])
-        if data["format"] != _STATE_FORMAT or not isinstance(saved_at, float | int | None):
-            return None
+def read_state(profile: str, every: float) -> BackupState | Unknown | None:
+    """Return the content of `state_file`; None if it is missing."""
+
+    def parse(data: Any) -> BackupState:
+        saved_at = data["saved_at"]
         if saved_at is not None and saved_at > time.time() + 60:
             # The clock was ahead when the file was written.
             saved_at = None
-        return BackupState(every, saved_at, sanitize(error, 300))
-    except (OSError, ValueError, KeyError, TypeError):
-        return None
+        return BackupState(every, saved_at, sanitize(str(data["trouble"]), 300))
+
+    return read_record(state_file(profile), parse, None)
+
+
+def last_state(profile: str, every: float) -> BackupState | None:
+    """Return the state for `ClusterState.backups`, where None means unknown."""
+    state = read_state(profile, every)
+    return None if isinstance(state, Unknown) else state
 
 
 class _Stopped(EtcdtuiError):
@@ -86,6 +93,8 @@ class Backups:
         self._thread.join(5)
 
     def _run(self) -> None:
+        if isinstance(stored := read_state(self._session.profile, self._settings.every), Unknown):
+            self._report(Severity.WARNING, f"the result of the last backup is unknown: {stored.reason}")
         while not self._stop.wait(self._interval()):
             try:
                 state = self._session.state()
@@ -177,7 +186,8 @@ class Backups:
         self._error, self._saved_at = "", time.monotonic()
         needs = save_snapshot.restore_needs(self._session.reader(row.endpoint), state)
         self._report(Severity.OK, "; ".join(filter(None, (f"snapshot saved: {saved.sentence()}", needs))))
-        if warning := save_snapshot.v2_warning(self._session.reader(row.endpoint), row):
+        v2_warning = save_snapshot.v2_warning(self._session.reader(row.endpoint), row)
+        for warning in filter(None, (v2_warning, *held_before.unreadable(state))):
             self._report(Severity.WARNING, warning)
         try:
             store.prune(saved.name, saved.origin.cluster_id, self._settings.keep, 0, 0)

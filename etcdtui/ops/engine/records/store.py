@@ -303,8 +303,11 @@ class PlanStore:
         return tuple(sorted(plans, key=lambda entry: entry.saved))
 
     def finished(self) -> tuple[StoredPlan, ...]:
-        """Return the readable plans in ``finished``, oldest first."""
-        return PlanStore(self.directory / "finished").entries()
+        """Return the readable plans in ``finished``, oldest first. The others are added to `problems`."""
+        store = PlanStore(self.directory / "finished")
+        entries = store.entries()
+        self.problems.extend(problem for problem in store.problems if problem not in self.problems)
+        return entries
 
     def _files(self) -> list[Path]:
         try:

@@ -16,8 +16,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from etcdtui import paths
+from etcdtui.config.state_file import read_record
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.untrusted import read_json
+from etcdtui.model.unknown import Unknown
 
 if TYPE_CHECKING:
     from etcdtui.providers.offline.data_dir import StoredData
@@ -67,18 +68,30 @@ class LastSeen:
 
 
 def last_seen(cluster_id: int, state: ClusterState | None = None) -> dict[int, LastSeen]:
-    """Return the latest known status of each member of a cluster, by ID.
+    """Return the latest known status of each member of a cluster, by ID. See also `unreadable`.
 
     Args:
         state: its statuses override earlier ones from disk.
     """
-    statuses: dict[int, LastSeen] = {}
-    with contextlib.suppress(OSError, ValueError, KeyError, TypeError, AttributeError):
-        raw = read_json(_file(cluster_id).read_bytes())
-        statuses = {int(key, 16): LastSeen.from_json(value) for key, value in raw.items()}
+    stored = _read(_file(cluster_id))
+    statuses = {} if isinstance(stored, Unknown) else stored
     for member, seen, read_at in _seen(state, cluster_id) if state is not None else ():
         statuses[member] = statuses[member].or_later(seen, read_at) if member in statuses else seen
     return statuses
+
+
+def _read(file: Path) -> dict[int, LastSeen] | Unknown:
+    return read_record(
+        file, lambda raw: {int(key, 16): LastSeen.from_json(own) for key, own in raw.items()}, {}
+    )
+
+
+def unreadable(cluster_id: int | None) -> list[Unknown]:
+    """Return why a cluster's record cannot be read. Without an ID, any record may be the cluster's."""
+    files = [_file(cluster_id or 0)]
+    with contextlib.suppress(OSError):
+        files += [] if cluster_id else sorted(files[0].parent.glob("*.json"))
+    return [record for record in map(_read, files) if isinstance(record, Unknown)]
 
 
 def remember(state: ClusterState) -> None:
@@ -92,7 +105,8 @@ def remember(state: ClusterState) -> None:
 
 def _write(cluster_id: int, known: Mapping[int, LastSeen]) -> None:
     text = json.dumps({f"{key:x}": asdict(value) for key, value in known.items()}, indent=1)
-    paths.save_record(_file(cluster_id), text)
+    if not unreadable(cluster_id):
+        paths.save_record(_file(cluster_id), text)
 
 
 def accept(name: str, held: StoredData) -> None:

@@ -248,7 +248,7 @@ def test_accepted_older_data_is_not_reported_again() -> None:
     assert last_seen.last_seen(CLUSTER)[2].raft_index == 500
 
 
-def test_damaged_or_newer_record_is_tolerated(tmp_path: Path) -> None:
+def test_added_fields_are_tolerated_and_a_damaged_record_is_reported(tmp_path: Path) -> None:
     last_seen.remember(simple(3))
     (file,) = tmp_path.rglob("*.json")
     stored = json.loads(file.read_text())
@@ -258,7 +258,7 @@ def test_damaged_or_newer_record_is_tolerated(tmp_path: Path) -> None:
         file.write_text(damaged)
         assert check_start(Disks(n3=full(3, 98)), ONE_DOWN, "n3").problem == ""
         last_seen.remember(simple(3))
-        assert len(last_seen.last_seen(CLUSTER)) == 3
+        assert last_seen.unreadable(CLUSTER) and file.read_text() == damaged
 
 
 def test_damaged_data_does_not_start() -> None:
