@@ -15,7 +15,8 @@ from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Severity
-from etcdtui.ops.backups.snapshots import SnapshotError
+from etcdtui.ops.backups.lineage import lost_writes
+from etcdtui.ops.backups.snapshots import SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
@@ -125,3 +126,13 @@ def test_retention_stops_at_a_record_that_may_show_a_loss(tmp_path, capsys, text
     assert main(["snapshot", "list", str(tmp_path), "-o", "json"]) == 0
     output = capsys.readouterr()
     assert len(json.loads(output.out)) == 2 and "2.db.age.json cannot be read" in output.err
+
+
+def test_restore_warns_about_a_damaged_record_but_not_about_a_missing_one(tmp_path):
+    def notes():
+        return set(lost_writes(STATE, tmp_path / "a.db", SnapshotStatus(1, ""), None, {}))
+
+    without = notes()
+    (tmp_path / "a.db.json").write_text("{")
+    (added,) = notes() ^ without
+    assert "a.db.json cannot be read" in added.text

@@ -12,6 +12,7 @@ from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.backups import SnapshotOfCluster
 from etcdtui.ops.backups.snapshots import Origin, SnapshotStatus
+from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check
 from etcdtui.providers.offline.data_dir import StoredData
@@ -120,7 +121,8 @@ def lost_writes(
     if related is Lineage.UNKNOWN:
         note = replace(note, text=f"{note.text}; cannot determine whether the snapshot is from this cluster")
     listed = (effect(f"{sanitize(node)}: {data.sentence()}") for node, data in held.items())
-    return (note, *listed, effect(f"{path}: {status.sentence()}"))
+    problem = "" if origin else SnapshotStore.at(path.parent).record_problem(path.name)
+    return (note, *([warning(problem)] if problem else []), *listed, effect(f"{path}: {status.sentence()}"))
 
 
 def _behind(revision: int, state: ClusterState, held: Mapping[str, StoredData]) -> Note:
