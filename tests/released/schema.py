@@ -34,7 +34,7 @@ ROOT = Path(etcdtui.__file__).parent
 WRITERS = {"print_json": 0, "dumps": 0, "dump": 0, "write_json": 1, "Reply": 2}
 """The calls that write JSON, with the position of the value."""
 FOREIGN = re.compile(r"^etcdtui\.(etcd|model)\.|\.(kube|new_host_files|completion|screens)\b")
-"""Modules that write JSON only for other programs, for a cache or for the screen."""
+"""Modules that write JSON only for other tools, for a cache or for the screen."""
 UNTYPED = re.compile(r"\b(Any|object|dict|Mapping|Args|Payload|Check|Step)\b")
 """Annotations that do not list the keys of a value."""
 RESULTS = {
@@ -81,7 +81,7 @@ def nodes(module):
 
 @cache
 class Names(dict):
-    """The global names of a module, including those that it imports lazily or only for annotations."""
+    """The global names of a module, including lazy imports and imports for annotations."""
 
     def __init__(self, module):
         super().__init__(vars(builtins) | vars(importlib.import_module(module)))
@@ -156,7 +156,7 @@ def merged(values):
 
 
 def either(dicts):
-    """Like `merged`, but a field that one of the dicts lacks can be unset."""
+    """Like `merged`, but a field can be unset if any dict lacks it."""
     return {
         key: own + [msgspec.UnsetType for one in dicts if key not in one]
         for key, own in merged(dicts).items()

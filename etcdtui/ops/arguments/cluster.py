@@ -90,7 +90,7 @@ class RecordsReadable(CheckArgs, frozen=True):
     check = "records-readable"
     traits = Trait.FAILS_WHEN_DONE
     reason: str
-    """Why the records of the cluster's earlier data could not be read at planning time."""
+    """The errors from reading the records of the cluster's earlier data at planning time."""
 
 
 class OnlyControlPlane(CheckArgs, frozen=True):

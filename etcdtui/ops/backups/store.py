@@ -147,7 +147,7 @@ class SnapshotStore:
         return None if isinstance(origin, Unknown) else origin
 
     def record_problem(self, name: str) -> str:
-        """Return why a snapshot's record cannot be read; empty if it can, or if there is none."""
+        """Return the error from reading a snapshot's record; empty if the record is valid or missing."""
         try:
             origin = self._read_record(name)
         except SnapshotError as error:

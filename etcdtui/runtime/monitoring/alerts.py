@@ -144,7 +144,7 @@ class _Record:
     failures: dict[str, tuple[float, str]] = field(default_factory=dict)
     """For each failing target, the Unix time and the error of its last attempt."""
     problem: str = ""
-    """Why the file cannot be read. The record is empty then, and alerts are sent again."""
+    """The error from reading the file. The record is empty then, and alerts are sent again."""
 
     @classmethod
     def read(cls, profile: str) -> _Record:

@@ -1,4 +1,4 @@
-"""Compares the steps of a saved plan with those of the plan that is made from it today."""
+"""Compares a saved plan with the plan that is made from it today."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def _place(change: _Change, state: ClusterState) -> str | int | None:
 
 
 def _by_node(changes: Sequence[_Change], state: ClusterState) -> dict[object, list[_Change]]:
-    """Return the changes that each node goes through, including those of the whole cluster."""
+    """Return the changes that each node goes through, including the cluster-wide changes."""
     places = [_place(change, state) for change in changes]
     pairs = list(zip(places, changes, strict=True))
     return {own: [change for place, change in pairs if place in (own, None)] for own in places}

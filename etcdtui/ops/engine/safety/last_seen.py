@@ -87,7 +87,7 @@ def _read(file: Path) -> dict[int, LastSeen] | Unknown:
 
 
 def unreadable(cluster_id: int | None) -> list[Unknown]:
-    """Return why a cluster's record cannot be read. Without an ID, any record may be the cluster's."""
+    """Return the errors from reading a cluster's record. Without an ID, any record may be the cluster's."""
     files = [_file(cluster_id or 0)]
     with contextlib.suppress(OSError):
         files += [] if cluster_id else sorted(files[0].parent.glob("*.json"))
