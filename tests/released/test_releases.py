@@ -34,6 +34,7 @@ from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record, members_of
 from etcdtui.ops.engine.records.store import PlanStore, StepState, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan, undo_plan
+from etcdtui.ops.members.steps import add_steps
 from etcdtui.providers.local.cluster_file import SpecFile
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.suggestions import Command
@@ -195,6 +196,12 @@ def test_released_plan_files_are_readable(release: Path) -> None:
     assert by_name["plan-scale"].options == {"voters": 5}
     assert by_name["plan-compact"].options.keys() <= {"keep", "revision", "physical"}
     assert all(len(plan.members or ()) == 3 for plan in by_name.values())
+
+
+def test_added_member_is_verified_with_the_released_arguments(release: Path) -> None:
+    old = next(step for step in read_file(release / "plan-scale.json").steps if step.verb == "member.add")
+    new = add_steps(old.node, old.args["peer_urls"], learner=True)[-1]
+    assert new.verify.args.items() >= old.verify.args.items()
 
 
 def test_released_interrupted_plans_can_be_resumed_and_undone(release: Path, tmp_path: Path) -> None:

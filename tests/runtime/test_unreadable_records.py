@@ -12,9 +12,10 @@ from etcdtui import paths
 from etcdtui.cli import main
 from etcdtui.cli.commands.report import Report
 from etcdtui.config.profiles import OnFinding, Snapshots
-from etcdtui.errors import ProviderError
+from etcdtui.errors import ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Severity
+from etcdtui.ops.backups.catalog import backups_in
 from etcdtui.ops.backups.lineage import lost_writes
 from etcdtui.ops.backups.snapshots import SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.store import SnapshotStore
@@ -23,6 +24,7 @@ from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import last_seen
 from etcdtui.runtime.diagnosis import held_before, sources
+from etcdtui.runtime.keys.revisions import revision_at
 from etcdtui.runtime.monitoring.history import History
 from tests.ops.worlds import CLUSTER, simple
 from tests.providers.local.support import wait_until
@@ -123,6 +125,7 @@ def test_retention_stops_at_a_record_that_may_show_a_loss(tmp_path, capsys, text
     with pytest.raises(SnapshotError, match=r"2\.db\.age\.json cannot be read"):
         SnapshotStore.at(tmp_path).prune("3.db.age", record["cluster_id"], 1, 0, 0)
     assert (tmp_path / "1.db.age").exists()
+    assert [own.name for own in backups_in(str(tmp_path)) if own.record_problem] == ["2.db.age"]
     assert main(["snapshot", "list", str(tmp_path), "-o", "json"]) == 0
     output = capsys.readouterr()
     assert len(json.loads(output.out)) == 2 and "2.db.age.json cannot be read" in output.err
@@ -136,3 +139,16 @@ def test_restore_warns_about_a_damaged_record_but_not_about_a_missing_one(tmp_pa
     (tmp_path / "a.db.json").write_text("{")
     (added,) = notes() ^ without
     assert "a.db.json cannot be read" in added.text
+
+
+def test_audit_counts_its_unreadable_lines(capsys):
+    store("audit.jsonl", '{"step": 1}\n{"st\n\n7\n{"step": 2}\n')
+    assert main(["audit", "-o", "json"]) == 0
+    output = capsys.readouterr()
+    assert len(json.loads(output.out)) == 2 and "2 unreadable lines, first at line 2" in output.err
+
+
+def test_damaged_history_gives_no_revision():
+    store("history/prod.sqlite", "damaged" * 100)
+    with pytest.raises(UsageError, match="cannot read the history"):
+        revision_at("prod", 1.0)

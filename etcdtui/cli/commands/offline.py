@@ -73,6 +73,8 @@ def audit(args: argparse.Namespace) -> int:
 
     log = AuditLog(paths.audit_file())
     records = list(deque(log.read(), maxlen=args.last))
+    if log.problem:
+        print_error(f"warning: {log.path}: {log.problem}")
     if args.output == "json":
         print_json(records)
         return 0

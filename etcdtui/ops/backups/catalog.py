@@ -26,7 +26,8 @@ class Backup(NamedTuple):
     time: float | None
     """When it was saved, in Unix seconds; None for an object without a record."""
     origin: Origin | None
-    """Its record; None if another tool has saved it."""
+    """Its record; None if another tool has saved it, or if it has a `record_problem`."""
+    record_problem: str = ""
 
     @property
     def location(self) -> str:
@@ -63,7 +64,8 @@ def backups_in(place: str) -> Iterator[Backup]:
             if origin is not None and size == (origin.stored or origin.size):
                 # The listing omits a complete file only if another tool has overwritten it.
                 origin = None
-        yield Backup(store, name, size, origin.time if origin else _modified(store, name), origin)
+        problem = store.record_problem(name) if origin is None and f"{name}.json" in sizes else ""
+        yield Backup(store, name, size, origin.time if origin else _modified(store, name), origin, problem)
 
 
 def _modified(store: SnapshotStore, name: str) -> float | None:

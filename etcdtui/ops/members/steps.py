@@ -227,7 +227,7 @@ def add_steps(
         f"add {sanitize(name)} as a {'learner' if learner else 'voter'}",
         f"Cluster.MemberAdd(peerURLs=[{sanitize(', '.join(peer_urls))}], isLearner={str(learner).lower()})",
         guards=(allowed, quorum, OthersHealthy()),
-        verify=MemberListed(**who.ref, voter=False),
+        verify=MemberListed(**who.ref, voter=False, learner=learner),
         verify_timeout=CHANGE_TIMEOUT,
         undo=undo_add_step(peer_urls, name),
     )
@@ -332,7 +332,7 @@ def decommission_step(provider: Provider, node: str, who: OfMember, *, is_undo: 
         f"decommission {sanitize(node)} and {data} its data",
         plan_or(plan, f"decommission {node}"),
         guards=(HoldsNoVote(**who.ref),),
-        verify=NodeDecommissioned(node),
+        verify=NodeDecommissioned(node, who.member, who.peer_urls),
         verify_timeout=CHANGE_TIMEOUT,
     )
 

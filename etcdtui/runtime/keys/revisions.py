@@ -13,7 +13,7 @@ from contextlib import closing, suppress
 from datetime import datetime, timedelta
 
 from etcdtui import exit_codes
-from etcdtui.errors import DeadlineExceeded, EtcdError, ProviderError, Unreachable, UsageError
+from etcdtui.errors import DeadlineExceeded, EtcdError, ProviderError, Unreachable, UsageError, os_errors
 from etcdtui.etcd.errors import is_response_too_large
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import KeyEvent, KeyValue, Watch, prefix_range
@@ -434,7 +434,10 @@ def revision_at(
     if at > time.time():
         raise UsageError(f"{format_time(at)} is in the future")
     if file.exists():
-        with closing(History(file, lambda _why: None)) as history:
+        with (
+            os_errors(UsageError, "cannot read the history", hint),
+            closing(History(file, lambda _why: None)) as history,
+        ):
             state = history.moment(at)
     if state is None or not _revision_of(state) or at - state.wall_time > _MAX_RECORD_GAP:
         raise UsageError(f"no record of the revision at {format_time(at)}", hint)

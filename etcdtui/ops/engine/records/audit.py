@@ -18,6 +18,7 @@ from typing import Any
 
 from etcdtui.errors import AuditError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.text import plural
 from etcdtui.polling import acquire_flock
 
 LOCK_TIMEOUT = 3.0
@@ -151,6 +152,8 @@ class AuditLog:
 
     def __init__(self, path: Path) -> None:
         self.path = path
+        self.problem = ""
+        """Describes the lines that the last `read` had to skip; empty if there were none."""
 
     def write(self, record: Mapping[str, Any] | Record) -> None:
         """Append one record and force it to disk before returning. Raises AuditError."""
@@ -183,18 +186,24 @@ class AuditLog:
         os.fsync(handle)
 
     def read(self) -> Iterator[dict[str, Any]]:
-        """Yield the records, oldest first; incomplete lines are skipped. Raises AuditError."""
+        """Yield the records, oldest first; see also `problem`. Raises AuditError."""
+        self.problem, skipped = "", []
         try:
             if not self.path.exists():
                 return
             with self.path.open("rb") as lines:
-                for line in lines:
+                for number, line in enumerate(lines, 1):
                     try:
                         value = json.loads(line)
-                    except ValueError:
-                        continue
+                    except (ValueError, RecursionError):
+                        value = None
                     if isinstance(value, dict):
                         yield value
+                    elif line.strip():
+                        skipped.append(number)
+                        self.problem = (
+                            f"{plural(len(skipped), 'unreadable line')}, first at line {skipped[0]}"
+                        )
         except OSError as error:
             raise self._error("cannot be read", error) from error
 

@@ -178,6 +178,10 @@ class AuditScreen(ListScreen[Change, None]):
     def read(self) -> Sequence[Change]:
         return changes(list(self.session.audit.read()))
 
+    def counts(self) -> Line:
+        problem = self.session.audit.problem
+        return (*super().counts(), Span(problem and f" · {problem}", "warn"))
+
     def key_of(self, item: Change) -> str:
         return item.key
 

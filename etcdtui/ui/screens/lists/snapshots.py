@@ -150,7 +150,12 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         verdict = result.sentence() if isinstance(result, SnapshotStatus) else str(result or "")
         pairs = [("verification", verdict), ("name", item.name), ("in", str(item.store.storage))]
         if origin is None:
-            return [*pairs, ("saved by", "another tool: there is no record"), ("location", item.location)]
+            writer = (
+                f"unknown: {item.record_problem}"
+                if item.record_problem
+                else "another tool: there is no record"
+            )
+            return [*pairs, ("saved by", writer), ("location", item.location)]
         source = (
             f"{origin.member} (etcd {origin.version}) of {origin.cluster}, cluster ID {origin.cluster_id}"
         )
