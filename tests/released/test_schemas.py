@@ -18,7 +18,9 @@ EXPLAINED = {
     "cli.acting.save .members: gone": "5f83ce5",
     # Later releases disagree, and the newest counts.
     "cli.acting._carry_out .plan: now object": "5f83ce5",
-    "cli.status.doctor [].manual: now list": "3a9ec6c3",
+    # `doctor -o json` crashed in that release, so the release before it counts.
+    "cli.commands.status.doctor [].*: gone": "b8a8d818",
+    "cli.commands.status.doctor [].manual: now str": "b8a8d818",
     # Old records with these fields are read, and nothing shows the fields any more.
     "snapshots .measures.*.*certificate_end: gone": "0d5309f4",
     "snapshots .rows[].reading.denied: gone": "f19b4703",

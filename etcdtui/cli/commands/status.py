@@ -40,7 +40,7 @@ from etcdtui.suggestions import Command
 
 if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
-    from etcdtui.model.health import HealthReport
+    from etcdtui.model.health import Finding, HealthReport
 
 
 def _verdict(messages: list[str], state: ClusterState) -> int:
@@ -193,8 +193,20 @@ def doctor(args: argparse.Namespace) -> int:
             )
         findings = provider.check_permissions(settings_for(args, config, profile).read_only)
     if args.output == "json":
-        print_json([dataclasses.asdict(finding) for finding in findings])
+        print_json([_permission_object(finding) for finding in findings])
     else:
         for finding in findings:
             print(f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}")
     return 1 if any(finding.severity is Severity.CRITICAL for finding in findings) else 0
+
+
+def _permission_object(finding: Finding) -> dict[str, object]:
+    """Return the JSON object of a finding of `doctor`. The fields that are always empty are released."""
+    from etcdtui.model.findings.rules import manual_of
+
+    return {
+        "check": finding.check, "severity": finding.severity, "code": finding.code,
+        "message": finding.message, "remedy": finding.remedy, "row": finding.row, "cause": finding.cause,
+        "follows": finding.follows, "candidates": finding.candidates, "manual": manual_of(finding),
+        "details": finding.details, "refusals": finding.refusals, "root": "", "changes": finding.changes,
+    }  # fmt: skip

@@ -93,6 +93,8 @@ def test_stopped_tls_member_is_restored(tmp_path):
         # etcd refuses to start if a variable repeats one of its flags.
         succeed(cli("restore", snapshot, *FORCED, ETCD_NAME="leaked"))
         assert succeed(cli("get", "key")) == "key\nsaved\n"
+        access = json.loads(succeed(cli("doctor", "here", "-o", "json")))[0]
+        assert (access["check"], access["severity"], access["manual"]) == (this_host_name(), "ok", "")
         assert succeed(cli("doctor", "here")).startswith(f"ok: {this_host_name()}")
 
 
