@@ -43,7 +43,6 @@ def _diagnose(args: argparse.Namespace, session: Session, show: Callable[[str], 
     show(f"watching the members for {args.watch:g} s, and checking the nodes")
     # These imports run during the watch.
     from etcdtui.cli.output.diagnosis import summarize
-    from etcdtui.model.findings.base import observed
     from etcdtui.runtime.diagnosis.sources import find_slow_clients
     from etcdtui.runtime.diagnosis.writers import find_most_written
 
@@ -53,7 +52,7 @@ def _diagnose(args: argparse.Namespace, session: Session, show: Callable[[str], 
     findings, state = [], session.state()
     if args.writes:
         show("counting writes")
-        findings.append(observed(find_most_written(session, args.writes)))
+        findings.append(find_most_written(session, args.writes))
     if args.clients:
         show("reading slow requests")
         findings += find_slow_clients(session)

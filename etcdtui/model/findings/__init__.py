@@ -105,6 +105,7 @@ def _skip_refused(finding: Finding, refused: frozenset[str]) -> Finding:
     return replace(finding.offering(*allowed), candidates=finding.remedies)
 
 
+@observing
 def _voter_count(state: ClusterState) -> Iterator[Finding]:
     if not state.members_known:
         return
@@ -120,30 +121,30 @@ def _voter_count(state: ClusterState) -> Iterator[Finding]:
 
 
 _CHECKS: tuple[_Check, ...] = (
-    observing(mounts.mounts),
-    observing(data_loss.data_loss),
-    observing(availability.leader),
-    observing(availability.quorum),
-    observing(availability.members),
+    mounts.mounts,
+    data_loss.data_loss,
+    availability.leader,
+    availability.quorum,
+    availability.members,
     startup.failures,
-    observing(certificates.certificates),
-    observing(settings.settings),
-    observing(settings.permissions),
-    observing(settings.compaction),
-    observing(consistency.identity),
-    observing(consistency.revisions),
-    observing(_voter_count),
-    observing(availability.advertised),
-    observing(availability.learners),
-    observing(availability.nodes),
-    observing(storage.disks),
-    observing(storage.alarms),
-    observing(availability.errors),
-    observing(versions.versions),
-    observing(consistency.lag),
-    observing(storage.database),
-    observing(storage.snapshots),
-    observing(metrics.performance),
+    certificates.certificates,
+    settings.settings,
+    settings.permissions,
+    settings.compaction,
+    consistency.identity,
+    consistency.revisions,
+    _voter_count,
+    availability.advertised,
+    availability.learners,
+    availability.nodes,
+    storage.disks,
+    storage.alarms,
+    availability.errors,
+    versions.versions,
+    consistency.lag,
+    storage.database,
+    storage.snapshots,
+    metrics.performance,
 )
 
 

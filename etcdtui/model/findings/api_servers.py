@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import certificates
-from etcdtui.model.findings.base import critical, not_checked, ok, run
+from etcdtui.model.findings.base import critical, not_checked, observing, ok, run
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.notes import Note, task
@@ -24,6 +24,7 @@ _ALLOW = Remedy("allow-api-servers", override=True)
 _CLUSTER_CAUSES = ("data loss", "alarms", "quorum")
 
 
+@observing
 def readiness(row: EndpointRow, server: Dependent) -> Finding:
     if server.is_ready:
         return ok(CHECK, server.sentence())
@@ -54,6 +55,7 @@ def _instruction(server: Dependent) -> str:
     return f"read {_LOG}. Unless it is still starting, {restart}"
 
 
+@observing
 def rejected_by_settings(row: EndpointRow, client: ApiClient, obstacle: Obstacle) -> Finding:
     """Report a setting of a member that keeps its API server from connecting."""
     edits = (f"set {name}={value}" if value else f"remove {name}" for name, value in obstacle.changes.items())
@@ -64,6 +66,7 @@ def rejected_by_settings(row: EndpointRow, client: ApiClient, obstacle: Obstacle
     )  # fmt: skip
 
 
+@observing
 def rejected_by_auth(row: str, client: ApiClient, obstacle: Obstacle, *, can_log_in: bool) -> Finding:
     """Report authentication that rejects an API server. With `can_log_in`, it only lacks a user."""
     verb = "rejects" if obstacle.is_certain else "likely rejects"

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState, State
-from etcdtui.model.findings.base import critical, names, not_checked, ok, problem, run, warning
+from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, problem, run, warning
 from etcdtui.model.findings.codes import DATA_IS_GONE, Code
 from etcdtui.model.findings.metrics import peers_see
 from etcdtui.model.health import Finding, HealthReport, Remedy, Step
@@ -18,6 +18,7 @@ from etcdtui.model.text import as_sentence, plural, sanitize
 from etcdtui.suggestions import Command
 
 
+@observing
 def leader(state: ClusterState) -> Iterator[Finding]:
     """Check that the voters agree on a leader."""
     check = "leader agreement"
@@ -62,6 +63,7 @@ def _label(state: ClusterState, member_id: int) -> str:
     return sanitize(state.label(member_id), 60)
 
 
+@observing
 def quorum(state: ClusterState) -> Iterator[Finding]:
     """Check that enough voters are healthy."""
     check, status = "quorum", quorum_status(state)
@@ -136,6 +138,7 @@ def _start(row: EndpointRow) -> tuple[Remedy, ...]:
     return (Remedy("start-node", row.key),) if row.node is not None and row.node.run_state.has_ended else ()
 
 
+@observing
 def members(state: ClusterState) -> Iterator[Finding]:
     """Report members that do not respond."""
     check = "members"
@@ -235,6 +238,7 @@ def _inspect(row: EndpointRow) -> str:
     return f"{text}. If it is gone for good and the others have a quorum: {remove}"
 
 
+@observing
 def learners(state: ClusterState) -> Iterator[Finding]:
     """Report learners that were not promoted."""
     waiting = [(row, row.member) for row in state.rows if row.member is not None and row.member.is_learner]
@@ -259,6 +263,7 @@ def learners(state: ClusterState) -> Iterator[Finding]:
         yield ok("learners", "no learners")
 
 
+@observing
 def nodes(state: ClusterState) -> Iterator[Finding]:
     """Report nodes without a member, which an interrupted change can leave behind."""
     if state.provider_error:
@@ -285,6 +290,7 @@ def nodes(state: ClusterState) -> Iterator[Finding]:
         yield ok("nodes", f"a member runs on each of {plural(len(state.nodes), 'node')}")
 
 
+@observing
 def errors(state: ClusterState) -> Iterator[Finding]:
     """Report the errors in the members' statuses. Alarms are listed there too, but have their own check."""
     reported = [(row, status, text) for row, status in state.answering for text in status.errors]
@@ -299,6 +305,7 @@ def errors(state: ClusterState) -> Iterator[Finding]:
         yield ok("errors", "no member reports an error")
 
 
+@observing
 def advertised(state: ClusterState) -> Iterator[Finding]:
     """Report members on different machines that all advertise a loopback address."""
     affected = [member for member in state.members if advertises_loopback(member)]
@@ -318,6 +325,7 @@ def advertised(state: ClusterState) -> Iterator[Finding]:
     )
 
 
+@observing
 def failed_reads(state: ClusterState, report: HealthReport, findings: list[Finding]) -> Iterator[Finding]:
     """Report endpoints that fail a linearizable read, unless another finding explains it."""
     causes = [finding for finding in findings if finding.is_problem and finding.check != "known issues"]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import partial, wraps
-from typing import ParamSpec
+from typing import ParamSpec, TypeVar, cast
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.codes import Code
@@ -16,6 +16,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command
 
 P = ParamSpec("P")
+R = TypeVar("R", bound=Finding | Iterator[Finding] | tuple[Finding, ...])
 _UNREAD = (Code.QUORUM_UNKNOWN, Code.LEADER_UNKNOWN, Code.MEMBER_UNREACHABLE, Code.CHECK_FAILED)
 """Problems that only say that something could not be read."""
 
@@ -76,9 +77,18 @@ def observed(finding: Finding) -> Finding:
     )
 
 
-def observing(check: Callable[P, Iterable[Finding]]) -> Callable[P, Iterator[Finding]]:
-    """Return a check whose findings are all `observed`."""
-    return wraps(check)(lambda *args, **kwargs: map(observed, check(*args, **kwargs)))
+def observing(check: Callable[P, R]) -> Callable[P, R]:
+    """Decorate a check whose findings are all `observed`."""
+
+    @wraps(check)
+    def mark(*args: P.args, **kwargs: P.kwargs) -> R:
+        result: Finding | Iterable[Finding] = check(*args, **kwargs)
+        if isinstance(result, Finding):
+            return cast(R, observed(result))
+        marked = map(observed, result)
+        return cast(R, tuple(marked) if isinstance(result, tuple) else marked)
+
+    return mark
 
 
 def ok(check: str, message: str) -> Finding:

@@ -6,7 +6,7 @@ import posixpath
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.findings.base import not_checked, ok, problem
+from etcdtui.model.findings.base import not_checked, observing, ok, problem
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.facts import DAY, CertificateFact, Defect, Role, SharedProblem, shared_problems
@@ -22,6 +22,7 @@ _KUBERNETES_CAUSE = (
 _MAX_NAMED = 4
 
 
+@observing
 def certificates(state: ClusterState) -> Iterator[Finding]:
     """Judge the validity periods at the time of the poll, so that an expiry needs no new handshake."""
     facts = state.facts

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route
-from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
+from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.events import Severity
@@ -27,6 +27,7 @@ _KEEP_ONE_SIDE = (
 )
 
 
+@observing
 def identity(state: ClusterState) -> Iterator[Finding]:
     """Check that all endpoints are distinct, listed members of one cluster."""
     answers = [(row, status) for row in state.rows if (status := row.reading.answer) is not None]
@@ -71,6 +72,7 @@ def _unlisted(state: ClusterState) -> Iterator[Finding]:
         yield critical(Code.SPLIT_BRAIN, text, about=(*outside, *inside), manual=_KEEP_ONE_SIDE)
 
 
+@observing
 def compare_member_lists(state: ClusterState, lists: Mapping[str, Collection[Member]]) -> Iterator[Finding]:
     """Report differences between the endpoints' member lists, which are given by row name."""
     groups: dict[frozenset[tuple[int, bool]], list[str]] = {}
@@ -92,6 +94,7 @@ def compare_member_lists(state: ClusterState, lists: Mapping[str, Collection[Mem
         yield critical(Code.MEMBER_LISTS_DIFFER, text, about=named, manual=_KEEP_ONE_SIDE)
 
 
+@observing
 def revisions(state: ClusterState) -> Iterator[Finding]:
     """Report members with different revisions at the same raft index. The poller has ruled out a race."""
     if not state.revision_gaps:
@@ -111,6 +114,7 @@ def revisions(state: ClusterState) -> Iterator[Finding]:
         yield _diverged(Code.REVISION_GAP, text, named, state.row_of_member(behind) if majority else None)
 
 
+@observing
 def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]) -> Finding:
     """Compare the hashes of the voters' data up to a revision, which are given by row name."""
     if state.revision_gaps:
@@ -168,6 +172,7 @@ def replace_manually(row: EndpointRow) -> str:
     )
 
 
+@observing
 def lag(state: ClusterState) -> Iterator[Finding]:
     """Report members that are behind in the raft log."""
     check, results = "index lag", []

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
-from etcdtui.model.findings.base import critical, warning
+from etcdtui.model.findings.base import critical, observing, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.facts import DAY
@@ -19,6 +19,7 @@ _CONSEQUENCES = frozenset({
 })  # fmt: skip
 
 
+@observing
 def data_loss(state: ClusterState) -> Iterator[Finding]:
     if (loss := state.data_loss) is None:
         return
@@ -51,6 +52,7 @@ def subordinate(findings: Iterable[Finding]) -> Iterator[Finding]:
             yield finding
 
 
+@observing
 def lost_data(state: ClusterState, row: EndpointRow, problem: str, hint: str, has_files: bool) -> Finding:
     """Report a stopped member whose data is gone or older than before."""
     serves = quorum_status(state).has_quorum
@@ -61,6 +63,7 @@ def lost_data(state: ClusterState, row: EndpointRow, problem: str, hint: str, ha
     return report(Code.MEMBER_DATA_LOST, problem, *remedies, row=row, cause=as_sentence(hint))
 
 
+@observing
 def unread_volume(state: ClusterState, row: EndpointRow) -> Iterator[Finding]:
     """Warn about a pod that missed the founding of the cluster, because its volume may be older."""
     is_down = row.node is not None and row.node.run_state.has_ended and row.activity is None
@@ -76,6 +79,7 @@ def unread_volume(state: ClusterState, row: EndpointRow) -> Iterator[Finding]:
         )
 
 
+@observing
 def restored_data(leader: EndpointStatus, revision: int, raft_index: int, ago: float) -> Iterator[Finding]:
     """Report a leader whose revision is lower than the cluster's was `ago` seconds before.
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.findings.base import critical, ok, warning
+from etcdtui.model.findings.base import critical, observing, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 
@@ -24,5 +24,6 @@ def unmanaged_nodes(reason: str, hint: str) -> Finding:
     return ok("nodes", f"{reason}; {hint}")
 
 
+@observing
 def failed_alert(failure: str) -> Finding:
     return warning(Code.ALERT_NOT_DELIVERED, f"an alert was not delivered: {failure}")

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from etcdtui.model.findings.base import ok, warning
+from etcdtui.model.findings.base import observing, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.releases.upgrade import DEFAULT_QUOTA
@@ -52,6 +52,7 @@ class DominantPrefix(NamedTuple):
         return rate >= max(1.0, self.room_in_keys / GROWTH_HORIZON)
 
 
+@observing
 def flood(prefix: DominantPrefix, rate: float, writer: str) -> Iterator[Finding]:
     """Report a prefix that is large or grows fast. `rate` is its new keys per second."""
     if not prefix.is_large and not prefix.grows_fast(rate):
@@ -72,6 +73,7 @@ def flood(prefix: DominantPrefix, rate: float, writer: str) -> Iterator[Finding]
     )
 
 
+@observing
 def most_written(writes: Counter[str], sizes: Counter[str], took: float) -> Finding:
     """Report the longest prefix that got more than half of the writes in `took` seconds."""
     total = writes[""]

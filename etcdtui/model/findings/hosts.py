@@ -7,7 +7,7 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings.base import critical, not_checked, ok, problem, warning
+from etcdtui.model.findings.base import critical, not_checked, observing, ok, problem, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import START_ALL, hides_etcd
 from etcdtui.model.health import Finding, Remedy
@@ -37,6 +37,7 @@ class HostFacts(NamedTuple):
     """The reason why its running etcd does not respond."""
 
 
+@observing
 def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     """Yield a finding for each mismatch, or an OK finding, and the advice to harden the hosts."""
     installed = (finding for host in hosts if host.etcd is PRESENT for finding in _mismatches(host))

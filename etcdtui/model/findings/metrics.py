@@ -9,7 +9,7 @@ import math
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.findings.base import critical, names, not_checked, ok, warning
+from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.monitoring.measures import (
@@ -44,6 +44,7 @@ QUOTA_HORIZON = 4 * 3600.0
 """Warn if the quota will be reached within this many seconds."""
 
 
+@observing
 def performance(state: ClusterState) -> Iterator[Finding]:
     """Check the metrics of all members. Yields nothing if metrics were not requested."""
     measured = tuple(_measured(state))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.findings.base import critical, names, not_checked, run, warning
+from etcdtui.model.findings.base import critical, names, not_checked, observing, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Step
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage, describe_missing, mount_step
@@ -42,6 +42,7 @@ def is_cut_off(state: ClusterState, row: EndpointRow) -> bool:
     return bool(missing_on(state, row)) and (not row.reading.answered or state.data_loss is not None)
 
 
+@observing
 def mounts(state: ClusterState) -> Iterator[Finding]:
     """Yield one finding for the members that a missing mount breaks, and one for each that serves."""
     rows = [row for row in state.rows if row.activity is None]

@@ -9,7 +9,7 @@ from itertools import chain
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.durations import parse_duration
-from etcdtui.model.findings.base import critical, names, not_checked, ok, run, warning
+from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.startup import REMOVE_ONE
 from etcdtui.model.health import Finding, Remedy
@@ -32,6 +32,7 @@ _LEADER_ONLY = "Only the leader compacts the store, and it uses its own settings
 _RETENTION, _MODE = "auto-compaction-retention", "auto-compaction-mode"
 
 
+@observing
 def settings(state: ClusterState) -> Iterator[Finding]:
     """Report settings that differ between members, or with which a member does not start."""
     facts = state.facts or ClusterFacts()
@@ -48,6 +49,7 @@ def settings(state: ClusterState) -> Iterator[Finding]:
         yield ok(CHECK, f"the settings of {plural(len(facts.settings), 'member')} are valid{agree}")
 
 
+@observing
 def permissions(state: ClusterState) -> Iterator[Finding]:
     """Report configuration files and keys that other accounts on a host can write."""
     members: dict[tuple[str, str], list[str]] = {}
@@ -178,6 +180,7 @@ def uncompacted_history(state: ClusterState) -> tuple[int, int] | None:
     return None
 
 
+@observing
 def compaction(state: ClusterState) -> Iterator[Finding]:
     """Report a store that nothing compacts, now or after an election: only the leader's setting counts."""
     facts, leader = state.facts, state.leader_row

@@ -9,7 +9,7 @@ from functools import partial
 from itertools import takewhile
 
 from etcdtui.model.cluster import ClusterState, RunState, State
-from etcdtui.model.findings.base import critical, not_checked, ok, problem, run, warning
+from etcdtui.model.findings.base import critical, not_checked, observing, ok, problem, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy, Step
 from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, StatefulSet
@@ -44,6 +44,7 @@ CONFIG_ERRORS = frozenset({"CreateContainerConfigError", "CreateContainerError",
 """Container waiting reasons that indicate a problem with the container configuration."""
 
 
+@observing
 def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> tuple[Finding, ...]:
     """Return the mismatches at a Unix time, most dangerous first, or one OK finding if there are none."""
     findings = list(_shared_budgets(workloads, len(state.voters))) if len(workloads) > 1 else []

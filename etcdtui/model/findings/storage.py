@@ -6,7 +6,17 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings.base import critical, names, not_checked, ok, on_node, problem, run, warning
+from etcdtui.model.findings.base import (
+    critical,
+    names,
+    not_checked,
+    observing,
+    ok,
+    on_node,
+    problem,
+    run,
+    warning,
+)
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.health import Finding, Remedy
@@ -24,6 +34,7 @@ SNAPSHOT_LATE, SNAPSHOT_MISSED = 13 / 12, 2
 _ALARM_CODES = {"NOSPACE": Code.ALARM_NOSPACE, "CORRUPT": Code.ALARM_CORRUPT}
 
 
+@observing
 def disks(state: ClusterState) -> Iterator[Finding]:
     """Report data disks that are almost full."""
     # A node without a member needs no disk space.
@@ -37,6 +48,7 @@ def disks(state: ClusterState) -> Iterator[Finding]:
         yield ok("disk space", "the data disks have enough free space")
 
 
+@observing
 def alarms(state: ClusterState) -> Iterator[Finding]:
     """Report active alarms, one finding for each kind."""
     if state.alarms is None:
@@ -92,6 +104,7 @@ def _corrupt(state: ClusterState, report: Callable[..., Finding], member_ids: li
     return report(Remedy("disarm-alarm"), cause=cause, manual=disarm)
 
 
+@observing
 def database(state: ClusterState) -> Iterator[Finding]:
     """Report databases that are near their quota or fragmented."""
     check, results, without_quota = "database size", [], []
@@ -128,6 +141,7 @@ def database(state: ClusterState) -> Iterator[Finding]:
         yield ok(check, f"{sanitize(summary(state), 200)}; nothing worth defragmenting")
 
 
+@observing
 def snapshots(state: ClusterState) -> Iterator[Finding]:
     """Check that scheduled snapshots are saved on time."""
     name, backups = "snapshots", state.backups

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
-from etcdtui.model.findings.base import critical, names, warning
+from etcdtui.model.findings.base import critical, names, observing, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.facts import COMPARED_SETTINGS
@@ -15,6 +15,7 @@ _STEP_DOWN_MARGIN = 0.5
 _CHECK_DISK = "check its disk (dmesg, iostat -x)"
 
 
+@observing
 def hanging(row: EndpointRow, log: Iterable[str], metrics: bytes, timed_out: bool) -> Iterator[Finding]:
     """Explain why a member does not answer. `timed_out` is about a status request after its metrics came."""
     name = names([row])

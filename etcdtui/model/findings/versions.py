@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.findings.base import critical, names, ok, warning
+from etcdtui.model.findings.base import critical, names, observing, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.releases.upgrade import downgrade_target
@@ -22,6 +22,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.suggestions import Command
 
 
+@observing
 def versions(state: ClusterState) -> Iterator[Finding]:
     rows_by_version: dict[Version, list[EndpointRow]] = {}
     for row, status in state.answering:
@@ -72,6 +73,7 @@ def binary_defect(running: str) -> str:
     return "no longer receives patches" if version < OLDEST_PATCHED else known_defect(version)
 
 
+@observing
 def outdated_binary(running: str, newer: list[str], how_to_get: str) -> Finding:
     advice = f"{', '.join(newer)} can be installed with {Command('upgrade')}" if newer else how_to_get
     remedies = [Remedy("upgrade")] if newer else []

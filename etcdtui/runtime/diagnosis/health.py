@@ -16,7 +16,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_from_learner, is_permission_denied, is_transient, verbatim_message
 from etcdtui.model.cluster import Alarm, ClusterState, EndpointRow, Route, State
 from etcdtui.model.findings import findings
-from etcdtui.model.findings.base import not_checked, observed
+from etcdtui.model.findings.base import not_checked
 from etcdtui.model.findings.versions import merge_known_issues
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.releases.versions import parse_version
@@ -92,7 +92,7 @@ def add_provider_findings(
         own = provider.findings(state) if isinstance(provider, HasFindings) else ()
     except EtcdtuiError as error:
         own = (not_checked("nodes", str(error)),)
-    return merge_known_issues((*polled, *map(observed, own)))
+    return merge_known_issues((*polled, *own))
 
 
 def _check_row(

@@ -25,7 +25,7 @@ from etcdtui.model.findings import (
     startup,
     stuck,
 )
-from etcdtui.model.findings.base import failed_check, not_checked, observed, observing
+from etcdtui.model.findings.base import failed_check, not_checked
 from etcdtui.model.findings.causes import explain
 from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.links import peer_links
@@ -139,7 +139,7 @@ def complete(
     if with_hashes or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
         findings = consistency.add_hashes(findings, compare_data(session), is_requested=with_hashes)
     of_etcd = [finding for finding in findings if finding.check != api_servers.CHECK]
-    combined = combine(state, (*map(observed, availability.failed_reads(state, report, of_etcd)), *of_etcd))
+    combined = combine(state, (*availability.failed_reads(state, report, of_etcd), *of_etcd))
     servers = (finding for finding in findings if finding.check == api_servers.CHECK)
     return (*combined, *(api_servers.with_cause(state, server, combined) for server in servers))
 
@@ -152,7 +152,7 @@ def compare_data(session: OpenCluster) -> Finding:
         revision, hashes = hash_data(session)
     except EtcdtuiError as error:
         return failed_check("data", error)
-    return observed(consistency.compare_hashes(session.state(), revision, hashes))
+    return consistency.compare_hashes(session.state(), revision, hashes)
 
 
 def find_slow_clients(session: OpenCluster) -> Iterable[Finding]:
@@ -327,15 +327,15 @@ def _alert_deliveries(session: OpenCluster, _: ClusterState) -> Iterable[Finding
 
 
 SOURCES = (
-    Source("alerts", observing(_alert_deliveries), per_row=False),
+    Source("alerts", _alert_deliveries, per_row=False),
     Source("records", _records, per_row=False),
     Source("logs", _log),
-    Source("lost data", observing(_data)),
-    Source("stuck member", observing(_hanging)),
+    Source("lost data", _data),
+    Source("stuck member", _hanging),
     Source("stuck member", _stale_term),
-    Source("membership", observing(_member_lists), per_row=False),
-    Source(api_servers.CHECK, observing(_api_servers), timeout=_API_SERVER_TIMEOUT),
-    Source(api_servers.ACCESS, observing(find_lockout), per_row=False, timeout=_API_SERVER_TIMEOUT),
-    Source("flood", observing(find_flood), per_row=False),
-    Source("restored data", observing(_earlier_revision), per_row=False),
+    Source("membership", _member_lists, per_row=False),
+    Source(api_servers.CHECK, _api_servers, timeout=_API_SERVER_TIMEOUT),
+    Source(api_servers.ACCESS, find_lockout, per_row=False, timeout=_API_SERVER_TIMEOUT),
+    Source("flood", find_flood, per_row=False),
+    Source("restored data", _earlier_revision, per_row=False),
 )
