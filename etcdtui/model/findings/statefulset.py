@@ -84,7 +84,7 @@ def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
     if not away or state.pending:
         return
     lost = [pod for pod, data in away.items() if data is ABSENT]
-    # Pods start in order, and one that has lost its data must not start.
+    # Pods start in order, and a pod that has lost its data must not start.
     startable = list(takewhile(lambda pod: away[pod] is PRESENT, away))
     remedies = [Remedy("start-node", pod) if lost else Remedy("start-all") for pod in startable[:1]]
     text = f"StatefulSet {workload.name} was scaled to {plural(replicas, 'replica')}"

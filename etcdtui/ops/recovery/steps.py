@@ -72,7 +72,11 @@ def pairs_of(request: Request) -> tuple[Pair, ...]:
     pairs = tuple((state.row_of_node(node.name), node) for node in state.nodes if not node.unreachable)
     # A pod's scripts may have removed its member. That pod starts with the others, so it needs the new data.
     if state.members_known and not has_member_scripts(request.provider):
-        pairs = tuple((row, node) for row, node in pairs if row is not None and row.member is not None)
+        # So does a pod that serves another cluster, as after a split brain.
+        has_pods = traits(request.provider).starts_in_order
+        pairs = tuple(
+            (row, node) for row, node in pairs if row and (row.member or (has_pods and row.reading.answered))
+        )
     if not pairs:
         raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
     return pairs

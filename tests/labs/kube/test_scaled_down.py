@@ -50,7 +50,7 @@ def assert_archived(place: Place, pod: str) -> None:
 
 
 def test_recovery_needs_an_override_and_leaves_no_old_copy(place: Place, tmp_path: Path) -> None:
-    """The member of etcd-1 is stopped, and that of etcd-2 was removed."""
+    """The member of etcd-1 is stopped, and the member of etcd-2 was removed."""
     deploy(place, 3)
     with console_on(place, tmp_path) as console:
         console.ready(3)

@@ -15,6 +15,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.recovery import actions
+from etcdtui.ops.recovery.steps import pairs_of
 from tests.ops.worlds import OrchestratedProvider, shown, simple
 
 
@@ -84,6 +85,15 @@ def test_named_node_database_is_read_after_all_nodes_are_stopped(
     assert salvage["node"] == "n2" and Path(salvage["path"]).parent == tmp_path
     assert {s.args["snapshot"] for s in made.steps if s.verb == "node.restore"} == {salvage["path"]}
     assert "its raft index is unknown" in made.consequences[0]
+
+
+@pytest.mark.parametrize(("down", "count"), [((), 3), ((3,), 2)])
+def test_pod_without_a_member_is_rebuilt_if_it_serves(down: tuple[int, ...], count: int) -> None:
+    state = simple(3, down=down)
+    state = replace(
+        state, rows=(*state.rows[:2], replace(state.rows[2], member=None)), members=state.members[:2]
+    )
+    assert len(pairs_of(Request(state, TogetherProvider(), plan_id="p1"))) == count
 
 
 def test_missing_provider_capability_is_reported_at_planning() -> None:

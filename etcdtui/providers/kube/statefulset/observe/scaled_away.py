@@ -46,7 +46,7 @@ def _pod_of(etcd: EtcdSet, member: Member) -> str:
 
 
 def _guess(state: StatefulSetState) -> tuple[str, ...]:
-    """Return the pods up to the last one that has a PVC and settings, if the quorum needs them."""
+    """Return the pods up to the last pod that has a PVC and settings, if the quorum needs them."""
     etcd = state.etcd
     if etcd.replicas and not etcd.scaled_by:
         return ()

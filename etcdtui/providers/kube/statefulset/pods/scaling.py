@@ -277,6 +277,8 @@ class Scaling:
                 f"{names[0]}: its script expects {etcd.initial_size} pods and bootstraps a new cluster",
                 f"set INITIAL_CLUSTER_SIZE to {etcd.end} in the StatefulSet first",
             )
+        if etcd.own_file:
+            self._client.require_permissions(permissions.PATCH_SET, permissions.PATCH_FILES)
         if not self.registers_itself(names[0]):
             return self.propose_nodes(count)
         scheme = "https" if etcd.tls else "http"
