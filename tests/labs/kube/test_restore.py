@@ -166,7 +166,8 @@ def test_quorum_is_recovered_from_a_running_pod_and_from_a_pvc(place: Place, tmp
             "nodes.start", "wait", "dependents.wait", "alarm.clear", "hash.compare", "write.prove",
             "dependents.wait",
         ]  # fmt: skip
-        assert plan.consequences[0].startswith("writes that never reached etcd-0 will be lost")
+        assert plan.consequences[0] == "warning: only pod etcd-0 is ready, and this plan interrupts it"
+        assert plan.consequences[1].startswith("writes that never reached etcd-0 will be lost")
         carried_out(console.session, plan)
         assert place.etcdctl("get", "color", "--print-value-only", pod="etcd-2").strip() == "blue-2"
 
