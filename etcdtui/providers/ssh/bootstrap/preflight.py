@@ -58,8 +58,8 @@ for port in "$@"; do
     fi
 done
 if [ -d "$data" ]; then
-    if [ -x "$data" ] && names=$(ls -A "$data" 2>/dev/null); then
-        if [ -n "$names" ]; then echo "data full"; else echo "data empty"; fi
+    if [ -x "$data" ] && entries=$(ls -A "$data" 2>/dev/null); then
+        if [ -n "$entries" ]; then echo "data full"; else echo "data empty"; fi
     else echo "data hidden"; fi
 elif [ -e "$data" ]; then echo "data file"
 elif is_absent "$data"; then echo "data absent"
