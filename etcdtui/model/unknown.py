@@ -44,6 +44,6 @@ def attempt(probe: Callable[[], T]) -> T | Unknown:
 
 
 def split(facts: Mapping[str, T | Unknown]) -> tuple[dict[str, T], dict[str, Unknown]]:
-    """Return the facts that were read, and those that were not."""
+    """Return the known facts and the unknown facts."""
     known = {name: fact for name, fact in facts.items() if not isinstance(fact, Unknown)}
     return known, {name: fact for name, fact in facts.items() if isinstance(fact, Unknown)}

@@ -427,18 +427,18 @@ class ReadOnlyProvider:
     As a result ``isinstance(provider, StartStop)`` is False, and no mutating action is offered.
 
     Args:
-        more: names of additional methods that are read-only for this provider.
+        more: additional methods, each with the name of the provider's read-only method behind it.
     """
 
-    def __init__(self, inner: Provider, more: tuple[str, ...] = ()) -> None:
+    def __init__(self, inner: Provider, **more: str) -> None:
         self.name = inner.name
         self.kind = inner.kind
         self.seeds = inner.seeds
         self.close = inner.close
         self._dial = inner.dial
-        for call in (*_READ_ONLY_CALLS, *more):
+        for name, call in ({name: name for name in _READ_ONLY_CALLS} | more).items():
             if hasattr(inner, call):
-                setattr(self, call, getattr(inner, call))
+                setattr(self, name, getattr(inner, call))
 
     def dial(self, url: str) -> EtcdWriter:
         """Return a client that has only the read methods, despite its declared type."""

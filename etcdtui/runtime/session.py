@@ -707,5 +707,5 @@ def _read_only(provider: Provider) -> Provider:
     from etcdtui.providers.traits import traits
 
     # Reading a stopped pod's volume creates another pod, which is not read-only.
-    in_place = () if traits(provider).has_volumes else ("inspect_data",)
-    return cast("Provider", ReadOnlyProvider(provider, in_place))
+    reader = "inspect_in_place" if traits(provider).has_volumes else "inspect_data"
+    return cast("Provider", ReadOnlyProvider(provider, inspect_data=reader))

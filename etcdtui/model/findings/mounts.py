@@ -27,7 +27,7 @@ def storage_of(state: ClusterState, row: EndpointRow) -> NodeStorage:
 
 
 def read_error(state: ClusterState, row: EndpointRow) -> str:
-    """Return why a node's storage could not be read. A member that responds has its data anyway."""
+    """Return the error from reading a node's storage. A member that responds has its data anyway."""
     storage = storage_of(state, row)
     error = "" if row.reading.answered else storage.data_error
     return storage.unchecked or (error and f"{row.name}: {error}")

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 
-from etcdtui.errors import OutcomeUnknown, ProviderError
+from etcdtui.model.notes import Note, warning
 from etcdtui.model.state.space import WAL_SEGMENT_BYTES
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.safety.disk_space import no_space_checks
 from etcdtui.providers.base import Provider
@@ -18,19 +19,16 @@ _WAL_BYTES = 2 * WAL_SEGMENT_BYTES
 """Bytes that etcd allocates for its WAL when it starts."""
 
 
-def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str:
-    """Return a message about the nodes that are known to lack space for a snapshot, or "" if none do."""
+def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str | Unknown:
+    """Return a message about the nodes that lack space for a snapshot, or "" if none do."""
     if not nodes:
         return ""
 
-    def disks(node: str) -> tuple[Disk, ...]:
-        try:
-            return managed(provider).restore_disks(node)
-        except (ProviderError, OutcomeUnknown):
-            return ()
+    def disks(node: str) -> tuple[Disk, ...] | Unknown:
+        return attempt(lambda: managed(provider).restore_disks(node))
 
     with ThreadPoolExecutor(len(nodes)) as pool:
-        disks_by_node = dict(zip(nodes, pool.map(disks, nodes), strict=True))
+        disks_by_node, unread = split(dict(zip(nodes, pool.map(disks, nodes), strict=True)))
     needed: dict[str, int] = {}
     users: dict[str, list[str]] = {}
     disks_by_name: dict[str, Disk] = {}
@@ -39,14 +37,19 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str:
             disks_by_name[disk.name] = disk
             needed[disk.name] = needed.get(disk.name, 0) + size + (0 if number else _WAL_BYTES)
             users.setdefault(disk.name, []).append(sanitize(node))
-    return "; ".join(
+    lacks = "; ".join(
         f"{', '.join(dict.fromkeys(users[name]))}: {sanitize(disk.path)} has {si_bytes(disk.free)} free, "
         f"and the restore needs {si_bytes(needed[name])}"
         for name, disk in disks_by_name.items()
         if disk.free < needed[name]
     )
+    return lacks or next(iter(unread.values()), "")
 
 
-def space_checks(provider: Provider, nodes: Sequence[str], size: int) -> tuple[Check, ...]:
-    """Return a guard that refuses the restore if nodes lack disk space; otherwise no guard."""
-    return no_space_checks(missing_space(provider, nodes, size))
+def space_checks(
+    provider: Provider, nodes: Sequence[str], size: int
+) -> tuple[tuple[Check, ...], tuple[Note, ...]]:
+    """Return a guard that refuses the restore if nodes lack disk space, and a warning if that is unknown."""
+    if isinstance(lacks := missing_space(provider, nodes, size), Unknown):
+        return (), (warning(f"not checked: the free disk space ({sanitize(lacks.reason, 200)})"),)
+    return no_space_checks(lacks), ()

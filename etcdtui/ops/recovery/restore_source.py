@@ -43,7 +43,7 @@ def restore_source(
     status, origin = snapshots.snapshot_status(path, copies=True), snapshots.origin_of(path)
     related = lineage.lineage(status, origin, request.state, held)
     notes = lineage.lost_writes(request.state, path, status, origin, held)
-    space = space_checks(request.provider, nodes, status.size)
+    space, unmeasured = space_checks(request.provider, nodes, status.size)
     sent, copy_of, call = path, "", f"read {path}, compare its checksum"
     if not status.complete:
         # etcdutl rejects a file without a checksum, so the nodes get a copy that has one.
@@ -58,7 +58,7 @@ def restore_source(
         call,
         guards=(*lineage.foreign_checks(status, origin, related), *space),
     )
-    return RestoreSource(sent, status, origin, check, notes)
+    return RestoreSource(sent, status, origin, check, (*notes, *unmeasured))
 
 
 @executor(CheckSnapshot)
@@ -76,6 +76,6 @@ def _check(args: CheckSnapshot, context: Context) -> str:
         raise SnapshotError(
             f"{path}: the file has changed since the plan was made", "make a new plan", final=True
         )
-    if reason := missing_space(context.provider, args.nodes, args.size):
+    if isinstance(reason := missing_space(context.provider, args.nodes, args.size), str) and reason:
         raise GuardRefused(reason, "free some space")
     return f"{path}: {status.sentence()}"

@@ -145,7 +145,8 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     intact += recovery_steps.maybe_intact(provider, (name for name in others if name not in results))
     needed = SalvageNeeded(named, tuple(intact))
     source = restore_source(request, path, all_names, {})
-    check = replace(source.check, guards=space_checks(provider, all_names, source.status.size))
+    space, unmeasured = space_checks(provider, all_names, source.status.size)
+    check = replace(source.check, guards=space)
     v2 = plan_transfer(request, list(results))
     rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", tool_bump, v2)
     confirm = Step.of(
@@ -171,6 +172,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         *salvage_file.compare_with_backup(rescued, filter(None, (default_directory, request.kept.to))),
         *copies.describe_others(choice),
         *recovery_steps.absent_notes(request),
+        *unmeasured,
         f"the snapshot is {path}",
         *recovery_actions.restore_notes(rebuild.founds, pairs),
     )

@@ -10,7 +10,7 @@ import threading
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import islice
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
@@ -480,6 +480,7 @@ class KubeProvider(KubePods):
     former_nodes = _delegate(lambda kube: kube.data_dir.former_nodes, concat_unique)
     plan_archive_former = _delegate(lambda kube: kube.data_dir.plan_archive_former)
     inspect_data = _delegate(lambda kube: kube.data_dir.inspect_data)
+    inspect_in_place = _delegate(lambda kube: partial(kube.data_dir.inspect_data, may_create_pod=False))
     data_files = _delegate(lambda kube: kube.data_dir.data_files)
     scratch_etcd = _delegate(lambda kube: kube.data_dir.scratch_etcd)
     write_data_file = _delegate(lambda kube: kube.data_dir.write_data_file)

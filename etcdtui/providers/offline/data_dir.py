@@ -473,7 +473,7 @@ _MEASURE = Script(
     """
 for place; do
     path=$place
-    while [ ! -e "$path" ] && [ "$path" != / ]; do path=$(dirname -- "$path"); done
+    while [ ! -e "$path" ] && [ "$path" != / ]; do path=$(dirname -- "$path") || exit; done
     echo "$(stat -c %d -- "$path") $(stat -f -c '%a %S' -- "$path") $place"
 done
 """,
@@ -493,4 +493,6 @@ def measure(node: str, run: Callable[[Sequence[str]], bytes], *paths: str) -> tu
         # The numbers are missing if this account may not access the path.
         if len(words) == 4 and all(word.isdecimal() for word in words[:3]):
             disks.append(Disk(f"{node} {words[0]}", words[3], int(words[1]) * int(words[2])))
+    if not disks:
+        raise NodeError(f"{node}: its file systems cannot be measured")
     return tuple(disks)

@@ -13,6 +13,7 @@ import pytest
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import NoteKind
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.lineage import Lineage, _behind, lineage
 from etcdtui.ops.backups.snapshots import Origin, snapshot_status
@@ -155,7 +156,9 @@ def test_missing_disk_space_is_detected_before_any_node_stops(saved: Path) -> No
         assert f"{node}: /data has 100 MB free, and the restore needs 128 MB" in verdict.reason
     (guard,) = planned(saved, here, Disks(200, shared=True)).check.guards
     assert guard.args["reason"].startswith("n1, n2, n3: /data has 200 MB free, and the restore needs 384 MB")
-    assert missing_space(PlanningProvider(), NODES, 10**15) == ""
+    assert isinstance(missing_space(PlanningProvider(), NODES, 10**15), Unknown)
+    unmeasured = planned(saved, here, PlanningProvider())
+    assert not unmeasured.check.guards and unmeasured.notes[-1].text.startswith("not checked: the free disk")
 
 
 class TwoDisks(ManagingProvider):

@@ -85,7 +85,7 @@ class Faults:
             yield session
 
     def cases(self, is_complete):
-        """Yield each probe and tool with every error, or those that read the data with one error each."""
+        """Yield each probe and tool with every error, or only the readers of data with one error each."""
         # A tool that hangs is a timeout of its probe.
         for targets, errors in ((self.probes, list(ERRORS)), (self.tools, list(ERRORS)[:3])):
             pairs = zip(sorted(filter(OF_DATA.search, targets)), itertools.cycle(errors))

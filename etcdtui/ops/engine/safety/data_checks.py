@@ -381,7 +381,7 @@ def _data_of_others(
             else:
                 data[other.name] = provider.inspect_data(other.name)
         except (ProviderError, OutcomeUnknown) as error:
-            # The files of a running node can change while they are read, and those of a pod are in use.
+            # The files of a running node can change while they are read, and a pod's volume is in use.
             row = state.row_of_node(other.name)
             is_in_use = isinstance(error, DataDamaged) or traits(provider).has_volumes
             if other.run_state.has_ended or not (is_in_use or (row and row.reading.answered)):

@@ -300,7 +300,7 @@ class Host:
         return probe
 
     def unread_settings(self) -> Unknown | None:
-        """Return why the detected settings may be incomplete. etcd may then use another data directory."""
+        """Return the error of a source of settings that is unreadable. It may name another data directory."""
         return self._unread_settings(self._last_probe or ProbeResult())
 
     def _unread_settings(self, probe: ProbeResult) -> Unknown | None:

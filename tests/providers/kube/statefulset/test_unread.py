@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.config.profiles import Snapshots
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, NotOffered
 from etcdtui.model.cluster import ClusterState, Member, Reading, State
 from etcdtui.model.findings import combine, findings
 from etcdtui.model.findings.codes import Code
@@ -21,6 +21,7 @@ from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
 from etcdtui.providers.kube.statefulset.bitnami import image_scripts
 from etcdtui.providers.kube.statefulset.data.helper_pod import HelperPods
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+from etcdtui.runtime.session import Session
 from tests.model.build import up
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.test_generated_plans import BY_ID, SPACE, Objects
@@ -211,3 +212,11 @@ def test_pod_that_cannot_be_halted_is_replaced_only_with_an_override(poll, monke
     (refusal,) = (verdict for verdict in review(made, state) if not verdict.ok)
     assert refusal.overridable and "etcd-2 cannot be halted" in refusal.reason
     assert not any(step.verb == "node.halt" or step.args.get("halt") for step in made.steps)
+
+
+def test_read_only_session_inspects_data_without_creating_a_pod(poll):
+    provider, _ = poll(Cluster(replicas=1, lost=(2,)))
+    reading = Session(provider, profile="test", read_only=True).provider
+    assert reading.traits == provider.traits and reading.inspect_data("etcd-2").empty
+    with pytest.raises(NotOffered, match="helper pod"):
+        reading.inspect_data("etcd-1")

@@ -338,7 +338,7 @@ class DataDir:
 
     # -- data of a stopped node ---------------------------------------------------------
 
-    def inspect_data(self, node: str) -> StoredData:
+    def inspect_data(self, node: str, *, may_create_pod: bool = True) -> StoredData:
         """Inspect the data on a pod's volume, through a helper pod unless it runs; see `DataInspectable`."""
         place = self._pods.place(node)
         pvcs = self._client.state().etcd.pvc_names(node)
@@ -347,15 +347,17 @@ class DataDir:
         self._pods.require_shell()
         state = self._client.refresh()
         # The scripts of such a pod can delete its data, so it must be known before the pod restarts.
-        if state.etcd.joins_itself and node in state.etcd.wanted and node in state.pods:
-            return self._inspect_in_use(node, state)
-        return inspect(node, self.data_files(node))
+        is_in_use = state.etcd.joins_itself and node in state.etcd.wanted and node in state.pods
+        container = state.etcd.container
+        if is_in_use and pod_state(state.pods[node], container).run_state is RunState.RUNNING:
+            return inspect(node, self._files(Helper(node, node, place, container)))
+        if not may_create_pod:
+            raise NotOffered(f"{node}: reading its data needs a helper pod")
+        return self._inspect_crashed(node, state) if is_in_use else inspect(node, self.data_files(node))
 
-    def _inspect_in_use(self, node: str, state: StatefulSetState) -> StoredData:
+    def _inspect_crashed(self, node: str, state: StatefulSetState) -> StoredData:
         pod, container = state.pods[node], state.etcd.container
         status, run = pod_state(pod, container), run_of(pod, container)
-        if status.run_state is RunState.RUNNING:
-            return inspect(node, self._files(Helper(node, node, self._pods.place(node), container)))
         if status.run_state is not RunState.FAILED or status.waiting_reason in IMAGE_PULL_ERRORS:
             raise NodeError(f"{node}: its data cannot be read before its pod has started")
         if run not in self._crashed:
