@@ -367,7 +367,9 @@ def parse_origin(record: bytes) -> Origin | Unknown | None:
     """Parse a record; None if it is the JSON of another tool."""
     with contextlib.suppress(ValueError, TypeError):
         data: Any = read_json(record)
-        if not isinstance(data, dict) or data.get("by") != _WRITER:
+        if not isinstance(data, dict) or data.get("by", _WRITER) != _WRITER:
+            return None
+        if "by" not in data and not data.keys() >= {"cluster_id", "sha256"}:
             return None
         if why := newer(data):
             return Unknown(why)

@@ -19,6 +19,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import review
 from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
 from etcdtui.providers.kube.statefulset.bitnami import image_scripts
+from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 from etcdtui.providers.kube.statefulset.data.helper_pod import HelperPods
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from etcdtui.runtime.session import Session
@@ -27,6 +28,7 @@ from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.test_generated_plans import BY_ID, SPACE, Objects
 from tests.providers.kube.statefulset.pods.test_generated_plans import offline as offline
 
+REAL_INSPECT = DataDir.inspect_data
 CORE = f"/api/v1/namespaces/{SPACE}"
 ERRORS = (ApiForbidden("forbidden", status=403), ApiError("unavailable", status=503), ApiError("timed out"))
 
@@ -214,7 +216,8 @@ def test_pod_that_cannot_be_halted_is_replaced_only_with_an_override(poll, monke
     assert not any(step.verb == "node.halt" or step.args.get("halt") for step in made.steps)
 
 
-def test_read_only_session_inspects_data_without_creating_a_pod(poll):
+def test_read_only_session_inspects_data_without_creating_a_pod(poll, monkeypatch):
+    monkeypatch.setattr(DataDir, "inspect_data", REAL_INSPECT)
     provider, _ = poll(Cluster(replicas=1, lost=(2,)))
     reading = Session(provider, profile="test", read_only=True).provider
     assert reading.traits == provider.traits and reading.inspect_data("etcd-2").empty
