@@ -98,7 +98,9 @@ def test_power_loss_of_one_host_does_not_affect_the_others(
         result = stop.result(40)
         assert result.outcome is Outcome.UNKNOWN, result.message
         assert "was sent, then the connection to the host was lost" in result.message
-        assert seen.act("start-node", "n2").outcome is not Outcome.DONE
+        # Its data cannot be read, so a start is not even planned.
+        with pytest.raises(ProviderError, match="n2"):
+            seen.session.prepare("start-node", seen.row("n2"))
         lab["n2"].power(True)
         # The unit is enabled, so the member comes back with its host.
         seen.settled(timeout=60)

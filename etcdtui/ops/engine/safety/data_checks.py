@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 
 from msgspec import UNSET, UnsetType
 
-from etcdtui.errors import ConnectionLost, GuardRefused, NodeError, NotOffered, OutcomeUnknown, ProviderError
+from etcdtui.errors import GuardRefused, NodeError, NotOffered, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Node, RunState
 from etcdtui.model.notes import Note, warning
 from etcdtui.model.observed.mounts import refuse_missing
@@ -52,13 +52,11 @@ def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData 
 
 
 def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefused]:
-    """Return a refusal for each reachable node whose data disk is not mounted, or may not be."""
+    """Return a refusal for each node whose data disk is not mounted, or may not be."""
 
     def refusal(name: str) -> GuardRefused | None:
         try:
             return _missing_mount(provider, name)
-        except ConnectionLost:
-            return None
         except (ProviderError, OutcomeUnknown) as error:
             return GuardRefused(f"the mounts of {sanitize(name)} are unknown: {error.message}", CHECK_DISK)
 
