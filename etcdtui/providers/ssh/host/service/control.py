@@ -328,7 +328,9 @@ class Service:
         restarts = (
             host.etcd.manager is ServiceManager.SYSTEMD and host.unit_property("SubState") == "auto-restart"
         )
-        if pid is None and not restarts and state is not RunState.STARTING:
+        # A unit that runs a wrapper or a container is active before etcd has a process.
+        is_starting = state is RunState.STARTING or (state is RunState.RUNNING and verb == "stop")
+        if pid is None and not restarts and not is_starting:
             return f"{host.name}: not running"
         needs_record = host.etcd.manager in (ServiceManager.PROCESS, ServiceManager.SUPERVISED)
         if needs_record and not (host.configured.command or host.etcd.server):

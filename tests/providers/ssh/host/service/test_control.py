@@ -1,0 +1,20 @@
+"""Decisions of a stop, on a mock host. It does not prove what systemd does with the command."""
+
+from unittest import mock
+
+import pytest
+
+from etcdtui.config.remote import SshHost
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult
+from etcdtui.providers.ssh.host.service.control import Service
+
+
+@pytest.mark.parametrize(("state", "is_stopped"), [("active", True), ("inactive", False)])
+def test_active_unit_is_stopped_before_its_etcd_has_started(state, is_stopped):
+    host = mock.Mock(etcd=DetectedService(ServiceManager.SYSTEMD, "etcd.service"), configured=SshHost())
+    host.probe.return_value = ProbeResult(unit={"ActiveState": state})
+    service = Service(host, mock.Mock(), lambda: None)
+    with mock.patch.object(service, "command") as command:
+        service.stop(1)
+    assert command.return_value.command.run.called == is_stopped
