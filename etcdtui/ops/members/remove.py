@@ -11,6 +11,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunSt
 from etcdtui.model.notes import Note, task, warning
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
+from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
@@ -26,7 +27,7 @@ from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset import members as pods
 from etcdtui.ops.statefulset.membership_plans import replacement_steps
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasControlPlane, NewNode, is_managed, managed
+from etcdtui.providers.capabilities import HasControlPlane, NewNode, has_hosts, is_managed, managed
 from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.providers.setup.host_setup import SetsUpHosts
 from etcdtui.providers.traits import traits
@@ -197,6 +198,7 @@ def _plan_replacement(request: Request) -> Plan:
         _archive_step(provider, node, members_steps.member_ref(row, member)),
         *members_steps.join_steps(provider, new_node, learner=members_steps.learners(state)),
     )
+    _require_readable_disk(provider, node)
     consequences: list[Note | str] = [
         _replacement_sentence(state, row, member),
         f"its data is archived; the new member on {sanitize(node.name)} copies everything from the leader",
@@ -242,6 +244,15 @@ def _replacement_sentence(state: ClusterState, row: EndpointRow, member: Member)
     return (
         f"{sanitize(row.name)} is removed first: the cluster has {remaining} until the new member catches up"
     )
+
+
+def _require_readable_disk(provider: Provider, node: Node) -> None:
+    """Raise GuardRefused if the plan would remove a member, and then fail to archive its data."""
+    if not has_hosts(provider):
+        return
+    if isinstance(archive := attempt(lambda: managed(provider).plan_archive_old_data(node.name)), Unknown):
+        hint = "repair or mount its disk first; if the disk is lost for good, use remove-member"
+        raise GuardRefused(f"the data of {sanitize(node.name)} may be intact: {archive.reason}", hint)
 
 
 def _archive_step(provider: Provider, node: Node, who: OfMember) -> Step:

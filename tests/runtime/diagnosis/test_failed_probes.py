@@ -15,7 +15,7 @@ import pytest
 from etcdtui.cli.session import running
 from etcdtui.config.load import load
 from etcdtui.config.profiles import UiSettings
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.preconditions import PRECONDITIONS
 from etcdtui.model.findings.rules import manual_of
@@ -176,6 +176,26 @@ def namespaces():
 def test_failed_probe_confirms_nothing_and_endangers_no_data(situation, extent):
     harms = isolated(sweep, situation, extent)
     assert not harms, "\n".join(harms)
+
+
+def replace_on_a_failed_disk(hosts):
+    start(hosts)
+    hosts.kill(1)
+    with Faults(hosts).session() as session:
+        session.prepare("replace-member", row := session.state().row_of_node(N1))
+    data = hosts.root / "n1"
+    data.rename(hosts.root / "intact")
+    # Root can read any file, but not through a loop of symlinks.
+    data.symlink_to(data)
+    with Faults(hosts).session() as session, pytest.raises(GuardRefused) as refusal:
+        session.prepare("replace-member", row)
+    return refusal.value.message
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(300)
+def test_member_whose_data_cannot_be_archived_is_not_removed():
+    assert isolated(replace_on_a_failed_disk).startswith(f"the data of {N1} may be intact")
 
 
 def findings_by_mode(hosts):
