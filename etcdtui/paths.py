@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import errno
 import os
 import sys
@@ -12,6 +11,8 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import IO
 from urllib.parse import quote
+
+from etcdtui.debug_log import suppress
 
 _PACKAGE = Path(__file__).resolve().parent
 CHECKOUT = _PACKAGE.parent if (_PACKAGE.parent / "Makefile").is_file() else None
@@ -181,7 +182,7 @@ def replace_file(path: Path, text: str | bytes, *, mode: int = 0o600, durable: b
 
 def save_record(path: Path, text: str, *, durable: bool = False) -> None:
     """Replace a state file that etcdtui can work without, and create its directory. Ignores disk errors."""
-    with contextlib.suppress(OSError):
+    with suppress(OSError):
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         replace_file(path, text, durable=durable)
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 import fcntl
 import time
 from collections.abc import Callable, Iterator
+
+from etcdtui.debug_log import suppress
 
 
 def attempts(timeout: float, interval: float) -> Iterator[None]:
@@ -25,7 +26,7 @@ def wait_until(condition: Callable[[], object], timeout: float, interval: float)
 def acquire_flock(descriptor: int, timeout: float) -> bool:
     """Lock a file exclusively. Return False if it is still locked by others after `timeout` seconds."""
     for _ in attempts(timeout, 0.01):
-        with contextlib.suppress(BlockingIOError):
+        with suppress(BlockingIOError):
             fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
             return True
     return False

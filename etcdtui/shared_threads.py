@@ -12,8 +12,8 @@ import itertools
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING, Any, TypeVar
+from collections.abc import Callable
+from typing import TYPE_CHECKING, TypeVar
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
@@ -166,15 +166,3 @@ def run_in_daemon(name: str, function: Callable[[], T]) -> Future[T]:
 
     spawn(run, name)
     return future
-
-
-def close_when_done(opened: Future[Any]) -> None:
-    """Close a socket or channel that is no longer needed, as soon as it is open."""
-    opened.add_done_callback(lambda done: done.exception() or done.result().close())
-
-
-def run_all(functions: Iterable[Callable[[], object]], name: str, seconds: float) -> None:
-    """Run functions in parallel threads and wait until all have finished or `seconds` have passed."""
-    deadline = time.monotonic() + seconds
-    for thread in [spawn(function, name) for function in functions]:
-        thread.join(max(0.0, deadline - time.monotonic()))

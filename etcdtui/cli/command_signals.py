@@ -12,6 +12,7 @@ from types import FrameType
 from typing import TYPE_CHECKING
 
 from etcdtui.cli.output.printing import can_redraw
+from etcdtui.debug_log import suppress
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.cancelling import End
@@ -164,7 +165,7 @@ class OrderlyStop:
             f"etcdtui: {SIGNALS[signal.Signals(number)]}: stopping {where}; a second signal stops at once\n"
         )
         # Do not use print(), because the signal may have interrupted another print().
-        with contextlib.suppress(OSError, ValueError):
+        with suppress(OSError, ValueError):
             # On a terminal, the cursor may be at the end of the running step's line.
             start = "\r\x1b[K" if can_redraw(sys.stderr) else ""
             os.write(sys.stderr.fileno(), f"{start}{text}".encode())

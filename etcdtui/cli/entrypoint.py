@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import contextlib
 import errno
 import gc
 import os
@@ -19,6 +18,7 @@ from etcdtui.cli.etcdctl.lines import LINES, command_at
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import OUTCOMES, Output, print_outcome, wants_json
 from etcdtui.cli.parsing.parser import build_parser
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import sanitize
 from etcdtui.paths import discard_unwritable, save_crash
@@ -131,10 +131,10 @@ def _run_and_report(argv: Sequence[str] | None) -> int:
 def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str] = ()) -> int:
     """Report the reason for an early exit as text or JSON, and return the exit code."""
     if Output.as_etcdctl:
-        with contextlib.suppress(OSError, ValueError):
+        with suppress(OSError, ValueError):
             print("Error:", sanitize(text), file=sys.stderr, flush=True)
         return code
-    with contextlib.suppress(OSError):
+    with suppress(OSError):
         if wants_json(args) and not Output.printed:
             procedure: dict[str, Any] = {"procedure": list(steps)} if steps else {}
             print_outcome(OUTCOMES.get(code, "failed"), text, **procedure)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import contextlib
 import math
 import signal
 import threading
@@ -24,6 +23,7 @@ from etcdtui.cli.output.verdict import exit_code, problems
 from etcdtui.cli.session import GRPC_PACKAGE, running
 from etcdtui.cli.target import read_config, settings_for
 from etcdtui.config.profiles import Profile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.views.fleet import COLUMNS, Condition, Summary, sheet, summarize
@@ -185,7 +185,7 @@ def _replies(
 
 
 def _drained(waiting: deque[Profile]) -> Iterator[Profile]:
-    with contextlib.suppress(IndexError):
+    with suppress(IndexError):
         while True:
             yield waiting.popleft()
 

@@ -12,6 +12,7 @@ from etcdtui.cli.command_signals import deferred_signals
 from etcdtui.cli.output.results import Output
 from etcdtui.cli.target import ask_password, choose, read_config, settings_for, terminal_prompter
 from etcdtui.config.profiles import Config, Profile, UiSettings
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import State
 from etcdtui.model.text import sanitize
@@ -73,7 +74,7 @@ def running(
             for module in _SESSION_MODULES:
                 import_module(module)
         if isinstance(provider, Connectable):
-            with contextlib.suppress(*([ProviderError] if patient else [])):
+            with suppress(*([ProviderError] if patient else [])):
                 provider.connect(session.state().scaled(CONNECT_TIMEOUT))
         gc.freeze()
         gc.enable()

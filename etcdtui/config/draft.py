@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from pathlib import Path
@@ -15,6 +14,7 @@ from etcdtui.config.bootstrap import nested, section_of
 from etcdtui.config.profiles import NAME, NAME_HAS, Profile, endpoints
 from etcdtui.config.writer import as_yaml
 from etcdtui.config.yaml_tree import Tree, compose
+from etcdtui.debug_log import suppress
 from etcdtui.model.bootstrap import plan as bootstrap
 from etcdtui.model.bootstrap.fields import About, Kind, filled, settings_of
 from etcdtui.model.bootstrap.plan import (

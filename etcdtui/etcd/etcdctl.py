@@ -7,13 +7,13 @@ poll.
 from __future__ import annotations
 
 import base64
-import contextlib
 import json
 import re
 from collections.abc import Callable, Generator, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, NoReturn
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import DeadlineExceeded, NoToken, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.errors import NO_ANSWER, NOT_LOGGED_IN, explain
@@ -118,7 +118,7 @@ class CtlEndpoint:
         lines = [line for line in result.err.splitlines() if line.strip()]
         details = (lines[-1] if lines else "").removeprefix("Error: ")
         for line in lines:
-            with contextlib.suppress(ValueError, AttributeError):
+            with suppress(ValueError, AttributeError):
                 details = str(read_json(line).get("error", details))
         if "deadline exceeded" in details and "connection" not in details:
             raise DeadlineExceeded(NO_ANSWER.format(timeout=timeout), details=details)
@@ -368,7 +368,7 @@ def _member(raw: dict[str, Any]) -> Member:
 
 def _as_argument(data: bytes) -> str:
     """Convert a key or value to an etcdctl argument. Raises Refused if it is not text."""
-    with contextlib.suppress(UnicodeDecodeError):
+    with suppress(UnicodeDecodeError):
         if 0 not in data:
             return data.decode()
     raise Refused("etcdctl cannot transfer keys or values that are not text")

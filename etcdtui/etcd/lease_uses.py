@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import contextlib
 import time
 from collections.abc import Callable, Mapping
 from enum import StrEnum
 from typing import NamedTuple
 
 from etcdtui.config.profiles import ChangeLock
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import Lease, prefix_range
@@ -76,7 +76,7 @@ class UseFinder:
             elif b"/masterleases/" in key:
                 uses[key] = Use(Purpose.API_SERVER)
             elif key.endswith((b"/leader", own_name)):
-                with contextlib.suppress(NotPermitted):
+                with suppress(NotPermitted):
                     if (
                         use := self._in_lock(api, key)
                         if key.endswith(own_name)

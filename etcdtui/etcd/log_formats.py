@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 from collections.abc import Iterable, Iterator
 
+from etcdtui.debug_log import suppress
 from etcdtui.model.distributions import Distribution
 from etcdtui.model.monitoring.log_line import read_logrus
 from etcdtui.model.untrusted import read_json
@@ -41,7 +41,7 @@ def container_lines(lines: Iterable[str]) -> Iterator[tuple[str, str]]:
 
 def _container_entry(line: str) -> tuple[str, str, bool]:
     if line.startswith('{"log":'):
-        with contextlib.suppress(ValueError, AttributeError, KeyError):
+        with suppress(ValueError, AttributeError, KeyError):
             entry = read_json(line)
             return str(entry["time"]), entry["log"].rstrip("\r\n"), entry["log"].endswith("\n")
     match = _CRI.fullmatch(line)

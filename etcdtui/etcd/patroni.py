@@ -8,6 +8,7 @@ import time
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
@@ -44,7 +45,7 @@ def find_clusters(
     """
     values: dict[str, str] = {}
     deadline = time.monotonic() + timeout
-    with contextlib.nullcontext() if strict else contextlib.suppress(EtcdtuiError):
+    with contextlib.nullcontext() if strict else suppress(EtcdtuiError):
         for marker in _markers(reader, deadline, strict=strict):
             for key in (marker, marker.removesuffix(_MARKER.encode()) + b"/config"):
                 if time.monotonic() < deadline and (stored := reader.get(key, timeout, serializable=True)):
@@ -54,7 +55,7 @@ def find_clusters(
         raise DeadlineExceeded(f"the search for Patroni's keys did not finish within {timeout:g} s")
     # The whole v2 store may be too large to list, or not permitted.
     for directory in ("/", DEFAULT_NAMESPACE) if with_v2 else ():
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             return [*clusters, *_parse(reader.v2_values(directory, timeout), is_v2=True)]
     return clusters
 

@@ -5,7 +5,6 @@ Loopback ports would be open to all users of the machine, which may be a shared 
 
 from __future__ import annotations
 
-import contextlib
 import fcntl
 import itertools
 import os
@@ -17,6 +16,8 @@ import tempfile
 import threading
 from collections.abc import Callable
 from pathlib import Path
+
+from etcdtui.debug_log import suppress
 
 PREFIX = "etcdtui-"
 _LOCKED_DIRS: dict[Path, int] = {}
@@ -43,7 +44,7 @@ def make_directory() -> Path:
     if len(bytes(parent)) > _MAX_PARENT_LENGTH and not _OPEN_FILES.is_dir():
         parent = Path("/tmp")  # noqa: S108  # the directory inside it is private
     for old in parent.glob(f"{PREFIX}[0-9]*-*"):
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             if old.stat().st_uid == os.getuid() and _is_abandoned(old):
                 shutil.rmtree(old)
     # Use a hidden name until the directory is locked, so that other consoles do not delete it.
@@ -75,7 +76,7 @@ def _restore(directory: Path) -> None:
     """Recreate a socket directory that was deleted. Raises FileExistsError if the name is now taken."""
     if (held := _LOCKED_DIRS.get(directory)) is None:
         return
-    with contextlib.suppress(FileNotFoundError):
+    with suppress(FileNotFoundError):
         if os.path.samestat(os.fstat(held), directory.stat()):
             return
     directory.mkdir(0o700)
@@ -133,10 +134,10 @@ class Listener:
         """Stop accepting connections, without waiting for open ones."""
         self.closed = True
         # close() alone does not wake a thread that is blocked in accept(), but shutdown() does.
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)
         self._socket.close()
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             self.path.unlink()
 
     def _listen(self) -> socket.socket:
@@ -156,7 +157,7 @@ class Listener:
                 near, _ = self._socket.accept()
             except TimeoutError:
                 if not self.closed and not self.path.exists():
-                    with contextlib.suppress(OSError):
+                    with suppress(OSError):
                         self._socket = self._listen()
                 continue
             except OSError:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 from collections.abc import Iterable
 from datetime import datetime
 
+from etcdtui.debug_log import suppress
 from etcdtui.model.observed.evidence import Start
 from etcdtui.model.untrusted import read_json
 
@@ -48,7 +48,7 @@ def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
 
 def parse_time(text: str, zone: str = "Z") -> float:
     """Return the first timestamp in a text, or 0. A time in whole seconds is rounded up."""
-    with contextlib.suppress(ValueError, OverflowError):
+    with suppress(ValueError, OverflowError):
         if match := _TIME.search(text[:200]):
             moment = datetime.fromisoformat(match[1] + (match[3] or zone).strip())
             return moment.timestamp() + float(match[2] or 1)
@@ -67,7 +67,7 @@ def _settings(line: str) -> dict[str, str]:
         if match and match[2] == "data dir":
             return {"data-dir": match[3], "wal-dir": ""}
         return {_LABELS_OF_3_4[match[2]]: match[3]} if match else {}
-    with contextlib.suppress(ValueError):
+    with suppress(ValueError):
         entry = read_json(line[line.index("{") :])
         return {name: _text(value) for name, value in entry.items() if _COMPARABLE.fullmatch(name)}
     return {}

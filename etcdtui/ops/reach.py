@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
 from dataclasses import replace
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, ManagedElsewhere
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState
@@ -72,7 +72,7 @@ def _only_control_plane(args: OnlyControlPlane, _state: ClusterState) -> Answer:
 
 
 def _peer_urls_in(snapshot: Path) -> list[tuple[str, ...]]:
-    with contextlib.suppress(OSError, *DAMAGED):
+    with suppress(OSError, *DAMAGED):
         return [urls for _, urls in read_file(snapshot).peers]
     return []
 

@@ -17,13 +17,23 @@ class Script(str):
 
     needs: frozenset[str]
     optional: frozenset[str]
+    name: str
+    """For the debug log: the name of its file, or the beginning of its own text."""
 
     def __new__(cls, *parts: str, needs: str = "", optional: str = "") -> Script:
         self = super().__new__(cls, "".join(parts))
         preludes = [part for part in parts if isinstance(part, Script)]
         self.needs = frozenset(needs.split()).union(*(part.needs for part in preludes))
         self.optional = frozenset(optional.split()).union(*(part.optional for part in preludes)) - self.needs
+        self.name = parts[-1].name if isinstance(parts[-1], Script) else " ".join(parts[-1].split())[:60]
         return self
+
+
+def script_file(module: str, name: str) -> Script:
+    """Read a part of a `Script` from a ``.sh`` file that lies next to a module."""
+    text = Script((pkgutil.get_data(module, name) or b"").decode())
+    text.name = name
+    return text
 
 
 def script(text: Script, *args: str) -> list[str]:

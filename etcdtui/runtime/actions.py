@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import threading
 import uuid
 from collections.abc import Callable, Mapping
@@ -11,6 +10,7 @@ from typing import Any
 
 from etcdtui import paths
 from etcdtui.config.profiles import ChangeLock
+from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, PlanStale, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import task
@@ -303,7 +303,7 @@ class ActionService:
         state, steps = self._session.state(), result.plan.steps
         failed_wait = any(step.is_a(WaitForDependents) for step in steps[result.steps_done :][:1])
         has_broken = bool(result.broken) or (failed_wait and result.outcome is Outcome.FAILED)
-        with contextlib.suppress(EtcdtuiError, StopIteration):
+        with suppress(EtcdtuiError, StopIteration):
             own = next(own for own in self.interrupted() if own.id == result.plan.id)
             offers_undo = has_broken and not result.plan.undoes and resume.can_undo(own, state)
             return replace(result, can_resume=resume.can_finish(own, state), offers_undo=offers_undo)
@@ -383,7 +383,7 @@ class ActionService:
         self, plan: Plan, result: Result, progress: Callable[[runner.Progress], None] | None
     ) -> Result:
         """Remove the learner that a failed plan has added, because it would block the next attempt."""
-        with contextlib.suppress(StopIteration, UsageError):
+        with suppress(StopIteration, UsageError):
             undo = self.undo(next(own for own in self.interrupted() if own.id == plan.id))
             if removal := learner_removal(undo, self._session.fresh()):
                 result = _rolled_back(result, self._run(removal, None, progress), Rollback.LEARNER_REMOVED)
@@ -410,7 +410,7 @@ class ActionService:
             # The old cluster has accepted writes since, so the old plan understates the data loss.
             return self._prepare_again(interrupted)
         if not old.undoes and any(action.id == old.action and action.replanned for action in self.actions()):
-            with contextlib.suppress(UsageError):
+            with suppress(UsageError):
                 return self._prepare_again(interrupted)
         rest = resume.finish_plan(interrupted, state, uuid.uuid4().hex[:12])
         rest = nodes.stopped_first(rest, state, self._session.provider)

@@ -15,6 +15,7 @@ import signal
 import time
 from collections.abc import Callable, Iterator
 
+from etcdtui.debug_log import suppress
 from etcdtui.exit_codes import after_signal
 
 SIGNALS = (signal.SIGTERM, signal.SIGHUP)
@@ -46,7 +47,7 @@ def on_forced_exit(callback: Callable[[], object]) -> None:
 def _force_exit(code: int) -> None:
     time.sleep(ORDERLY_END_WAIT)
     for callback in _Request.last:
-        with contextlib.suppress(Exception):
+        with suppress(Exception):
             callback()
     os._exit(code)
 
@@ -90,7 +91,7 @@ def _handle(number: int, _frame: object) -> None:
     if _Request.callback is None:
         raise Quit(after_signal(number))
     # If the event loop is already closed, the console is exiting anyway.
-    with contextlib.suppress(RuntimeError):
+    with suppress(RuntimeError):
         _Request.callback()
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import threading
 from collections.abc import Callable, Iterable
 from dataclasses import replace
@@ -10,6 +9,7 @@ from typing import TYPE_CHECKING, cast
 
 from etcdtui.config.profiles import LocalProfile, Profile, UiSettings
 from etcdtui.config.remote import KubeProfile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
@@ -312,6 +312,6 @@ class Fleet:
 
 def _runs(provider: Provider) -> bool:
     """Return whether any node of a local cluster is running."""
-    with contextlib.suppress(ProviderError):
+    with suppress(ProviderError):
         return isinstance(provider, HasNodes) and any(node.pid is not None for node in provider.nodes())
     return False

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import gc
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -14,6 +13,7 @@ from textual.binding import Binding, BindingType
 from textual.screen import Screen
 
 from etcdtui.config.profiles import UiSettings
+from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
@@ -256,7 +256,7 @@ class EtcdtuiApp(AppActions):
 
     def _forward(self, message: StateReady) -> None:
         # The event loop may already be closed.
-        with contextlib.suppress(RuntimeError):
+        with suppress(RuntimeError):
             self.post_message(message)
 
     # -- messages --------------------------------------------------------------------------

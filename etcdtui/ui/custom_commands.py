@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import os
 import re
 import select
@@ -16,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
 from etcdtui.config.profiles import OwnCommand
+from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.state.events import Severity
@@ -132,7 +132,7 @@ async def in_terminal(app: App[Any], argv: list[str], *, wait: bool = False) -> 
                 _terminate(pid)
             _set_foreground_group(fd, group)
             # This fails if the terminal is gone, in which case the console exits anyway.
-            with contextlib.suppress(termios.error):
+            with suppress(termios.error):
                 termios.tcsetattr(fd, termios.TCSANOW, attributes)
             _write(_RESET + (_MAIN_SCREEN if code < 0 or pid else ""))
         if wait or code:
@@ -144,7 +144,7 @@ def _write(text: str) -> None:
     """Write to the terminal, unless that would block the event loop."""
     fd = sys.__stdout__.fileno() if sys.__stdout__ is not None else 1
     if select.select([], [fd], [], 0)[1]:
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             os.write(fd, text.encode())
 
 
@@ -160,7 +160,7 @@ def _set_foreground_group(fd: int, group: int) -> None:
     # Ignore SIGTTOU, which stops a background process that calls tcsetpgrp.
     before = signal.signal(signal.SIGTTOU, signal.SIG_IGN)
     try:
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             os.tcsetpgrp(fd, group)
     finally:
         signal.signal(signal.SIGTTOU, before)
@@ -182,7 +182,7 @@ async def _exit_code(fd: int, pid: int) -> int:
 
 def _terminate(pid: int) -> None:
     """Terminate a command because the console is exiting."""
-    with contextlib.suppress(ProcessLookupError, ChildProcessError):
+    with suppress(ProcessLookupError, ChildProcessError):
         for number in (signal.SIGHUP, signal.SIGTERM, signal.SIGCONT):
             os.killpg(pid, number)
         if not wait_until(lambda: os.waitpid(pid, os.WNOHANG)[0], _EXIT_GRACE, 0.01):
@@ -191,10 +191,10 @@ def _terminate(pid: int) -> None:
 
 async def _wait_for_enter(fd: int, prompt: str) -> None:
     """Wait for Enter or a hang-up. Input typed before the prompt is discarded."""
-    with contextlib.suppress(termios.error):
+    with suppress(termios.error):
         termios.tcflush(fd, termios.TCIFLUSH)
     _write(prompt)
     while not select.select([fd], [], [], 0)[0]:
         await asyncio.sleep(_POLL_INTERVAL)
-    with contextlib.suppress(OSError):
+    with suppress(OSError):
         os.read(fd, 1024)

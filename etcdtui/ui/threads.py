@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import contextvars
 import threading
 from collections.abc import Callable
@@ -11,6 +10,7 @@ from typing import Any, TypeVar
 from textual.app import App
 from textual.message import Message
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.paths import save_crash
@@ -46,7 +46,7 @@ T = TypeVar("T")
 def post(app: App[Any], callback: Callable[[], object]) -> None:
     """Run `callback` in the UI thread. Does nothing if the console is closing."""
     # The event loop may already be closed.
-    with contextlib.suppress(RuntimeError):
+    with suppress(RuntimeError):
         app.post_message(FromThread(callback))
 
 

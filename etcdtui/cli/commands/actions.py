@@ -9,7 +9,7 @@ import os
 import signal
 import sys
 from collections.abc import Sequence
-from contextlib import closing, suppress
+from contextlib import closing
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -26,6 +26,7 @@ from etcdtui.cli.planning import prepared
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.config.profiles import DEMO, Profile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError, os_errors
 from etcdtui.model.notes import NoteKind
 from etcdtui.model.text import sanitize

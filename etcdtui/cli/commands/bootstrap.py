@@ -22,6 +22,7 @@ from etcdtui.config.load import find_file
 from etcdtui.config.profiles import DEMO, NAME, NAME_HAS, Config, EndpointsProfile, Profile, TlsPaths
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.config.writer import as_yaml, check_writable, save, with_profile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ConfigError, ProviderError, UsageError
 from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, Tls, problems, sentence
 from etcdtui.model.cluster import ClusterState
@@ -178,7 +179,7 @@ class CliWizardBackend:
             self._provider, self._connection = self._open(draft.profile()), connection
             if isinstance(self._provider, Connectable) and draft.kind == HOSTS:
                 # Ignore errors here, because the preflight results report unreachable hosts.
-                with contextlib.suppress(ProviderError):
+                with suppress(ProviderError):
                     self._provider.connect(CONNECT_TIMEOUT)
         provider = self._provider
         assert isinstance(provider, Bootstrappable)  # noqa: S101  # the profile has a plan

@@ -25,6 +25,7 @@ from etcdtui.cli.target import (
     target_arguments,
 )
 from etcdtui.config.profiles import Config, LocalProfile, Profile, UiSettings
+from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.text import plural
 from etcdtui.providers.base import ConnectsInBackground
@@ -243,5 +244,5 @@ class _Cleanup:
 def _finish(finish: Callable[[], str]) -> None:
     if left := finish():
         # Continue the cleanup even if the terminal is gone.
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             print_error(left)

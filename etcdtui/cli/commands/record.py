@@ -6,7 +6,6 @@ It records a cluster's history, saves scheduled snapshots, sends alerts, and def
 from __future__ import annotations
 
 import argparse
-import contextlib
 import time
 
 from etcdtui import exit_codes
@@ -14,6 +13,7 @@ from etcdtui.cli import command_signals
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
+from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import si_bytes
@@ -71,7 +71,7 @@ def _start_recording(session: Session, args: argparse.Namespace) -> History:
 
     def log_event(event: Event) -> None:
         # A closed stdout must not stop the thread that delivers alerts.
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             # A refused login is not retried, so the operator has to learn about it.
             is_refusal = event.kind == "provider" and event.severity is Severity.CRITICAL
             if event.kind == alerts.EVENT_KIND or is_refusal:

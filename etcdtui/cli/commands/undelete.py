@@ -18,6 +18,7 @@ from etcdtui.cli.output.results import print_json, print_outcome
 from etcdtui.cli.parsing import arguments
 from etcdtui.cli.session import readable
 from etcdtui.cli.target import choose, read_config
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, UsageError
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import KeyValue
@@ -334,7 +335,7 @@ def opened_file(path: str, identity: str | None = None, prefix: bytes = b"") -> 
         keys = None
         if file.is_file():
             # `readable_keys` reports or salvages a damaged file.
-            with contextlib.suppress(EtcdtuiError):
+            with suppress(EtcdtuiError):
                 keys = stack.enter_context(contextlib.closing(verified_keys(file, prefix)))
         if keys is None:
             from etcdtui.ops.recovery.salvage_file import readable_keys
@@ -359,7 +360,7 @@ def _is_file(word: str | None) -> bool:
     """Return whether an argument names a file or a data directory, and not a prefix or a point in time."""
     if not word:
         return False
-    with contextlib.suppress(OSError, RuntimeError):
+    with suppress(OSError, RuntimeError):
         path = Path(word).expanduser()
         return is_address(word) or path.is_file() or (path / "member/snap/db").is_file()
     return False

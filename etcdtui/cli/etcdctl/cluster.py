@@ -16,6 +16,7 @@ from etcdtui.cli.etcdctl.lines import BAD_CONNECTION, ERROR, LineError
 from etcdtui.cli.target import ask_password, choose, means_kubernetes, read_config, terminal_prompter
 from etcdtui.config.etcdctl_environment import COMMAND_TIMEOUT, etcdctl_environment
 from etcdtui.config.profiles import EndpointsProfile, Profile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter, Verbatim
 from etcdtui.etcd.errors import may_have_happened, verbatim_message
@@ -113,7 +114,7 @@ class Cluster:
             return self._own_endpoints()
         by_address = {_address(url): url for url in self._own_endpoints()}
         if any(_address(url) not in by_address for url in self._asked):
-            with contextlib.suppress(EtcdError, ProviderError):
+            with suppress(EtcdError, ProviderError):
                 members = self._first(
                     by_address.values(), lambda api: api.ask("MemberList", self.timeout)
                 ).members

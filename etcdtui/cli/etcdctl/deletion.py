@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import contextlib
 import json
 import os
 import shlex
@@ -16,6 +15,7 @@ from typing import Any, NamedTuple
 from etcdtui.cli.etcdctl.cluster import Cluster, InDoubtError, explained, reason
 from etcdtui.cli.etcdctl.lines import LineError
 from etcdtui.cli.output.printing import confirm
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Unreachable
 from etcdtui.etcd.errors import is_compacted, is_response_too_large
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
@@ -255,7 +255,7 @@ class _SavedCopy:
                 self.problem = sanitize(reason(error))
 
     def discard(self) -> None:
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             self._path.unlink()
 
     def report(self, args: argparse.Namespace) -> None:
@@ -273,7 +273,7 @@ class _SavedCopy:
                 lines.append(f"Warning: the keys were not saved: {self.problem}")
                 lines.append(f"{Command('undelete')} can restore them only until the next compaction.")
         # The keys are already deleted, so a closed stderr must not turn the command into a failure.
-        with contextlib.suppress(OSError, ValueError):
+        with suppress(OSError, ValueError):
             for line in lines if sys.stderr is not None else ():
                 print(sanitize(line), file=sys.stderr, flush=True)
 

@@ -16,6 +16,7 @@ from etcdtui.cli.etcdctl.go_text import go_duration_text, quoted, truth
 from etcdtui.cli.etcdctl.lines import BAD_ARGUMENTS, ERROR, LineError, expect, pick
 from etcdtui.cli.etcdctl.output import Texts, form_of, header, number, plain, show, write
 from etcdtui.cli.target import read_config
+from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone
 from etcdtui.exit_codes import OF_OUTCOME, REFUSED
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
@@ -55,7 +56,7 @@ def _act(
     options: Mapping[str, Any] | None = None,
 ) -> None:
     """Run an action. Having nothing to do counts as success."""
-    with contextlib.suppress(AlreadyDone):
+    with suppress(AlreadyDone):
         _execute(args, session, session.prepare(action, row, options))
 
 

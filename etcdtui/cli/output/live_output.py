@@ -14,6 +14,7 @@ from rich.table import Table
 from rich.text import Text
 
 from etcdtui.cli.output.printing import Prompts
+from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize, si_bytes
 
 if TYPE_CHECKING:
@@ -109,7 +110,7 @@ class LivePlan:
     def close(self) -> None:
         """Stop updating, and mark a step that has not finished."""
         Prompts.guard = contextlib.nullcontext
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             self._live.stop()
             self._end_step("stopped")
 

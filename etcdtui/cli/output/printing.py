@@ -9,6 +9,7 @@ import unicodedata
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, TextIO
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 
@@ -62,7 +63,7 @@ def progress_line() -> Iterator[Callable[[str], None]]:
 
     def show(text: str) -> None:
         if is_shown:
-            with contextlib.suppress(OSError):
+            with suppress(OSError):
                 # A line that wraps could not be replaced.
                 room = (os.get_terminal_size(sys.stderr.fileno()).columns or 80) - 1
                 print(f"\r\x1b[K{text[:room]}", end="", file=sys.stderr, flush=True)
@@ -88,7 +89,7 @@ def progress_line() -> Iterator[Callable[[str], None]]:
 
 def print_error(text: str) -> None:
     """Print a line to stderr; ignore a closed stream."""
-    with contextlib.suppress(OSError, ValueError):
+    with suppress(OSError, ValueError):
         print(f"etcdtui: {sanitize(text)}", file=sys.stderr, flush=True)
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import ssl
 import threading
 import time
@@ -15,6 +14,7 @@ import etcd3
 import grpc
 from etcd3 import etcdrpc
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import DeadlineExceeded, EtcdError, NoToken, NotPermitted, Unreachable
 from etcdtui.etcd.access import ClientTls, Credentials, Login, Target
 from etcdtui.etcd.errors import NOT_LOGGED_IN, explain, is_auth_not_enabled, is_from_learner, is_stale_token
@@ -355,7 +355,7 @@ class GrpcConnection:
         gRPC sends keepalive pings only while a request is in flight, and a poll times out earlier.
         """
         if self._keepalive_request is None or self._keepalive_request.done():
-            with contextlib.suppress(ValueError):  # the channel was closed
+            with suppress(ValueError):  # the channel was closed
                 status = self._client.maintenancestub.Status
                 request = status.future(etcdrpc.StatusRequest(), timeout=KEEPALIVE_REQUEST_TIMEOUT)
                 self._keepalive_request = request

@@ -7,7 +7,6 @@ docs/decisions/0003-idle-connection.md.
 
 from __future__ import annotations
 
-import contextlib
 import selectors
 import socket
 import ssl
@@ -15,6 +14,7 @@ import threading
 import time
 from collections.abc import Callable
 
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.tls import connect
 from etcdtui.shared_threads import SHARED
@@ -140,7 +140,7 @@ class Disconnects:
     def broken(self) -> None:
         """Record that a request lost its connection, and close the idle connection, which may be dead too."""
         if (connection := self._connection) is not None:
-            with contextlib.suppress(OSError):
+            with suppress(OSError):
                 # This wakes the watcher thread. SSLSocket.shutdown would free TLS state that the thread uses.
                 socket.socket.shutdown(connection, socket.SHUT_RDWR)
 
@@ -158,7 +158,7 @@ class Disconnects:
 
     def _connect(self) -> None:
         idle = None
-        with contextlib.suppress(OSError, ValueError):
+        with suppress(OSError, ValueError):
             idle = IdleConnection(self._target)
             # Store the socket before checking `_closed`, so that a concurrent `close` cannot miss it.
             self._connection = idle.socket

@@ -6,12 +6,12 @@ See docs/decisions/0008-tls-relay.md.
 from __future__ import annotations
 
 import base64
-import contextlib
 import re
 import socket
 import ssl
 from urllib.parse import urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.access import ClientTls, Target
 from etcdtui.etcd.sockets import Listener, address_of, delete_directory, make_directory, new_path, relay
 
@@ -40,7 +40,7 @@ def needs_relay(tls: ClientTls) -> bool:
     if not tls.verify:
         return True
     for body in re.findall(rb"CERTIFICATE-----([^-]+)-----END", tls.ca + tls.cert):
-        with contextlib.suppress(ValueError):
+        with suppress(ValueError):
             der = base64.b64decode(body)
             if any(oid in der for oid in _UNSUPPORTED_KEY_OIDS):
                 return True

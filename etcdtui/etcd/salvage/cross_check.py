@@ -6,10 +6,10 @@ contradictions. They never change the database.
 
 from __future__ import annotations
 
-import contextlib
 import zlib
 from collections.abc import Iterator
 
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.salvage.read_database import differ_in_one_byte
 from etcdtui.etcd.salvage.read_wal import Wal
 from etcdtui.etcd.salvage.replay import Replay
@@ -54,7 +54,7 @@ def has_wrong_end(store: Store, wal: Wal) -> bool:
     if value and not wal.damaged and wal.find_write(key, value) > store.applied:
         return True
     dry_run = _DryRun(store)
-    with contextlib.suppress(*INVALID):
+    with suppress(*INVALID):
         for _, entry in wal.writes_back_from(store.applied):
             kind, body, _ = parse_request(entry)
             # Before a change of leases, alarms or permissions, etcd may have rejected other requests.
@@ -100,7 +100,7 @@ def altered_keys(store: Store, wal: Wal) -> Iterator[bytes]:
 
 
 def _puts(entry: bytes) -> Iterator[tuple[bytes, bytes]]:
-    with contextlib.suppress(*INVALID):
+    with suppress(*INVALID):
         for kind, request in all_operations(*parse_request(entry)[:2]):
             key, value = request.get(1, b""), request.get(2, b"")
             if kind == PUT and isinstance(key, bytes) and isinstance(value, bytes):

@@ -6,9 +6,9 @@ adapted requests are a guess, so they are only used for results that are reporte
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Iterable, Iterator, Sequence
 
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.salvage import requests
 from etcdtui.etcd.salvage.auth import ROOT
 from etcdtui.etcd.salvage.read_database import END
@@ -46,7 +46,7 @@ class Lenient:
     def adapt(self, entries: Iterable[tuple[int, bytes]]) -> Iterator[bytes]:
         """Yield the requests to apply instead of these entries, which are given with their indexes."""
         for index, entry in entries:
-            with contextlib.suppress(*requests.INVALID):
+            with suppress(*requests.INVALID):
                 yield from self._adapt(index, *requests.parse_request(entry))
 
     def _adapt(self, index: int, kind: int, body: bytes, header: requests.Message) -> Iterator[bytes]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import heapq
 import re
 from bisect import bisect_left
@@ -10,6 +9,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.salvage.pages import DamagedFile, Item, Walk
 from etcdtui.etcd.salvage.store import BUCKETS, COMPACTION_KEYS, TOMBSTONE, Store, revision_key
 from etcdtui.etcd.storage.database import BUCKET, key_value_fields
@@ -186,7 +186,7 @@ def _record(item: Item | None) -> _Record | None:
     if item is None or item.key[8:9] != b"_" or len(item.key) < 17 or item.key[17:] not in (b"", TOMBSTONE):
         return None
     main, sub, deleted = int.from_bytes(item.key[:8]), int.from_bytes(item.key[9:17]), len(item.key) > 17
-    with contextlib.suppress(ValueError):
+    with suppress(ValueError):
         fields = key_value_fields(item.value)
         is_valid = fields.keys() <= {1} if deleted else not fields or fields.get(3) == main
         if is_valid and max(main, sub) < END:
@@ -251,7 +251,7 @@ def _fill_holes(file: DamagedFile, store: Store, holes: list[tuple[int, int]]) -
 
 def _mended(item: Item, is_missing: Callable[[int], bool]) -> _Record | None:
     """Mend a record with one wrong byte in its revision, which is both its key and a field of a put."""
-    with contextlib.suppress(ValueError):
+    with suppress(ValueError):
         fields, main = key_value_fields(item.value), int.from_bytes(item.key[:8])
         stated = fields.get(3, main)
         key = revision_key(stated, int.from_bytes(item.key[9:17]) % END) + TOMBSTONE * (3 not in fields)

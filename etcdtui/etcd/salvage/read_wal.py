@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import itertools
 import os
 import re
@@ -10,6 +9,7 @@ import sqlite3
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.salvage import requests
 from etcdtui.etcd.salvage.position import LogPosition
 from etcdtui.etcd.storage.database import BLOCK, skip_holes
@@ -246,7 +246,7 @@ def _frame(descriptor: int, at: int) -> tuple[int, int, bytes, int] | None:
     length = int.from_bytes(head[:7], "little")
     if length > MAX_RECORD_BYTES or not RECORD_START.match(head, 8):
         return None
-    with contextlib.suppress(ValueError):
+    with suppress(ValueError):
         if len(record := _read(descriptor, at + 8, length)) == length:
             fields = decode(record)
             if [type(fields.get(number, b"")) for number in (1, 2, 3)] == [int, int, bytes]:

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import bz2
-import contextlib
 import gzip
 import io
 import lzma
@@ -17,6 +16,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any, BinaryIO
 
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.storage.database import MAX_DATABASE_BYTES
 
 MAX_ENTRIES = 2_000_000
@@ -75,7 +75,7 @@ class Archive:
 
     def is_tar(self) -> bool:
         """Return whether the content starts with a tar header."""
-        with contextlib.suppress(tarfile.HeaderError):
+        with suppress(tarfile.HeaderError):
             return bool(tarfile.TarInfo.frombuf(self._stream.peek()[:_BLOCK], "utf-8", "replace"))
         return False
 

@@ -6,6 +6,7 @@ import contextlib
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, GuardRefused, NotPermitted, UsageError
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.api import EtcdWriter
@@ -83,7 +84,7 @@ def _grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note
         raise UsageError(f"{sanitize(request.state.name)}: no member responds")
     url = next((row for row, _ in request.state.answering), request.state.rows[0]).endpoint
     users: lockout.Users | None = None
-    with contextlib.suppress(NotPermitted), contextlib.closing(request.provider.dial(url)) as api:
+    with suppress(NotPermitted), contextlib.closing(request.provider.dial(url)) as api:
         users = lockout.read_users(api)
     if not lockout.auth_lockouts(request, clients, users or {}):
         return None

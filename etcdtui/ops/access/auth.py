@@ -6,6 +6,7 @@ import contextlib
 from collections.abc import Callable
 from dataclasses import replace
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import (
     DeadlineExceeded,
     EtcdtuiError,
@@ -305,7 +306,7 @@ def _has_root_role(request: Request) -> bool:
     """Return whether authentication is enabled, and admits this console as another user with that role."""
     if (leader := request.state.leader_row) is None:
         return False
-    with contextlib.suppress(EtcdtuiError), contextlib.closing(request.provider.dial(leader.endpoint)) as api:
+    with suppress(EtcdtuiError), contextlib.closing(request.provider.dial(leader.endpoint)) as api:
         return api.auth_is_on(CALL_TIMEOUT) and ROOT in api.user_names(CALL_TIMEOUT)
     return False
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.kubernetes import holds_kubernetes
@@ -81,7 +81,7 @@ def settings_for(provider: Provider, state: ClusterState, client: ApiClient) -> 
     """Return the settings of the member on a client's node, or else of the leader. None if unreadable."""
     leader = state.leader_row
     node = client.node or (leader.node.name if leader and leader.node else "")
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         return provider.node_config(node).settings if node and isinstance(provider, HasNodeConfig) else None
     return None
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.snapshots import Origin, SnapshotStatus
 from etcdtui.ops.backups.storage import Directory
@@ -59,7 +59,7 @@ def backups_in(place: str) -> Iterator[Backup]:
         if origin is None and not name.endswith(_SUFFIXES):
             continue
         if origin is None and f"{name}.json" in sizes:
-            with contextlib.suppress(snapshots.SnapshotError):
+            with suppress(snapshots.SnapshotError):
                 origin = store.record(name)
             if origin is not None and size == (origin.stored or origin.size):
                 # The listing omits a complete file only if another tool has overwritten it.
@@ -69,6 +69,6 @@ def backups_in(place: str) -> Iterator[Backup]:
 
 
 def _modified(store: SnapshotStore, name: str) -> float | None:
-    with contextlib.suppress(OSError):
+    with suppress(OSError):
         return (store.storage.path / name).stat().st_mtime if isinstance(store.storage, Directory) else None
     return None

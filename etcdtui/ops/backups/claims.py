@@ -16,6 +16,7 @@ import threading
 import time
 from collections.abc import Iterator
 
+from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.ops.backups.snapshots import SnapshotError
@@ -60,7 +61,7 @@ class Claim:
 
         def heartbeat() -> None:
             while not stop.wait(self._interval):
-                with contextlib.suppress(SnapshotError):
+                with suppress(SnapshotError):
                     self._storage.replace(self.name, self._new_content())
 
         thread = threading.Thread(target=heartbeat, name="etcdtui-claim", daemon=True)
@@ -70,7 +71,7 @@ class Claim:
         finally:
             stop.set()
             thread.join(5)
-            with contextlib.suppress(SnapshotError):
+            with suppress(SnapshotError):
                 self._release()
 
     def _acquire(self) -> bool:

@@ -17,6 +17,7 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 from etcdtui import paths
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.ops.arguments.backups import DeleteCachedSnapshot
 from etcdtui.ops.backups import encryption, snapshots
@@ -69,7 +70,7 @@ def local_file(location: str, identity: Path | None = None) -> Path:
         store.download(name, write, identity)
     if origin is not None:
         record = json.dumps(asdict(replace(origin, stored=0)), indent=2)
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             paths.replace_file(snapshots.origin_file(copy), record)
     return copy
 
@@ -111,7 +112,7 @@ def _lock(copy: Path) -> None:
     if copy in _locks:
         return
     # If the directory is unusable, writing the copy reports it. Some file systems have no locks.
-    with contextlib.suppress(OSError):
+    with suppress(OSError):
         copy.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         _locks[copy] = os.open(copy.parent, os.O_RDONLY)
         atexit.register(_release, copy, paths.plans_dir())
@@ -121,7 +122,7 @@ def _lock(copy: Path) -> None:
 def _release(copy: Path, plans: Path) -> None:
     if (descriptor := _locks.pop(copy, None)) is not None:
         # Closing is not enough, because a child process that is just starting shares the descriptor.
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             fcntl.flock(descriptor, fcntl.LOCK_UN)
         os.close(descriptor)
         _delete_unused(copy.parent, PlanStore(plans))
@@ -143,7 +144,7 @@ _cleaning = threading.Lock()
 
 
 def _delete_unused(cache: Path, plans: PlanStore) -> None:
-    with contextlib.suppress(OSError), contextlib.ExitStack() as stack:
+    with suppress(OSError), contextlib.ExitStack() as stack:
         if not any(cache.iterdir()):
             return
         descriptor = os.open(cache, os.O_RDONLY)
@@ -184,6 +185,6 @@ def forget_steps(path: Path) -> tuple[Step, ...]:
 def _delete_copy(args: DeleteCachedSnapshot, _context: Context) -> str:
     copy = paths.snapshot_cache_dir() / Path(args.name).name
     for path in (copy, snapshots.origin_file(copy)):
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             path.unlink()
     return f"{copy}: deleted"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 import secrets
 import time
@@ -11,6 +10,7 @@ from email.utils import parsedate_to_datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
@@ -177,7 +177,7 @@ def restore_needs(api: EtcdReader, state: ClusterState) -> str:
 
 def _has_bootstrap_key(api: EtcdReader) -> bool:
     """Recognize k3s and RKE2 without access to their hosts. The key ends with a hash of the token."""
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         page = api.read_range(
             *prefix_range(BOOTSTRAP_PREFIX), _V2_TIMEOUT, limit=1, serializable=True, keys_only=True
         )
@@ -188,7 +188,7 @@ def _has_bootstrap_key(api: EtcdReader) -> bool:
 def _count_keys(api: EtcdReader, revision: int | None) -> int | None:
     """Return the number of keys at a revision; None if that is unknown."""
     # The count is optional. It fails after a compaction, during an election or without permission.
-    with contextlib.suppress(EtcdError):
+    with suppress(EtcdError):
         if revision:
             start, end = prefix_range(b"")
             return api.read_range(start, end, _COUNT_TIMEOUT, revision=revision, count_only=True).count
@@ -212,6 +212,6 @@ def apply_retention(api: EtcdReader, saved: SaveResult, keep: int, days: float) 
 def _earliest_clock(api: EtcdReader) -> float:
     """Return the earlier of this machine's and the member's time. A fast clock would expire everything."""
     now = time.time()
-    with contextlib.suppress(EtcdError, ValueError):
+    with suppress(EtcdError, ValueError):
         now = min(now, parsedate_to_datetime(api.metrics(_CLOCK_TIMEOUT).date).timestamp())
-    return now
+    return now  # noqa: RET504  # `suppress` may skip the assignment

@@ -26,6 +26,7 @@ from typing import IO, Any
 
 from etcdtui import paths
 from etcdtui.config.etcdctl_environment import tool_environment
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.storage.database import DAMAGED, Database, read_file
 from etcdtui.etcd.storage.stream_hash import Contents
@@ -198,7 +199,7 @@ def atomic_writer(path: Path, expected: int) -> Iterator[Callable[[bytes], None]
         try:
             with os.fdopen(handle, "wb") as stream, ThreadPoolExecutor(1, "etcdtui-disk") as disk:
                 # Some file systems have no locks.
-                with contextlib.suppress(OSError):
+                with suppress(OSError):
                     fcntl.flock(stream, fcntl.LOCK_EX)
                 syncs: list[Future[None]] = []
                 yield _writer(
@@ -220,7 +221,7 @@ def atomic_writer(path: Path, expected: int) -> Iterator[Callable[[bytes], None]
 def _delete_abandoned(directory: Path) -> None:
     """Delete the partial files of killed processes. A running writer holds a lock on its file."""
     for part in directory.glob(f"{_PARTIAL_PREFIX}*.part"):
-        with contextlib.suppress(OSError), part.open("rb") as stream:
+        with suppress(OSError), part.open("rb") as stream:
             fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
             # An empty file may be new and not locked yet.
             if os.fstat(stream.fileno()).st_size:
@@ -282,7 +283,7 @@ def snapshot_status(path: Path, *, copies: bool = False) -> SnapshotStatus:
     if not complete and not copies:
         raise SnapshotError(f"{path}: {NO_CHECKSUM}: it cannot be verified", "use a snapshot that etcd saved")
     database = None
-    with os_errors(SnapshotError, path), contextlib.suppress(*DAMAGED):
+    with os_errors(SnapshotError, path), suppress(*DAMAGED):
         database = read_file(path)
     own_revision = database.revision if database is not None else None
     crc, revision, entries = read_with_etcdutl(path) or (None, own_revision, None)
@@ -365,7 +366,7 @@ def origin_of(path: Path) -> Origin | None:
 
 def parse_origin(record: bytes) -> Origin | Unknown | None:
     """Parse a record; None if it is the JSON of another tool."""
-    with contextlib.suppress(ValueError, TypeError):
+    with suppress(ValueError, TypeError):
         data: Any = read_json(record)
         if not isinstance(data, dict) or data.get("by", _WRITER) != _WRITER:
             return None

@@ -17,6 +17,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.backups import credentials, snapshots
@@ -118,7 +119,7 @@ class Directory:
     def create(self, name: str, data: bytes) -> None:
         with _file_errors(self.path / name):
             self.path.mkdir(parents=True, exist_ok=True, mode=0o700)
-            with contextlib.suppress(FileExistsError), (self.path / name).open("xb") as stream:
+            with suppress(FileExistsError), (self.path / name).open("xb") as stream:
                 stream.write(data)
 
     def replace(self, name: str, data: bytes) -> None:
@@ -256,7 +257,7 @@ class Bucket:
 
     def create(self, name: str, data: bytes) -> None:
         exists = (self._obstore.exceptions.AlreadyExistsError, self._obstore.exceptions.PreconditionError)
-        with self._storage_errors(name), contextlib.suppress(*exists):
+        with self._storage_errors(name), suppress(*exists):
             _interruptible(self._obstore.put, self._quick, name, data, mode="create")
 
     def replace(self, name: str, data: bytes) -> None:
@@ -290,7 +291,7 @@ class Bucket:
                 raise
 
     def delete(self, name: str) -> None:
-        with self._storage_errors(name), contextlib.suppress(FileNotFoundError):
+        with self._storage_errors(name), suppress(FileNotFoundError):
             _interruptible(self._obstore.delete, self._quick, name)
 
 
@@ -369,7 +370,7 @@ class _UploadThread:
 
     def _enqueue(self, block: bytes | None) -> None:
         while not self._upload.done():
-            with contextlib.suppress(queue.Full):
+            with suppress(queue.Full):
                 self._queue.put(block, timeout=0.5)
                 return
         self._upload.result()
@@ -389,6 +390,6 @@ class _UploadThread:
                 self._queue.put_nowait(None)
                 break
             except queue.Full:
-                with contextlib.suppress(queue.Empty):
+                with suppress(queue.Empty):
                     self._queue.get_nowait()
         wait([self._upload], 5)

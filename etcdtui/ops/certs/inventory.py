@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import posixpath
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
@@ -14,6 +13,7 @@ from typing import NamedTuple
 from cryptography import x509
 
 from etcdtui import exit_codes, paths
+from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, NotOffered, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import EndpointRow
@@ -182,7 +182,7 @@ class Inventory:
         if own is not None and own.cert and own.key:
             self._add(read(own.cert), read(own.key), HERE, Role.CLIENT)
         for path in sorted(store_directory(request.provider).glob("ca*-key.pem")):
-            with contextlib.suppress(UsageError):
+            with suppress(UsageError):
                 read(path)
         self.given_key = read(Path(given)) if (given := request.options.get("ca_key")) else None
         if self.given_key and not self.files[self.given_key].public_key:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
@@ -10,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from cryptography import x509
 from msgspec import structs
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
 from etcdtui.model.notes import Note, effect, task, warning
 from etcdtui.model.observed.facts import Role, shared_problems
@@ -287,7 +287,7 @@ def verified_steps(
     }
 
     def probe(port: Port) -> bytes | None:
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             return handshake(request.provider, port[1])
         return None
 

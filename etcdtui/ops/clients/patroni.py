@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 import shlex
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.patroni import PatroniCluster, find_clusters
@@ -32,7 +32,7 @@ def with_patroni(plan: Plan, state: ClusterState, reader: Callable[[str], EtcdRe
         return plan
     status, url = max(answers, key=lambda answer: answer[0].raft_index)
     clusters = []
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         timeout = state.scaled(SEARCH_TIMEOUT)
         clusters = find_clusters(reader(url), timeout, with_v2=may_have_v2_api(status.version))
     if not clusters:

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from etcdtui.config.profiles import ChangeLock
+from etcdtui.debug_log import suppress
 from etcdtui.errors import (
     EtcdError,
     EtcdtuiError,
@@ -154,14 +155,14 @@ class NodeLock:
         """Release the lock. If that fails, the lock expires or is dropped with the connection."""
         lock, self._lock = self._lock, None
         if lock is not None:
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 lock.release()
 
 
 def _node_lock_refusal(provider: Provider) -> NodeLockHeldError | None:
     """Return a refusal if another console has locked the nodes; None if not, or if that is unknown."""
     if isinstance(provider, Lockable):
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             if taken := provider.nodes_locked():
                 return NodeLockHeldError(taken)
     return None
@@ -478,7 +479,7 @@ class HeldLock:
 
     def _revoke(self, lease: int) -> None:
         if lease:
-            with contextlib.suppress(EtcdtuiError):
+            with suppress(EtcdtuiError):
                 ask(self._context, lambda api: api.lease_revoke(lease, _timeout(self._context)))
 
     def _give_up(self, error: EtcdError) -> None:

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import fields, replace
 from typing import Any
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, OutcomeUnknown, PlanStale, UsageError
 from etcdtui.etcd.errors import is_request_too_large, is_response_too_large, may_have_happened
 from etcdtui.etcd.values import KeyValue
@@ -174,7 +175,7 @@ def _put(args: PutKey, context: Context) -> str:
         raise
     finally:
         if args.ttl and is_lease_unused:
-            with contextlib.suppress(EtcdError):
+            with suppress(EtcdError):
                 api.lease_revoke(lease, CALL_TIMEOUT)
     if not written:
         current = api.get(key, CALL_TIMEOUT)

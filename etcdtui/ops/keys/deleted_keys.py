@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui import paths
+from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import group_of
@@ -134,7 +135,7 @@ def prune(newest: Path) -> None:
     """Delete the oldest files next to `newest` until `MAX_FILES` and `MAX_BYTES` hold. Ignores errors."""
     files = []
     for path in (*newest.parent.glob(f"*{SUFFIX}"), *newest.parent.glob(".*.tmp")):
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             files.append((path, path.stat()))
     files.sort(key=lambda file: (file[0] == newest, file[1].st_mtime_ns), reverse=True)
     per_profile, total_bytes = Counter[str](), 0
@@ -149,7 +150,7 @@ def prune(newest: Path) -> None:
             per_profile[profile] += 1
             total_bytes += status.st_size
             continue
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             path.unlink()
 
 

@@ -16,6 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdError, EtcdtuiError, GuardRefused, PlanStale
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.errors import is_lease_missing
@@ -139,7 +140,7 @@ def _revoke(args: RevokeLease, context: Context) -> StepResult:
     except EtcdtuiError as error:
         if is_resumed:
             raise
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             path.unlink()
         if isinstance(error, EtcdError):
             raise PlanStale(f"cannot read the lease's keys: {error.message}", "nothing was revoked") from None

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import contextlib
 from dataclasses import replace
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
 from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
@@ -389,10 +389,10 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
     provider, cause = request.provider, "if nothing compacts the store"
     # Only the leader compacts, and any voter can become the leader.
     nodes = [voter.node.name for voter in request.state.voters if voter.node is not None]
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         if request.reader and request.reader(row.endpoint).get(COMPACTION_KEY, CALL_TIMEOUT):
             return ()
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         if request.reader and nodes and isinstance(provider, HasNodeConfig):
             flaws = {node: compaction_flaw(provider.node_config(node).settings) for node in nodes}
             if set(flaws.values()) == {""}:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
 import time
 from collections.abc import Callable
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.errors import blocking_alarm, is_compacted
@@ -57,7 +57,7 @@ def running_quota(row: EndpointRow, reader: Callable[[str], EtcdReader] | None) 
     status = row.reading.status if row.reading.answered else None
     if status is None or status.db_size_quota or reader is None:
         return status.db_size_quota if status else None
-    with contextlib.suppress(EtcdtuiError, ValueError):
+    with suppress(EtcdtuiError, ValueError):
         scrape = metrics.parse(reader(row.endpoint).metrics(CALL_TIMEOUT).metrics, 0.0)
         return round(scrape.value("etcd_server_quota_backend_bytes") or 0) or None
     return None
@@ -219,7 +219,7 @@ def _verify_writes(args: VerifyWrites, context: Context) -> str:
         command = Command("settings set", ("quota-backend-bytes=8GiB",))
         raise Refused(f"{text} (etcd: {error.message})", f"{hint}: {command}") from None
     stored = api.get(key, CALL_TIMEOUT)
-    with contextlib.suppress(EtcdError):
+    with suppress(EtcdError):
         api.delete(key, CALL_TIMEOUT)
     if stored is None or stored.value != value:
         raise Refused(f"{PROBE} was written at revision {revision} and could not be read back")

@@ -6,13 +6,13 @@ started alone, so that node's data is restored on all nodes instead.
 
 from __future__ import annotations
 
-import contextlib
 import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, NodeError, UsageError
 from etcdtui.etcd.storage.admin_data import read_admin_data
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
@@ -71,7 +71,7 @@ def _last_before_loss(request: Request, loss: DataLoss) -> str | None:
     for place in filter(None, (request.kept.to, str(snapshots.directory_for(state.name)))):
         # Planning a restore downloads its snapshot, which a diagnosis must not do.
         if not is_address(place):
-            with contextlib.suppress(snapshots.SnapshotError):
+            with suppress(snapshots.SnapshotError):
                 candidates += snapshots.list_snapshots(Path(place).expanduser())
     ours = [
         saved

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 
 from etcdtui import paths
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError, file_errors, os_errors
 from etcdtui.etcd.salvage.rescue import MemberFiles
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
@@ -53,7 +54,7 @@ def find_files(path: Path, wal_dir: Path | None = None) -> MemberFiles:
         wal = [file for file in wal if file.suffix == ".wal" and file.is_file()]
         raft_snapshots = [file for file in member.glob("snap/*.snap") if file.is_file()]
         # Unlike `exists`, this reports a missing permission.
-        with contextlib.suppress(FileNotFoundError, NotADirectoryError):
+        with suppress(FileNotFoundError, NotADirectoryError):
             database.stat()
     if not wal and not database.is_file():
         raise UsageError(
@@ -150,11 +151,11 @@ def node_etcd(provider: ManagesNodes, node: str, version: str) -> ScratchEtcd:
     try:
         own = provider.scratch_etcd(node)
     except EtcdtuiError:
-        with contextlib.suppress(NodeError):
+        with suppress(NodeError):
             if version:
                 return local_etcd(version)
         raise
-    with contextlib.suppress(NodeError):
+    with suppress(NodeError):
         if (local := local_etcd(own.version)).version == own.version:
             return local
     return own

@@ -10,6 +10,7 @@ import threading
 from collections.abc import Sequence
 from dataclasses import replace
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
@@ -108,7 +109,7 @@ def _revisions_since_start(revision: int, first: list[int]) -> int:
 
 def _count_client_changes(provider: Provider, url: str, begin: int, end: int, lock: bytes) -> int:
     """Count the revisions in a range that clients wrote. Counts all if the history cannot be read."""
-    with contextlib.closing(provider.dial(url)) as api, contextlib.suppress(EtcdtuiError):
+    with contextlib.closing(provider.dial(url)) as api, suppress(EtcdtuiError):
         return _read_changes(api, begin, end, lock)
     return end - begin + 1
 

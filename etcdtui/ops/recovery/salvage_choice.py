@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import itertools
 import shutil
 from collections.abc import Iterator, Sequence
@@ -11,6 +10,7 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, ProviderError, UsageError
 from etcdtui.etcd.salvage.rescue import MemberFiles, Rescued, rescue
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
@@ -98,7 +98,7 @@ class NodeCopies:
         whole = next((c for c in ranked if not c.rescued.holes and c.rescued.keys), None)
         if newest.holes and whole and whole.rescued.position.may_precede(newest.position):
             # Committed entries are the same on all members, so a WAL continues any member's database.
-            with contextlib.suppress(ProviderError, UsageError):
+            with suppress(ProviderError, UsageError):
                 combined = self.salvage(ranked[0].node, whole.node)
                 if (
                     not combined.rescued.holes

@@ -6,7 +6,6 @@ node before it starts. A client must never see the store without them: Patroni w
 
 from __future__ import annotations
 
-import contextlib
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -15,6 +14,7 @@ from pathlib import Path
 
 from msgspec import structs
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError
 from etcdtui.etcd.salvage.rescue import rescue_v2
 from etcdtui.etcd.salvage.v2 import V2Data
@@ -116,7 +116,7 @@ def _has_pods(request: Request) -> bool:
 
 
 def _is_enabled(provider: Provider, node: str) -> bool:
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         if isinstance(provider, HasNodeConfig):
             return is_same("enable-v2", provider.node_config(node).settings.get("enable-v2", "false"), "true")
     return False
@@ -126,7 +126,7 @@ def served_keys(request: Request) -> tuple[str, ...] | None:
     """Return the v2 keys that the members serve; None if no member lists them."""
     keys = None
     for row in request.state.rows:
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             if request.reader is not None and row.reading.answered and not keys:
                 keys = request.reader(row.endpoint).v2_keys(CALL_TIMEOUT)
     return keys
@@ -137,7 +137,7 @@ def existing_keys(request: Request) -> tuple[str, ...] | None:
     if (served := served_keys(request)) or request.reader is None or _has_pods(request):
         return served
     # The API hides keys that start with an underscore, and may need a password.
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         nodes = [row.node.name for row in request.state.rows if row.node and row.member]
         data = read_newest(request.provider, nodes, snapshots.directory_for(request.state.name))
         return data.keys if data else ()
@@ -179,7 +179,7 @@ def _save(args: SaveV2Keys, context: Context) -> str:
         store = data.store
         result = "; ".join(filter(None, (f"{path}: {describe_v2_keys(data.keys)}", data.problem)))
         position = [data.position.term, data.position.last]
-    with contextlib.suppress(OSError, ValueError, KeyError, TypeError):
+    with suppress(OSError, ValueError, KeyError, TypeError):
         # In a resumed plan, the node with the newest data may be archived already.
         if json.loads(path.read_bytes())["position"] > position:
             return f"{path} has newer v2 keys"

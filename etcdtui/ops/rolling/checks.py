@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Mapping
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.notes import Note, warning
@@ -320,7 +320,7 @@ def check_crls(request: Request, target: Version) -> None:
     in_pem = {}
     for node in request.state.nodes:
         # The restart check reports a node that cannot be read.
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             config = provider.node_config(node.name)
             in_pem[sanitize(node.name)] = tuple(
                 f"{name} {sanitize(config.settings.get(name), 200)}"

@@ -6,12 +6,12 @@ console exits. Content such as private keys is produced when the step runs and i
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from msgspec import structs
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError, UsageError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import StepResult
@@ -191,7 +191,7 @@ def _restore(args: Reconfigure, context: Context) -> StepResult:
 def _reload_credentials(context: Context) -> None:
     """etcdtui may connect with the files that were replaced, and has cached them."""
     if isinstance(context.provider, Credentialed):
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             context.provider.renew_credentials()
 
 

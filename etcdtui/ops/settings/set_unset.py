@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import difflib
 import json
 import re
@@ -12,6 +11,7 @@ from typing import Protocol, runtime_checkable
 
 from etcdtui.config import writer
 from etcdtui.config.profiles import Profile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, NodeError, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import last_run
@@ -61,7 +61,7 @@ def read_settings(provider: Provider, node: str) -> MemberSettings:
 
 def _logged_values(provider: Provider, node: str) -> dict[str, str]:
     """Return the settings that etcd logged at its last start, if that line is still near the end."""
-    with contextlib.suppress(EtcdtuiError, ValueError):
+    with suppress(EtcdtuiError, ValueError):
         lines = provider.log_tail(node, LOG_LINES) if isinstance(provider, HasLogs) else ()
         # etcd 3.4's default logger omits the settings, and an earlier run must not be taken for this one.
         for line in reversed(last_run(lines)):

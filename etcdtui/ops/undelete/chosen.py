@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui import paths
+from etcdtui.debug_log import suppress
 from etcdtui.errors import StoreError
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.kubernetes.keys import VOLUMES
@@ -222,7 +223,7 @@ def delete_values(name: str) -> None:
 def delete_abandoned(plan_ids: Collection[str]) -> None:
     """Delete old files that belong to none of these interrupted plans."""
     for file in _directory().glob("*.sqlite*"):
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             age = time.time() - file.stat().st_mtime
             if file.name.partition(".")[0] not in plan_ids and age > _ABANDONED_AGE:
                 file.unlink()

@@ -7,10 +7,10 @@ a CustomResourceDefinition or an owner counts as one deletion.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import NAMESPACES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import identity

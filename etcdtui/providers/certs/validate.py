@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
@@ -12,6 +11,7 @@ from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives import serialization
 from cryptography.x509.oid import PublicKeyAlgorithmOID
 
+from etcdtui.debug_log import suppress
 from etcdtui.model.observed.facts import CertificateFact, Defect, Problem, Role
 from etcdtui.model.settings.effective import is_enabled
 from etcdtui.model.settings.tls import KEY_OF
@@ -104,7 +104,7 @@ def key_problems(leaf: x509.Certificate, key: TlsFile, path: str) -> Iterator[Pr
             is_about_key=True,
             terms=(path,),
         )
-    with contextlib.suppress(ValueError, UnsupportedAlgorithm):
+    with suppress(ValueError, UnsupportedAlgorithm):
         if serialization.load_pem_public_key(key.pem) != leaf.public_key():
             yield Problem(f"does not match its key {sanitize(path, 200)}", is_about_key=True, terms=(path,))
 
@@ -150,7 +150,7 @@ def _leaf_facts(member: MemberTls, role: Role, members: Members) -> Iterator[Cer
 
 def _crl(file: TlsFile | None) -> x509.CertificateRevocationList | None:
     for parse in (x509.load_der_x509_crl, x509.load_pem_x509_crl):
-        with contextlib.suppress(ValueError, x509.InvalidVersion):
+        with suppress(ValueError, x509.InvalidVersion):
             return parse(file.pem if file else b"")
     return None
 

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import contextlib
 import math
 import re
 from collections.abc import Mapping, Sequence
 from functools import partial
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError
 from etcdtui.model.cluster import Member
 from etcdtui.model.observed.evidence import Address, Probe, parse_address
@@ -17,7 +17,7 @@ from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
 from etcdtui.providers.script import Script, script
-from etcdtui.shared_threads import run_all
+from etcdtui.tasks import run_all
 
 PROBE_TIMEOUT = 2.0
 _TIMED_OUT = ("124", "137", "143")
@@ -186,7 +186,7 @@ def parse_probe(address: Address, lines: Sequence[str]) -> Probe:
 
 
 def _members(reply: str) -> tuple[Member, ...]:
-    with contextlib.suppress(ValueError, TypeError, KeyError, AttributeError, OverflowError):
+    with suppress(ValueError, TypeError, KeyError, AttributeError, OverflowError):
         return tuple(
             Member(
                 int(entry["id"]),
@@ -212,7 +212,7 @@ def _with_etcdctl(
 
     def probe(url: str) -> None:
         flags = f"--endpoints=http://{addresses[url]}", f"--dial-timeout={seconds}s"
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             argv = ["etcdctl", *flags, f"--command-timeout={seconds}s", "endpoint", "status"]
             probes[url] = _parse_etcdctl(access.run(argv, timeout))
 

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui.config.profiles import TlsPaths
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, NodeError, NotPermitted, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.etcd.api import EtcdWriter
@@ -189,7 +190,7 @@ class KubePods(PodLogs):
         return f"{state.kind} {reader.namespace}/{state.sentence()}, context {reader.access.context}"
 
     def offer_login(self) -> None:
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             if (
                 self._credentials
                 or self._state is None
@@ -560,7 +561,7 @@ class KubeProvider(KubePods):
 
     def dial(self, url: str) -> EtcdWriter:
         """Connect like `KubePods.dial`, but also to pods of the other StatefulSets."""
-        with contextlib.suppress(ValueError):
+        with suppress(ValueError):
             if self._state is not None and (other := self.siblings.at(urlsplit(url).hostname or "")):
                 return other.dial(url)
         return super().dial(url)
@@ -571,7 +572,7 @@ class KubeProvider(KubePods):
         nodes = super().nodes()
         self.siblings.look_for(self.state().peers)
         for url in (url for member in self._members for url in member.client_urls):
-            with contextlib.suppress(ValueError):
+            with suppress(ValueError):
                 self.siblings.at(urlsplit(url).hostname or "")
         for sibling in self.siblings.found.values():
             sibling.discover(self._members)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import http.client
 import subprocess
 import time
@@ -10,6 +9,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.releases.versions import minor_version, version_key
 from etcdtui.model.state.quorum import quorum_of
@@ -172,7 +172,7 @@ class LocalCluster:
         own = self.node(name).spec
         if not path:
             path = own.etcd_path or self.spec.etcd_path or "etcd"
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 path = self.binary_for(name).path
         return self.spec.argv(own, self.directory, path)
 
@@ -264,7 +264,7 @@ class LocalCluster:
         """
         data_by_node = {}
         for name in self.nodes.keys() - lost:
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 data_by_node[name] = inspect(name, LocalFiles(self.node(name).data_dir))
         quorum = quorum_of(len(self.nodes))
         for keeper, data in data_by_node.items():

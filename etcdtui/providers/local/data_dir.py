@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.config.etcdctl_environment import tool_environment
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError, file_errors, os_errors
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.formats import require_known_format
@@ -115,7 +116,7 @@ class LocalData(RecoverableData):
     def move_out(self, archive: Archive) -> StepResult | None:
         result, inner = super().move_out(archive), Path(archive.path, self._configured.name)
         if not self._is_elsewhere:
-            with contextlib.suppress(OSError):
+            with suppress(OSError):
                 self._real.rmdir()
         elif result is not None and result.archive and not os.path.lexists(inner):
             inner.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -142,7 +143,7 @@ class LocalData(RecoverableData):
 
         def perform() -> StepResult | str:
             result, inner = operation.perform(), Path(archive.path, self._configured.name)
-            with contextlib.suppress(OSError):
+            with suppress(OSError):
                 if inner.is_symlink() and not inner.exists():
                     inner.unlink()
                     inner.parent.rmdir()
@@ -203,7 +204,7 @@ class LocalData(RecoverableData):
 
     def recovery_tools(self, path: str) -> RecoveryTools:
         binary, tool = self._cluster.binary_for(self.node), ""
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             tool = str(restore_tool(binary))
         size = sum(file.stat().st_size for file in Path(path).rglob("*") if file.is_file())
         copies = int(shutil.disk_usage(path).free / (size * 1.1 + 1))

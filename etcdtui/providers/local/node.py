@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import shutil
 import signal
@@ -14,6 +13,7 @@ from pathlib import Path
 
 import psutil
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.formats import require_known_format
@@ -74,7 +74,7 @@ def spawn(argv: Sequence[str], log: Path, data_dir: Path) -> tuple[subprocess.Po
     # This cannot fail: a child that has exited stays a zombie until this module reaps it.
     process = psutil.Process(child.pid)
     created = process.create_time()
-    with contextlib.suppress(psutil.Error):
+    with suppress(psutil.Error):
         # `find_process` needs the command line, which is empty until the kernel has loaded the binary.
         while not process.cmdline():
             time.sleep(0.001)
@@ -114,7 +114,7 @@ def uses_data_dir(command: Sequence[str], data_dir: Path) -> bool:
 def search_process(data_dir: Path) -> psutil.Process | None:
     """Search all processes for an etcd that uses this data directory. Returns None if there is none."""
     for process in psutil.process_iter():
-        with contextlib.suppress(psutil.Error, OSError):
+        with suppress(psutil.Error, OSError):
             command = process.cmdline()
             # etcd's first argument is a flag. This excludes ``etcdutl snapshot restore``, which starts with a
             # subcommand.
@@ -126,7 +126,7 @@ def search_process(data_dir: Path) -> psutil.Process | None:
 
 def _may_write(process: psutil.Process, data_dir: Path) -> bool:
     """Return whether a process runs as root or the directory's owner. Other users could fake the flag."""
-    with contextlib.suppress(OSError):
+    with suppress(OSError):
         return process.uids().effective in (0, data_dir.stat().st_uid)
     # The directory does not exist yet: etcd creates it when it starts.
     return process.uids().effective in (0, os.getuid())
@@ -145,7 +145,7 @@ def exit_code(run: Run) -> int | None:
 def describe_exit(code: int, reason: str = "") -> str:
     """Describe an exit code, e.g. ``exited with 1`` or ``terminated by SIGKILL``, with an optional reason."""
     text = f"exited with {code}" if code >= 0 else f"terminated by signal {-code}"
-    with contextlib.suppress(ValueError):
+    with suppress(ValueError):
         text = f"terminated by {signal.Signals(-code).name}"
     return f"{text}: {reason}" if reason else text
 
@@ -321,7 +321,7 @@ class LocalNode:
     def _record_exit(self, run: Run, code: int) -> None:
         """Save the exit code for other consoles, because only the parent process can read it."""
         # If the lock is held or the disk is full, the next call tries again.
-        with contextlib.suppress(ProviderError), locked(self._directory, 0):
+        with suppress(ProviderError), locked(self._directory, 0):
             if self.run() == run:
                 self._write(replace(run, exit_code=code))
 
@@ -362,7 +362,7 @@ class LocalNode:
     def signal(self, process: psutil.Process, ended_by: str) -> None:
         """Record the stop reason (``stopped`` or ``killed``), then send SIGTERM or SIGKILL."""
         # Stopping must work even if the disk is full or the run file is damaged.
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             run = self.run()
             if run is not None and run.ended_by != ended_by:
                 self._write(replace(run, ended_by=ended_by))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import errno
 import socket
 import subprocess
@@ -10,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import listen_addresses, resolve
 from etcdtui.model.settings.tls import FILE_KINDS
@@ -32,7 +32,7 @@ def read_config(argv: Sequence[str], cluster_file: Path, *, check_flags: bool) -
     addresses = listen_addresses(settings).items()
     problems = [missing_address(address, setting) for address, setting in addresses if _is_foreign(address)]
     if check_flags:
-        with contextlib.suppress(OSError, subprocess.TimeoutExpired):
+        with suppress(OSError, subprocess.TimeoutExpired):
             command = [argv[0], "--version", *argv[1:]]
             result = subprocess.run(command, capture_output=True, check=False, timeout=FLAG_CHECK_TIMEOUT)
             problems += flag_problems(result.stderr.decode(errors="replace"), where)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import errno
 import os
 import random
@@ -15,6 +14,7 @@ from urllib.parse import urlsplit
 
 import psutil
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 
 VARIABLE = "ETCDTUI_PORTS"
@@ -80,7 +80,7 @@ def is_taken(port: int) -> bool:
 
 def accepts(port: int) -> bool:
     """Return whether a loopback port accepts connections."""
-    with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", port), timeout=0.2):
+    with suppress(OSError), socket.create_connection(("127.0.0.1", port), timeout=0.2):
         return True
     return False
 
@@ -88,7 +88,7 @@ def accepts(port: int) -> bool:
 def port_user(port: int) -> str:
     """Describe the process that uses a port, e.g. ``pid 71 (nginx)``. Slow; the text is untrusted."""
     # Without root, Linux hides the sockets of other users' processes and macOS hides all of them.
-    with contextlib.suppress(psutil.Error):
+    with suppress(psutil.Error):
         for conn in psutil.net_connections("tcp"):
             if conn.laddr and conn.laddr.port == port and conn.pid is not None:
                 command = psutil.Process(conn.pid).cmdline()

@@ -13,6 +13,7 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, NodesLocked, ProviderError, os_errors
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, Node
@@ -308,9 +309,9 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
         with contextlib.ExitStack() as stack:
             # Taking the lock waits for a start in another thread, so that its process is stopped too. If the
             # directory is gone or stays locked, the processes are stopped anyway.
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 stack.enter_context(locked(self.directory, 2.0))
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 self._cluster.refresh()
             names = self.node_names() if everything else self.started_here
         return self._stop(names)

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import psutil
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, os_errors
 from etcdtui.model.settings.arguments import changed_flags, of_argv, parse_flags
 from etcdtui.model.settings.effective import Launch
@@ -67,7 +68,7 @@ class LocalFiles:
                 backup, absent = _backups(file, backup_id)
                 if not backup.exists() and not absent.exists():
                     continue
-                with contextlib.suppress(OSError):
+                with suppress(OSError):
                     Path(f"{file}.undone-{backup_id}").hardlink_to(file)
                 if backup.exists():
                     backup.replace(file)
@@ -138,7 +139,7 @@ class LocalSettings(LocalFiles):
         return run_trial(self._cluster.command(node)[0], launch, changes, run)
 
     def running_settings(self, node: str) -> Mapping[str, str] | None:
-        with contextlib.suppress(psutil.Error):
+        with suppress(psutil.Error):
             if process := self._cluster.node(node).process():
                 return parse_flags(process.cmdline())
         return None

@@ -6,7 +6,6 @@ tools and writes nothing.
 
 from __future__ import annotations
 
-import contextlib
 import math
 import subprocess
 import time
@@ -18,6 +17,7 @@ from functools import partial
 from pathlib import Path
 from typing import Protocol
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, file_errors, os_errors
 from etcdtui.etcd.storage.database import (
     BLOCK,
@@ -280,7 +280,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
     unapplied = log[-1] - database.applied
     writes, start = max(0, unapplied), LogStart(is_purged=FIRST_WAL not in listing)
     # Damage in an entry must not hide the rest of the summary.
-    with contextlib.suppress(TypeError, *DAMAGED):
+    with suppress(TypeError, *DAMAGED):
         writes = writes and count_writes(wal, database.applied, log[-1])
         if not start.is_purged:
             first = wal if len(logs) == 1 else _open(files, FIRST_WAL, listing[FIRST_WAL][0])
@@ -295,7 +295,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
 def stored_cluster_id(files: DataFiles) -> int:
     """Return only the cluster ID, in two round trips; 0 if the WAL is missing or damaged."""
     listing = files.list()
-    with contextlib.suppress(*DAMAGED):
+    with suppress(*DAMAGED):
         last = max(name for name in listing if name.endswith(".wal"))
         return read_ids(_open(files, last, listing[last][0]))[0]
     return 0
@@ -327,7 +327,7 @@ def inspect_survivor(node: str, files: DataFiles) -> StoredData:
     The node may be running without quorum and still writing, which briefly makes the files look damaged.
     """
     for _ in range(_DAMAGED_READ_RETRIES):
-        with contextlib.suppress(NodeError):
+        with suppress(NodeError):
             return inspect(node, files, wal_members=True)
         time.sleep(0.2)
     return inspect(node, files, wal_members=True)
@@ -340,7 +340,7 @@ class LocalFiles:
 
     def list(self) -> Mapping[str, tuple[int, int]]:
         # `Path.glob` and `Path.exists` would hide other errors too.
-        if_present = contextlib.suppress(FileNotFoundError, NotADirectoryError)
+        if_present = suppress(FileNotFoundError, NotADirectoryError)
         names, listing = [DATABASE], {}
         with file_errors(NodeError, "cannot be read"):
             for kind in ("snap", "wal"):

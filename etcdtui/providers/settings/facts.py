@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from urllib.parse import urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, MemberSettings, Role, Unchecked
@@ -19,7 +20,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.member import MemberTls
 from etcdtui.providers.endpoints import is_tls
 from etcdtui.providers.settings.node_config import HasNodeConfig, NodeConfig
-from etcdtui.shared_threads import run_all
+from etcdtui.tasks import run_all
 
 HANDSHAKE_TIMEOUT = 2.0
 _Configs = Iterable[tuple[EndpointRow, NodeConfig | None]]
@@ -166,7 +167,7 @@ def _hosts(urls: Iterable[str]) -> tuple[str, ...]:
 
 
 def _host(url: str) -> str:
-    with contextlib.suppress(ValueError):
+    with suppress(ValueError):
         return urlsplit(url).hostname or ""
     return ""
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import TYPE_CHECKING, Concatenate, ParamSpec, TypeVar
 
 from etcdtui import paths
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
@@ -267,7 +267,7 @@ class NodeCapabilities:
         from etcdtui.providers.ssh.host.settings.node_config import read_launch
 
         host = self._host(node)
-        with contextlib.suppress(NodeError):
+        with suppress(NodeError):
             return read_launch(host, host.probe(full=True), {}).declared()
         # The files may be readable only after the prompt for the sudo password.
         host.shell.unlock()

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.notes import task
 from etcdtui.model.text import sanitize
@@ -106,7 +106,7 @@ class Setup:
 
     def _read_siblings(self, host_tls: Callable[[EtcdHost], HostTls | None]) -> Iterator[Sibling]:
         for other in self._hosts:
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 client = tls_files(other, host_tls(other)) or HostTls()
                 layout = read_layout(other, client)
                 yield Sibling(other, layout, {**layout.paths, **client_paths(client)})

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 import socket
 from collections.abc import Collection, Iterable, Sequence
@@ -10,6 +9,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
@@ -55,7 +55,7 @@ def _others(host: EtcdHost, members: Iterable[Sequence[str]]) -> list[Peer]:
     """Return a peer for each list of URLs that is valid and does not belong to the host."""
     peers = []
     for urls in dict.fromkeys(map(tuple, members)):
-        with contextlib.suppress(ValueError):
+        with suppress(ValueError):
             if urls and _URL.match(urls[0]) and set(urls).isdisjoint(host.etcd.peer_urls):
                 peers.append(Peer(urlsplit(urls[0]).hostname or "", urls))
     return peers[:MAX_PEERS]
@@ -68,11 +68,11 @@ def stored_peers(host: EtcdHost) -> tuple[list[Peer], bool]:
     """
     settings, found = host.etcd.settings, ""
     if host.etcd.data_dir:
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             data = inspect(host.name, host.data_dir.data_files(), wal_members=True)
             if data.peers:
                 return _others(host, (urls for member, urls in data.peers if member != data.member_id)), True
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             search = script(_SEARCH, host.etcd.data_dir, host.etcd.wal_dir)
             found = host.files.run(search).text
     entries = (*settings.get("initial-cluster", "").split(","), *found.splitlines())
@@ -82,7 +82,7 @@ def stored_peers(host: EtcdHost) -> tuple[list[Peer], bool]:
 
 def shared_api_endpoint(host: EtcdHost) -> str:
     """See `etcdtui.providers.capabilities.MayLackHosts`."""
-    with contextlib.suppress(ProviderError, ValueError):
+    with suppress(ProviderError, ValueError):
         server = host.files.run(script(_API_ENDPOINT)).text
         if host.service.is_static_pod and (name := urlsplit(server.strip()).hostname):
             own = {urlsplit(url).hostname for url in host.etcd.peer_urls} | {"127.0.0.1", "::1"}

@@ -19,6 +19,7 @@ from urllib.parse import urlsplit
 from etcdtui import paths
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import HostTls, SshHost, SshProfile, this_host_name
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodesLocked, NotYet, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
@@ -230,7 +231,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def start_connecting(self) -> None:
         # Each packet of a login passes through several threads, while another thread imports modules.
         sys.setswitchinterval(LOGIN_SWITCH_INTERVAL)
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             self.hosts()
         import_module("etcdtui.providers.ssh.endpoint")
 
@@ -247,7 +248,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         deadline = time.monotonic() + timeout
         for host in hosts.values():
             while host.connection.status is Status.CONNECTING and time.monotonic() < deadline:
-                with contextlib.suppress(ProviderError):
+                with suppress(ProviderError):
                     host.connection.wait(0.1)
                 if self._secrets.open:
                     deadline = time.monotonic() + timeout
@@ -275,7 +276,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         except ProviderError:
             self._is_local_denied = True
             raise
-        with contextlib.suppress(EtcdtuiError), contextlib.closing(self.dial(self._urls(host)[0])) as api:
+        with suppress(EtcdtuiError), contextlib.closing(self.dial(self._urls(host)[0])) as api:
             if host.latest.pid and api.member_list(DEFAULT_TIMEOUT * self._time_factor):
                 return
         self._peer_seeds = peers.guess_client_urls(host, has_password=bool(self.profile.etcd_user))

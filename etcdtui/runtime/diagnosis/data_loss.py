@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import time
 import zlib
 from collections.abc import Callable, Mapping
@@ -10,6 +9,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Literal
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
@@ -21,7 +21,7 @@ from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows
 from etcdtui.runtime.worker import Worker
-from etcdtui.shared_threads import run_all
+from etcdtui.tasks import run_all
 
 if TYPE_CHECKING:
     from etcdtui.providers.offline.data_dir import StoredData
@@ -146,7 +146,7 @@ class DataLossWatcher:
         try:
             api = self._reader_of(url)
             # After a linearizable read, even a denied one, a member has applied all committed entries.
-            with contextlib.suppress(NotPermitted):
+            with suppress(NotPermitted):
                 api.get(b"health", self._timeout)
             members = api.member_list(self._timeout) if evidence.absent else ()
             later = api.status(self._timeout)
@@ -161,12 +161,12 @@ class DataLossWatcher:
         """Return whether the slowest member is behind and makes no progress."""
         row, slowest = min(state.answering, key=lambda pair: pair[1].raft_index)
         if state.nodes and any(status.raft_index > slowest.raft_index for status in state.answers):
-            with contextlib.suppress(EtcdtuiError):
+            with suppress(EtcdtuiError):
                 return self._reader_of(row.endpoint).status(self._timeout).raft_index == slowest.raft_index
         return False
 
     def _first_write(self, url: str) -> int:
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             page = self._reader_of(url).read_range(
                 *prefix_range(b""), self._timeout, revision=2, limit=1, keys_only=True, serializable=True
             )

@@ -10,6 +10,7 @@ from dataclasses import replace
 from functools import partial
 from http import HTTPStatus
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.errors import EXIT_LOG_LINES
 from etcdtui.etcd.starts import read_starts
@@ -47,7 +48,7 @@ from etcdtui.runtime.diagnosis.logs import (
     was_shut_down,
 )
 from etcdtui.runtime.open_cluster import OpenCluster
-from etcdtui.shared_threads import run_all
+from etcdtui.tasks import run_all
 
 SEARCHED_LINES = 50_000
 """The number of log lines in which the last good start of a failing member is searched."""
@@ -79,7 +80,7 @@ def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> E
 
 
 def _attempt(task: Callable[[], None]) -> None:
-    with contextlib.suppress(EtcdtuiError, OSError):
+    with suppress(EtcdtuiError, OSError):
         task()
 
 
@@ -148,7 +149,7 @@ class _Node:
         evidence.account, evidence.binary, evidence.sources = access.account, access.binary, access.sources
         evidence.log_command, evidence.is_pod = access.log_command, access.is_pod
         evidence.surroundings.variables = dict(access.variables)
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             lines += access.read_log(LINES if is_serving(self._state, self.row) else SEARCHED_LINES)
         evidence.starts = read_starts(lines)
         paths = () if access.is_pod else self._paths(access, evidence.starts)
@@ -190,7 +191,7 @@ class _Node:
     def _read_data(self, node: str) -> None:
         if not isinstance(provider := self._session.provider, DataInspectable):
             return
-        with self._reading("lost data"), contextlib.suppress(DataDamaged):
+        with self._reading("lost data"), suppress(DataDamaged):
             data = provider.inspect_data(node)
             numbers = data.cluster_id, data.member_id, data.raft_index, data.latest_revision
             self.evidence.data = DataSummary(*numbers, data.has_writes, data.ahead)

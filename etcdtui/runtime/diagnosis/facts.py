@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import contextlib
 import hashlib
 import itertools
 import time
 from collections.abc import Callable
 from dataclasses import replace
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.kubernetes import COMPACTION_KEY
@@ -131,7 +131,7 @@ class FactsWatcher:
         is_outdated = stamp != self._credential_files or any(fact.problems_at(now) for fact in own)
         if (force or is_outdated) and isinstance(self._provider, Credentialed):
             self._credential_files = stamp
-            with contextlib.suppress(EtcdtuiError):
+            with suppress(EtcdtuiError):
                 self._provider.renew_credentials()
 
     def _is_kubernetes(self, state: ClusterState) -> bool | None:

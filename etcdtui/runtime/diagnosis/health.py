@@ -22,7 +22,7 @@ from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import HasFindings, Provider
-from etcdtui.shared_threads import run_all
+from etcdtui.tasks import run_all
 
 LEARNER_NOTE = "learner: cannot serve linearizable reads"
 HIDDEN_NOTE = "not checked: unreachable from here"

@@ -5,7 +5,6 @@ The file belongs to the profile and not to the cluster ID, which unrelated clust
 
 from __future__ import annotations
 
-import contextlib
 import json
 from collections.abc import Mapping
 from pathlib import Path
@@ -13,6 +12,7 @@ from typing import Any, NamedTuple
 
 from etcdtui import paths
 from etcdtui.config.state_file import read_record
+from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
 
@@ -89,7 +89,7 @@ def advance(state: ClusterState, record: HeldBefore) -> None:
 
 def forget(state: ClusterState) -> None:
     """Delete the record, after the data was replaced or given up on purpose."""
-    with contextlib.suppress(OSError):
+    with suppress(OSError):
         _file(state).unlink()
 
 

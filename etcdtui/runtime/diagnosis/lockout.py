@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Iterable
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.kubernetes import has_live_api_server, holds_kubernetes
 from etcdtui.model.cluster import ClusterState, EndpointRow
@@ -34,7 +34,7 @@ def explain_server(
         if obstacle.is_certain:
             return api_servers.rejected_by_settings(row, client, obstacle)
     api, timeout = session.reader(row.endpoint), state.scaled(TIMEOUT)
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         if not api.auth_is_on(timeout):
             return None
         can_log_in = client_access.can_log_in(client, settings)
@@ -57,7 +57,7 @@ def find_lockout(session: OpenCluster, state: ClusterState) -> Iterable[Finding]
         return ()
     api, timeout = session.reader(leader.endpoint), state.scaled(TIMEOUT)
     # Without the role root, nothing of this can be read. The members' findings report that.
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         if ROOT not in api.user_names(timeout) or not holds_kubernetes(api, timeout):
             return ()
         if has_live_api_server(api, timeout) or not api.auth_is_on(timeout):

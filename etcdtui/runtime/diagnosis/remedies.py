@@ -22,7 +22,7 @@ from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import actions_for
 from etcdtui.providers.base import Provider, reach_hint
 from etcdtui.providers.traits import traits
-from etcdtui.shared_threads import run_all
+from etcdtui.tasks import run_all
 
 PLANNING_TIMEOUT = 30.0
 """Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState
@@ -95,7 +95,7 @@ def member_hosts(state: ClusterState) -> dict[str, str]:
     names = dict.fromkeys(("127.0.0.1", "::1"), "the member's own host, or a tunnel")
     for member in state.members:
         for url in (*member.client_urls, *member.peer_urls):
-            with contextlib.suppress(ValueError):
+            with suppress(ValueError):
                 names.setdefault(urlsplit(url).hostname or "", f"host of {member.label}")
     names.pop("", None)
     return names
@@ -105,7 +105,7 @@ def resolve(session: OpenCluster, state: ClusterState, addresses: set[str]) -> d
     """Name addresses after members, and after the API servers, nodes and pods that the cluster stores."""
     names = member_hosts(state)
     wanted, reader = addresses - {"", "127.0.0.1", "::1"}, KeyReader(session)
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         for root in ROOTS if wanted else ():
             for resource, label in (
                 (b"pods/", "pod"),

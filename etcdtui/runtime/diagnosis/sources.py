@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import time
 from collections.abc import Callable, Iterable
@@ -12,6 +11,7 @@ from typing import NamedTuple
 
 from etcdtui import paths
 from etcdtui.config.state_file import read_record
+from etcdtui.debug_log import suppress
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.findings import (
@@ -118,7 +118,7 @@ def with_crashes(session: OpenCluster, state: ClusterState) -> ClusterState | No
     if not suspects or not isinstance(session.provider, HasNodes):
         return None
     failed: dict[str, Node] = {}
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         for now in session.provider.nodes():
             if (old := suspects.get(now.name)) is None or now.run_state is RunState.UNKNOWN:
                 continue
@@ -233,7 +233,7 @@ def _hanging(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Ite
     log = session.logs.log_tail(row.node.name, _LAST_LINES) if session.logs and row.node else ()
     metrics, timed_out = b"", False
     # A member that serves no metrics is down, which is already reported.
-    with contextlib.suppress(EtcdtuiError):
+    with suppress(EtcdtuiError):
         metrics = session.reader(row.endpoint).metrics(state.scaled(_CONNECT_TIMEOUT)).metrics
     if metrics:
         try:

@@ -12,7 +12,7 @@ from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.mounts import NodeStorage
 from etcdtui.providers.base import Provider
 from etcdtui.providers.inspection import TIMEOUT, HasMounts
-from etcdtui.shared_threads import run_all
+from etcdtui.tasks import run_all
 
 
 def read_storage(provider: Provider, state: ClusterState) -> Mapping[str, NodeStorage]:

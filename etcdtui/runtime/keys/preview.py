@@ -11,10 +11,11 @@ import threading
 import time
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import closing, contextmanager, suppress
+from contextlib import closing, contextmanager
 from itertools import islice
 from typing import NamedTuple, TypeVar
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
 from etcdtui.etcd.values import KeyValue, Lease, Watch
 from etcdtui.model.views.key_tree import Entry

@@ -9,10 +9,11 @@ import threading
 import time
 from bisect import bisect_left
 from collections.abc import Iterator
-from contextlib import closing, suppress
+from contextlib import closing
 from datetime import datetime, timedelta
 
 from etcdtui import exit_codes
+from etcdtui.debug_log import suppress
 from etcdtui.errors import DeadlineExceeded, EtcdError, ProviderError, Unreachable, UsageError, os_errors
 from etcdtui.etcd.errors import is_response_too_large
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile

@@ -28,6 +28,7 @@ from urllib.request import HTTPRedirectHandler, Request, build_opener
 from etcdtui import paths
 from etcdtui.config.profiles import OnFinding
 from etcdtui.config.state_file import read_record
+from etcdtui.debug_log import suppress
 from etcdtui.errors import StoreError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
@@ -192,7 +193,7 @@ def _locked(profile: str, suffix: str) -> Iterator[None]:
     """Hold a lock that all processes share. If it cannot be created, go on without it: alerts matter more."""
     file = record_file(profile).with_suffix(suffix)
     with contextlib.ExitStack() as stack:
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
             descriptor = os.open(file, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o600)
             stack.callback(os.close, descriptor)
@@ -344,7 +345,7 @@ def _run_command(command: Sequence[str], payload: Payload) -> str:
             if process.poll() is not None:
                 break
             if time.monotonic() >= deadline:
-                with contextlib.suppress(OSError):
+                with suppress(OSError):
                     os.killpg(process.pid, signal.SIGKILL)
                 return f"{command[0]} did not finish within {_COMMAND_TIMEOUT:g} s"
     if not process.returncode:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import math
 import threading
@@ -14,6 +13,7 @@ from typing import Any
 from etcdtui import paths
 from etcdtui.config.profiles import Snapshots
 from etcdtui.config.state_file import read_record
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.cluster import BackupState
 from etcdtui.model.state.events import Severity
@@ -212,7 +212,7 @@ class Backups:
         self._session.note(severity, text)
         if self._log is not None:
             # A closed or full output must not stop the backups.
-            with contextlib.suppress(OSError):
+            with suppress(OSError):
                 self._log(sanitize(text))
 
     def _publish(self) -> None:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Outcome
@@ -49,7 +49,7 @@ def schedule_defrag(session: Session, interval: float, log: Callable[[str], None
         while True:
             time.sleep(interval)
             if line := defragment_if_needed(session):
-                with contextlib.suppress(OSError):
+                with suppress(OSError):
                     log(sanitize(line))
 
     spawn(run, "defrag")

@@ -6,7 +6,6 @@ A state is stored when it differs visibly from the previous one, and otherwise e
 
 from __future__ import annotations
 
-import contextlib
 import math
 import os
 import queue
@@ -21,6 +20,7 @@ from typing import Any, TypeVar
 import msgspec
 
 from etcdtui import paths
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Event, Severity
@@ -133,14 +133,14 @@ class History:
         self._enqueue(lambda: self._note(event))
 
     def _enqueue(self, work: Callable[[], None] | None) -> None:
-        with contextlib.suppress(queue.Full):
+        with suppress(queue.Full):
             if work is None or not self.trouble:
                 self._work.put_nowait(work)
                 self._writer.wake(again=True)
 
     def _write(self) -> None:
         """Run the queued writes. A None in the queue closes the file."""
-        with contextlib.suppress(queue.Empty):
+        with suppress(queue.Empty):
             while (work := self._work.get_nowait()) is not None:
                 try:
                     with self._lock:

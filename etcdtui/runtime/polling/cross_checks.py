@@ -7,13 +7,13 @@
 
 from __future__ import annotations
 
-import contextlib
 import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import permutations
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_permission_denied
@@ -140,7 +140,7 @@ def run(
     results = replace(results, gaps=tuple(gaps.values()))
     for first, second in list(unresolved_twins(known)):
         is_clone = False
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             is_clone = _are_two_processes(known, first, second, connect, timeout)
         if is_clone:
             results = replace(results, clones=results.clones | {second})
@@ -175,7 +175,7 @@ def _confirm_gaps(pairs: Sequence[tuple[str, str]], connect: Connect, timeout: f
     gaps: list[RevisionGap | None] = [None] * len(pairs)
 
     def compare(index: int) -> None:
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             gaps[index] = _confirm_gap(connect(pairs[index][0]), connect(pairs[index][1]), timeout)
 
     for thread in [spawn(partial(compare, index), "compare") for index in range(len(pairs))]:

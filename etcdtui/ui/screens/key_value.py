@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Callable
-from contextlib import suppress
 from typing import NamedTuple, TypeVar
 
 from textual.binding import Binding
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted, UsageError
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import suppress
 from itertools import islice
 
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.containers import Container
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted, Unreachable
 from etcdtui.etcd.values import prefix_end, prefix_range
 from etcdtui.model.cluster import ClusterState

@@ -11,7 +11,6 @@ depends on Textual's private compositor; `tests/ui/test_terminal_output.py` fail
 
 from __future__ import annotations
 
-import contextlib
 import errno
 import os
 import re
@@ -32,6 +31,7 @@ from textual.drivers import linux_driver
 from textual.drivers._writer_thread import WriterThread
 from textual.drivers.linux_driver import LinuxDriver
 
+from etcdtui.debug_log import suppress
 from etcdtui.paths import discard_unwritable
 from etcdtui.runtime.console_signals import on_forced_exit
 from etcdtui.ui.textual_patches.keyboard import ASK_BACKGROUND, KeyParser
@@ -288,7 +288,7 @@ class Terminal(LinuxDriver):
             self.attrs_before = None
 
     def _drop_output(self) -> None:
-        with contextlib.suppress(Empty):
+        with suppress(Empty):
             while self._writer_thread is not None:
                 self._writer_thread._queue.get_nowait()
 
@@ -299,12 +299,12 @@ class Terminal(LinuxDriver):
         for _ in range(50):
             if not writer.is_alive() or writer.ident is None:
                 break
-            with contextlib.suppress(termios.error, ProcessLookupError):
+            with suppress(termios.error, ProcessLookupError):
                 termios.tcflush(self.fileno, termios.TCOFLUSH)
                 # The blocked write must be interrupted to notice that the buffer has room again.
                 signal.pthread_kill(writer.ident, signal.SIGURG)
             writer.join(0.01)
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             os.write(os.open("/dev/tty", os.O_WRONLY | os.O_NONBLOCK | os.O_NOCTTY), _RESTORE)
 
     def _restore(self) -> None:

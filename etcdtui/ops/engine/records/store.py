@@ -5,7 +5,6 @@ If a console is killed, its plan file remains, and the next console reads from i
 
 from __future__ import annotations
 
-import contextlib
 import json
 import os
 import re
@@ -21,6 +20,7 @@ from typing import Any
 import msgspec
 import psutil
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import PlanStale, StoreError
 from etcdtui.model.notes import Note
 from etcdtui.model.text import sanitize
@@ -330,7 +330,7 @@ class PlanStore:
         existed = False
         try:
             finished.mkdir(mode=0o700, parents=True, exist_ok=True)
-            with contextlib.suppress(FileNotFoundError):
+            with suppress(FileNotFoundError):
                 path.replace(finished / path.name)
                 existed = True
             sync_directory(self.directory)

@@ -6,7 +6,6 @@ term and index, never by time, because clocks differ and can be changed.
 
 from __future__ import annotations
 
-import contextlib
 import json
 import time
 from collections.abc import Iterator, Mapping
@@ -17,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 
 from etcdtui import paths
 from etcdtui.config.state_file import read_record
+from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
 
@@ -89,7 +89,7 @@ def _read(file: Path) -> dict[int, LastSeen] | Unknown:
 def unreadable(cluster_id: int | None) -> list[Unknown]:
     """Return the errors from reading a cluster's record. Without an ID, any record may be the cluster's."""
     files = [_file(cluster_id or 0)]
-    with contextlib.suppress(OSError):
+    with suppress(OSError):
         files += [] if cluster_id else sorted(files[0].parent.glob("*.json"))
     return [record for record in map(_read, files) if isinstance(record, Unknown)]
 

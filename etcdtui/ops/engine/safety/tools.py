@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections import defaultdict
 from functools import partial
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
@@ -26,7 +26,7 @@ from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
 from etcdtui.providers.tools import NeedsTools, PlansNodes, Work
-from etcdtui.shared_threads import run_all
+from etcdtui.tasks import run_all
 
 TIMEOUT = 10.0
 _DATA = (Work.FILES, Work.DATA)
@@ -55,7 +55,7 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
                 work[name].update(_work(step))
 
     def check(name: str) -> None:
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             missing[name] = provider.missing_tools(name, work[name])
 
     run_all((partial(check, name) for name in work), "tools", state.scaled(TIMEOUT))

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import contextlib
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import KubeProfile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.etcd.api import EtcdWriter
@@ -197,7 +197,7 @@ class KubeBootstrapProvider(KubeProvider):
             stuck: list[str] = []
             if step == "start":
                 report_progress("connecting to the pods")
-                with contextlib.suppress(ProviderError):
+                with suppress(ProviderError):
                     stuck = self._stuck_pods()
             for pod in stuck:
                 result = result.then(self.plan_restart(pod).perform())

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import threading
 import time
 from collections.abc import Callable
@@ -10,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.connection.login import Login
 from etcdtui.providers.timeouts import effective_timeout
@@ -94,7 +94,7 @@ class Access:
                 return True
             if time.monotonic() - self._renewed_at < RENEWAL_INTERVAL:
                 return False
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 self._log_in(self._login)
             self._renewed_at = time.monotonic()
             return self._shown != refused
@@ -118,7 +118,7 @@ class Access:
         new server's credentials to the old server.
         """
         opened = self._opened
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             current = self._read()
             opened = current if current.configuration.host == self.configuration.host else opened
         self._login, self._opened, self._failure = opened.log_in(refused), opened, None
@@ -131,7 +131,7 @@ class Access:
         opened.configuration.key_file = login.key_file or None
         files = []
         for name in (login.cert_file, opened.configuration.ssl_ca_cert):
-            with contextlib.suppress(OSError):
+            with suppress(OSError):
                 files.append(Path(name).read_bytes() if name else b"")
         token = [("authorization", login.authorization)] if login.authorization and opened.private else []
         return RequestCredentials([*token, *opened.impersonation], tuple(files))

@@ -17,6 +17,7 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlencode, urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import OutcomeUnknown, ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import MAX_JSON_LENGTH, LineReader, read_json
@@ -378,7 +379,7 @@ def _close_when_stopped(answer: Any, stop: Callable[[], bool], ended: threading.
     while not ended.wait(STOP_INTERVAL):
         if stop():
             if (wire := getattr(answer.connection, "wire", None)) is not None:
-                with contextlib.suppress(OSError):
+                with suppress(OSError):
                     # SSLSocket.shutdown would remove state that the reading thread still uses.
                     socket.socket.shutdown(wire, socket.SHUT_RDWR)
             return

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import base64
-import contextlib
 import http.client
 import math
 import ssl
@@ -14,6 +13,7 @@ from urllib.error import HTTPError
 from urllib.parse import quote_plus, urlencode
 from urllib.request import HTTPRedirectHandler, HTTPSHandler, Request, build_opener
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
@@ -136,7 +136,7 @@ def _request_json(
         with opener.open(request, timeout=TIMEOUT) as answer:
             parsed = read_json(answer.read(MAX_RESPONSE))
     except HTTPError as error:
-        with contextlib.suppress(ValueError, KeyError, TypeError):
+        with suppress(ValueError, KeyError, TypeError):
             body = read_json(error.read(MAX_RESPONSE))
             error.msg = f"({body['error']}) {body.get('error_description', '')}"
         raise

@@ -5,7 +5,6 @@ If a connection breaks, both sides are closed. The next dial opens a new connect
 
 from __future__ import annotations
 
-import contextlib
 import re
 import select
 import socket
@@ -16,6 +15,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any, cast
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import (
     AccessDenied,
     DeadlineExceeded,
@@ -64,7 +64,7 @@ class PortForward:
 
         Errors are left for that connection to report.
         """
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             remote = self._connect()
             self.forbidden = False
             with self._lock:
@@ -87,7 +87,7 @@ class PortForward:
         with self._lock:
             unused, self._unused = self._unused, None
             for connection in self._open:
-                with contextlib.suppress(OSError):
+                with suppress(OSError):
                     connection.shutdown(socket.SHUT_RDWR)
         _close_websocket(unused)
 
@@ -174,7 +174,7 @@ class PortForward:
             return False
         if channel == 0 and data:
             self._record_error("", lost=False)
-            with contextlib.suppress(OSError):
+            with suppress(OSError):
                 near.sendall(data)
         return True
 
@@ -201,7 +201,7 @@ def _recv_or_empty(near: socket.socket) -> bytes:
 def _close_websocket(remote: Any) -> None:
     """Close a websocket without a close handshake."""
     if remote is not None:
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             remote.shutdown()
 
 

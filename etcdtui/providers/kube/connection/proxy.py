@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import ipaddress
 import os
 import re
@@ -11,6 +10,7 @@ from importlib.util import find_spec
 from typing import Any
 from urllib.parse import SplitResult, unquote, urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
@@ -93,7 +93,7 @@ def _matches_no_proxy(entry: str, host: str, port: str) -> bool:
     if entry == "*":
         return True
     if "/" in entry:
-        with contextlib.suppress(ValueError):
+        with suppress(ValueError):
             return address is not None and address in ipaddress.ip_network(entry, strict=False)
     if (both := re.fullmatch(r"(\[.+\]|[^:]+):(\d+)", entry)) is not None:
         entry = both[1].strip("[]")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 import socket
 import ssl
@@ -10,6 +9,7 @@ import threading
 from typing import Any
 from urllib.parse import urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.etcd.sockets import relay
 from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.client import client_context
@@ -61,7 +61,7 @@ def connected_socket(configuration: Any, timeout: float) -> socket.socket:
     connection.connect()
     sock: socket.socket = connection.sock
     sock.settimeout(timeout)
-    with contextlib.suppress(OSError):
+    with suppress(OSError):
         # Disable Nagle's algorithm, because both sides send small frames.
         sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     # Detach the socket, or the connection would close it when it is garbage collected.
@@ -80,7 +80,7 @@ def _bridge_tls(proxy: ssl.SSLSocket) -> socket.socket:
 
 
 def _copy(near: socket.socket, proxy: ssl.SSLSocket) -> None:
-    with near, proxy, contextlib.suppress(OSError):
+    with near, proxy, suppress(OSError):
         relay(near, proxy)
 
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlencode
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import AccessDenied, ExecTimedOut, NodeError, ProviderError, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
@@ -206,7 +207,7 @@ def _send(remote: Any, stdin: Iterable[bytes], timeout: float) -> None:
     import websocket
 
     remote.settimeout(timeout)
-    with contextlib.suppress(websocket.WebSocketException, OSError):
+    with suppress(websocket.WebSocketException, OSError):
         for chunk in stdin:
             remote.send(bytes([STDIN]) + chunk, websocket.ABNF.OPCODE_BINARY)
 
@@ -220,7 +221,7 @@ def _receive(remote: Any, label: str, deadline: float, timeout: float) -> Iterat
         try:
             opcode, frame = remote.recv_data_frame(True)
         except websocket.WebSocketTimeoutException:
-            with contextlib.suppress(websocket.WebSocketException, OSError):
+            with suppress(websocket.WebSocketException, OSError):
                 remote.ping()
             continue
         except (websocket.WebSocketException, OSError) as error:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import threading
 import time
 from collections.abc import Callable, Iterable
@@ -11,6 +10,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import KubeProfile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.model.cluster import Node
@@ -348,7 +348,7 @@ class KubeProviderBase(LoggedIn):
         """Close the port-forwards to a pod that was replaced or restarted, and run the callbacks."""
         reader = self._reader
         if reader is not None and pod:
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 pod_json = reader.pods().get(pod)
                 run = run_of(pod_json, self._state.etcd.container) if pod_json and self._state else ""
                 if pod_json and pod_json["metadata"].get("deletionTimestamp"):

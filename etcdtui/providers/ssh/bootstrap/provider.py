@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import secrets
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
@@ -13,6 +12,7 @@ from urllib.parse import urlsplit
 from etcdtui import paths
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import SshHost, SshProfile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.model.bootstrap.plan import (
@@ -301,7 +301,7 @@ class SshBootstrapProvider(SshProvider):
         if not token:
             # The token stays empty if the host is unreachable. Each teardown step checks the hosts again
             # before it removes anything.
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 token = self._installs()[0].token()
         additional = self._additional_hosts()
         return tuple(

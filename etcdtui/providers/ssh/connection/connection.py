@@ -16,6 +16,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from etcdtui.debug_log import suppress
 from etcdtui.deferred_imports import deferred_imports
 
 # paramiko needs invoke only for its own ssh_config parser.
@@ -36,7 +37,8 @@ from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.tcp import dial, is_loopback
 from etcdtui.providers.ssh.connection.transport import Transport, no_algorithm
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
-from etcdtui.shared_threads import SHARED, close_when_done, run_in_daemon
+from etcdtui.shared_threads import SHARED, run_in_daemon
+from etcdtui.tasks import close_when_done
 
 NO_BANNER_MESSAGE = "connected, but no SSH greeting: not an SSH server, or overloaded"
 
@@ -206,7 +208,7 @@ class Connection:
             ChannelException: if the server refuses. Code 1 means forbidden, code 2 that the connect failed.
         """
         if early := self._early_tunnel.pop((host, port), None):
-            with contextlib.suppress(TimeoutError, ProviderError, ChannelException):
+            with suppress(TimeoutError, ProviderError, ChannelException):
                 if not ((channel := early.result(timeout)).closed or channel.eof_received):
                     return channel
             close_when_done(early)
@@ -244,7 +246,7 @@ class Connection:
         transport = self.transport(timeout)
         try:
             for pause in SESSION_BACKOFF:
-                with contextlib.suppress(ChannelException):
+                with suppress(ChannelException):
                     return transport.open_session(timeout=timeout)
                 time.sleep(pause)
             return transport.open_session(timeout=timeout)
@@ -370,7 +372,7 @@ class Connection:
                 return
             sent = time.monotonic()
             # Any reply, even a refusal, shows that the server is alive.
-            with contextlib.suppress(SSHException, EOFError, OSError):
+            with suppress(SSHException, EOFError, OSError):
                 transport.global_request("keepalive@openssh.com", wait=True)
         if transport.is_active():
             with self._cv:
@@ -517,7 +519,7 @@ def _proxy_command_exit(sock: Any) -> str:
 
 
 def _close_quietly(transport: Transport | None, sock: Any) -> None:
-    with contextlib.suppress(SSHException, EOFError, OSError):
+    with suppress(SSHException, EOFError, OSError):
         if transport is not None:
             transport.close()
         if sock is not None:

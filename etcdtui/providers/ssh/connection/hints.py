@@ -6,12 +6,12 @@ read, as without it. A wrong hint only wastes a request.
 
 from __future__ import annotations
 
-import contextlib
 import json
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from etcdtui import paths
+from etcdtui.debug_log import suppress
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.ssh.connection.hop import Hop
 
@@ -43,7 +43,7 @@ class HintFile:
         self._path = paths.of_profile("hints", profile, ".json")
         self._used: dict[str, Hints] = {}
         self._stored: Any = {}
-        with contextlib.suppress(OSError, ValueError):
+        with suppress(OSError, ValueError):
             self._stored = read_json(paths.read_private(self._path, _MAX_SIZE).decode())
 
     def of(self, hop: Hop) -> Hints:

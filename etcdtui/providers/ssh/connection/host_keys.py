@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import base64
 import binascii
-import contextlib
 import fnmatch
 import hashlib
 import hmac
@@ -28,6 +27,7 @@ from cryptography.hazmat.primitives.serialization import (
     load_ssh_public_identity,
 )
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.hop import Hop
@@ -60,7 +60,7 @@ def entries(files: Sequence[str], name: str) -> list[Line]:
     """Return the known_hosts entries for a host. Missing or unreadable files are skipped."""
     lines: list[Line] = []
     for file in files:
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             lines += _parse(file, Path(file).read_bytes(), name)
     return lines
 
@@ -235,7 +235,7 @@ def _add_known_host(hop: Hop, kind: str, key: str) -> None:
         return
     file = Path(hop.known_hosts[0])
     name = _hashed(hop.key_name) if hop.hash_known_hosts else hop.key_name
-    with contextlib.suppress(OSError), _writing:
+    with suppress(OSError), _writing:
         file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         broken = file.exists() and file.stat().st_size > 0 and not file.read_bytes().endswith(b"\n")
         with os.fdopen(os.open(file, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600), "a") as out:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import select
 import shutil
@@ -15,6 +14,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import IO
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError, os_errors
 from etcdtui.providers.ssh.connection.connection import CHANNEL_TIMEOUT, ChannelException, Connection
 from etcdtui.providers.ssh.connection.hop import Hop, Status
@@ -33,7 +33,7 @@ _CHUNK = 65536
 def login_environment() -> dict[str, str]:
     """Return the environment of a new login. etcd, etcdctl and kubeadm would obey our own variables."""
     user, home = account()
-    with contextlib.suppress(KeyError, OSError):
+    with suppress(KeyError, OSError):
         # `sudo -E` keeps another account's HOME, where root must not create files.
         if Path(os.environ["HOME"]).stat().st_uid == os.getuid():
             home = os.environ["HOME"]
@@ -105,7 +105,7 @@ class LocalChannel:
     def sendall(self, data: bytes) -> None:
         rest, deadline = memoryview(data), time.monotonic() + self._timeout
         # If the command exits without reading its input, its exit code reports the reason.
-        with contextlib.suppress(BrokenPipeError):
+        with suppress(BrokenPipeError):
             while rest:
                 rest = rest[self._transfer(deadline, rest[:_CHUNK]) :]
 

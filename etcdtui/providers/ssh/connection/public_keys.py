@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import base64
 import binascii
-import contextlib
 import hashlib
 import os
 import socket
@@ -29,6 +28,7 @@ from paramiko.message import Message
 from paramiko.pkey import PublicBlob, UnknownKeyType
 from paramiko.ssh_exception import AuthenticationException, PasswordRequiredException, SSHException
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.hop import Hop
@@ -164,15 +164,13 @@ def _identities(file: str, hop: Hop) -> Iterator[bytes]:
 def _read_public_key(file: str) -> bytes:
     """Return the public key from a file, its ``.pub`` file or the private key; empty if unavailable."""
     for name in (file, f"{file}.pub"):
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             for line in Path(name).read_bytes().split(b"\n"):
                 fields = line.split()
                 if len(fields) > 1 and fields[0].startswith((b"ssh-", b"ecdsa-", b"sk-")):
-                    with contextlib.suppress(binascii.Error):
+                    with suppress(binascii.Error):
                         return base64.b64decode(fields[1], validate=True)
-    with contextlib.suppress(
-        OSError, ValueError, TypeError, SSHException, UnknownKeyType, UnsupportedAlgorithm
-    ):
+    with suppress(OSError, ValueError, TypeError, SSHException, UnknownKeyType, UnsupportedAlgorithm):
         return _embedded_public_key(Path(file).read_bytes()) or paramiko.PKey.from_path(file).asbytes()
     return b""
 
@@ -246,7 +244,7 @@ class _KeyAcceptanceQuery(AuthHandler):  # type: ignore[misc]  # paramiko has no
         answered = threading.Event()
         self.transport.auth_handler = self
         self.auth_publickey(user, offer, answered)
-        with contextlib.suppress(AuthenticationException):
+        with suppress(AuthenticationException):
             self.wait_for_response(answered)
         if not self.transport.is_active():
             raise SSHException("connection lost during login")

@@ -23,7 +23,8 @@ from etcdtui.providers.ssh.connection.launcher import Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, without_wrapper
-from etcdtui.shared_threads import close_when_done, run_in_daemon
+from etcdtui.shared_threads import run_in_daemon
+from etcdtui.tasks import close_when_done
 
 if TYPE_CHECKING:
     import paramiko

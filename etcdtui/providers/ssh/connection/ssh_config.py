@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import pwd
 import re
@@ -14,6 +13,7 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import Future
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ConfigError, EtcdtuiError, UsageError
 from etcdtui.model.text import sanitize
 
@@ -40,7 +40,7 @@ def account() -> tuple[str, str]:
 
 def sudo_caller() -> pwd.struct_passwd | None:
     """Return the account that started etcdtui with sudo, if any."""
-    with contextlib.suppress(KeyError):
+    with suppress(KeyError):
         if os.getuid() == 0 and (entry := pwd.getpwnam(os.environ["SUDO_USER"])).pw_uid:
             return entry
     return None
@@ -189,7 +189,7 @@ def _run(argv: list[str]) -> tuple[int, str, str]:
     try:
         out, err = process.communicate(timeout=SSH_CONFIG_TIMEOUT)
     except subprocess.TimeoutExpired:
-        with contextlib.suppress(ProcessLookupError):
+        with suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)
         process.communicate()
         why = f"no answer within {SSH_CONFIG_TIMEOUT:g} s: check Match exec commands and DNS"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 import shlex
 import threading
@@ -11,6 +10,7 @@ from dataclasses import replace
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import UNATTENDED
@@ -115,7 +115,7 @@ class Sudo:
         Returns False if the login user cannot become root or no password was entered.
         """
         if not self.is_passwordless() and self.root is Root.PASSWORD:
-            with contextlib.suppress(NodeError):
+            with suppress(NodeError):
                 self._password()
         return self.is_passwordless()
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 import errno
 import ipaddress
 import socket
 
+from etcdtui.debug_log import suppress
 from etcdtui.providers.ssh.connection.hop import Hop
 
 _FAMILIES = {"inet": socket.AF_INET, "inet6": socket.AF_INET6}
@@ -17,7 +17,7 @@ class _QuickAckSocket(socket.socket):
 
     def recv(self, size: int, flags: int = 0, /) -> bytes:
         # The option exists only on Linux, and the kernel clears it again.
-        with contextlib.suppress(AttributeError, OSError):
+        with suppress(AttributeError, OSError):
             self.setsockopt(socket.IPPROTO_TCP, socket.TCP_QUICKACK, 1)
         return super().recv(size, flags)
 

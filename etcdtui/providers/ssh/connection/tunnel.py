@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import os
 import signal
 import socket
@@ -14,6 +13,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.sockets import Listener
 from etcdtui.model.text import sanitize
@@ -68,14 +68,14 @@ class Tunnel:
 
 
 def _pump(source: Any, destination: Any) -> None:
-    with contextlib.suppress(OSError, EOFError):
+    with suppress(OSError, EOFError):
         while data := source.recv(_CHUNK):
             destination.sendall(data)
     _close_quietly(destination)
 
 
 def _close_quietly(end: Any) -> None:
-    with contextlib.suppress(OSError, EOFError):
+    with suppress(OSError, EOFError):
         if isinstance(end, socket.socket):
             end.shutdown(socket.SHUT_RDWR)
         end.close()
@@ -135,7 +135,7 @@ class ProxyCommandSocket:
 
     def prompt(self) -> str:
         """Return the sanitized prompt at which the command is waiting, or an empty string."""
-        with contextlib.suppress(OSError, ValueError, termios.error):
+        with suppress(OSError, ValueError, termios.error):
             if text := self._terminal.read(_CHUNK):
                 # The rest of the prompt may follow.
                 self._shown = (self._shown + text).rpartition(b"\n")[2][-_CHUNK:]
@@ -147,7 +147,7 @@ class ProxyCommandSocket:
 
     def answer(self, text: str) -> None:
         self._shown, self._errors_from = b"", os.fstat(self._stderr.fileno()).st_size
-        with contextlib.suppress(OSError, ValueError):
+        with suppress(OSError, ValueError):
             self._terminal.write(f"{text}\n".encode())
 
     def errors(self) -> str:
@@ -178,9 +178,9 @@ class ProxyCommandSocket:
                 self._stopped_by_us = self._process.returncode is None and not self._hung_up()
             self._closed = True
             if self._process.returncode is None:
-                with contextlib.suppress(ProcessLookupError, PermissionError):
+                with suppress(ProcessLookupError, PermissionError):
                     os.killpg(self._process.pid, signal.SIGTERM)
-        with contextlib.suppress(OSError):
+        with suppress(OSError):
             # Wake up any thread that is blocked reading the socket.
             self._sock.shutdown(socket.SHUT_RDWR)
         self._sock.close()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import threading
 import time
 from dataclasses import replace
@@ -11,6 +10,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, NotYet, OutcomeUnknown, ProviderError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import Node, RunState
@@ -244,7 +244,7 @@ class EtcdHost(Host):
         """Return the failure reason from the log. The log is read only once per failure."""
         seen = probe.unit.get("StateChangeTimestamp", "")
         if self._failure[0] != seen:
-            with contextlib.suppress(OutcomeUnknown):
+            with suppress(OutcomeUnknown):
                 self._failure = (seen, self.log.last_error())
         return self._failure[1]
 

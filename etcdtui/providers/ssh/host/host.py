@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import threading
 import time
@@ -10,6 +9,7 @@ from collections.abc import Container, Mapping, Sequence
 from functools import partial
 from typing import Any
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ManagedElsewhere, NodeError, ProviderError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import newer
@@ -494,7 +494,7 @@ class Host:
 
     def _recorded(self, detected: DetectedService) -> DetectedService:
         raw = self.kept()
-        with contextlib.suppress(ValueError, KeyError, TypeError):
+        with suppress(ValueError, KeyError, TypeError):
             argv = tuple(str(word) for word in raw["argv"])
             log = self.configured.log_file or str(raw["log"])
             env = {str(key): str(value) for key, value in raw.get("env", {}).items()}
@@ -517,7 +517,7 @@ _MANIFEST_EXISTS = ("present", "aside", "hidden")
 
 
 def _values_of(record: str) -> dict[str, Any]:
-    with contextlib.suppress(ValueError):
+    with suppress(ValueError):
         values = read_json(record)
         return values if isinstance(values, dict) and not newer(values) else {}
     return {}

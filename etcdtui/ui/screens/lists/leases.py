@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 import time
 from collections.abc import Callable, Sequence
@@ -11,6 +10,7 @@ from typing import TypeVar
 
 from textual.timer import Timer
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NotPermitted
 from etcdtui.etcd.lease_uses import Purpose, Use, UseFinder
 from etcdtui.model.key_names import key_name
@@ -297,7 +297,7 @@ class LeaseKeysScreen(_CountdownScreen[bytes]):
         lease = read_lease(api, self._lease)
         self.reader.forget((self._lease,))
         self._uses = UseFinder(self.session.changes.lock_key, TIMEOUT).find(api, lease) if lease else {}
-        with contextlib.suppress(NotPermitted):
+        with suppress(NotPermitted):
             if lease and lease.keys:
                 # The first read chooses the member that `ValueScreen` asks.
                 self._keys_reader = self._keys_reader.renew()

@@ -6,8 +6,7 @@ all pods were stopped, and also during an alarm. It then leaves a marker, and th
 
 from __future__ import annotations
 
-import contextlib
-
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.formats import read_annotations, with_format
 from etcdtui.model.notes import Note, task
@@ -83,7 +82,7 @@ class DisasterRecovery:
         return ()
 
     def _succeeds(self, pods: list[str], script: Script) -> bool:
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             return all(self._scripts.run(pod, script).code == 0 for pod in pods)
         return False
 

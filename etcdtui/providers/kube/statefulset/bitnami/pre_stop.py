@@ -7,10 +7,10 @@ whose redirection fails. So that file is replaced by a symbolic link that cannot
 
 from __future__ import annotations
 
-import contextlib
 import re
 from pathlib import PurePosixPath
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
@@ -98,7 +98,7 @@ class PreStop:
 
     def remark(self, *nodes: str) -> str:
         """Return the clause that names `block` at the end of a summary; empty if no hook can be blocked."""
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             if blocked := [node for node in nodes if self.must_block(node)]:
                 return (
                     f"; in {', '.join(blocked)}, first link {sanitize(self._log(blocked[0]), 200)} to "
@@ -122,7 +122,7 @@ class PreStop:
         """Let the hooks of the pods that stay work again. The start script does so only if it has peers."""
         state = self._client.refresh_all()
         for node in running_containers(state).keys() & set(state.etcd.wanted):
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 if self.must_block(node) and not self._is_terminating(node):
                     self._scripts.run(node, UNBLOCK, self._log(node))
 

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NotOffered, ProviderError
 from etcdtui.model.settings.config_file import load_or_empty, of_file
 from etcdtui.model.settings.scripts import of_script
@@ -75,7 +75,7 @@ def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
 def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | Unknown | None:
     """Detect a pod's directories from the files etcd has open, or else from the start of its log."""
     dirs = None
-    with contextlib.suppress(ProviderError):
+    with suppress(ProviderError):
         dirs = dirs_from_open_files(execute(client.container(pod), script(_OPEN_FILES), _TIMEOUT).out)
     if dirs is None:
         reader = client.reader()

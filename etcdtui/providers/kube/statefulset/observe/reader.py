@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
@@ -11,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.config.remote import KubeProfile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import Member
@@ -273,7 +273,7 @@ class StatefulSetReader:
         while not self._closed.wait(READ_INTERVAL / 2):
             if self._watch.live and time.monotonic() - self._refreshed_at < MAX_AGE:
                 # `refresh` reports errors.
-                with contextlib.suppress(ProviderError, ValueError, KeyError, TypeError):
+                with suppress(ProviderError, ValueError, KeyError, TypeError):
                     self._renew(READ_INTERVAL)
                     self._on_read(self)
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.notes import Note, task
 from etcdtui.polling import attempts
@@ -64,7 +64,7 @@ def _release_budgets(client: KubeProviderBase) -> None:
     reader = client.reader()
     for budget in client.refresh_all().budgets or ():
         if patch := release_patch(budget):
-            with contextlib.suppress(ApiForbidden):
+            with suppress(ApiForbidden):
                 reader.api.patch(f"{reader.budgets_path}/{budget['metadata']['name']}", patch)
 
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.text import plural, sanitize
@@ -50,7 +50,7 @@ def _pull(client: KubeProviderBase, image: str, version: str) -> StepResult | st
         return StepResult(text, (warning(f"{text}: {error.message}"),))
     finally:
         for pod in created:
-            with contextlib.suppress(ApiError):
+            with suppress(ApiError):
                 reader.api.delete(client.pod_path(pod["metadata"]["name"]), gracePeriodSeconds=0)
     return f"pulled {sanitize(image, 200)} on {plural(len(machines), 'Kubernetes node')}"
 
@@ -93,7 +93,7 @@ def _wait_for_output(client: KubeProviderBase, name: str, image: str) -> str:
             reason = sanitize(waiting.get("message") or waiting["reason"], 400)
             raise ProviderError(f"cannot pull {what}: {reason}", _HINT)
         if "terminated" in state:
-            with contextlib.suppress(ApiError):
+            with suppress(ApiError):
                 lines = api.lines(f"{path}/log", {"container": ETCD, "limitBytes": "4096"}, TIMEOUT)
                 return b"\n".join(lines).decode(errors="replace")
             return ""

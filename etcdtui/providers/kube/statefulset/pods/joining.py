@@ -7,10 +7,10 @@ affected.
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NotOffered, ProviderError
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.scripts import changed_script, script_values
@@ -229,7 +229,7 @@ class Joining:
     def _place(self) -> str:
         """Name the object that holds the join settings."""
         etcd = self._client.state().etcd
-        with contextlib.suppress(ProviderError):
+        with suppress(ProviderError):
             # No file has this state, so the change names the ConfigMap even if it is up to date.
             if not has_image_scripts(etcd) and (change := change_settings(*self._read(), {STATE: "-"})).files:
                 return change.sentence()

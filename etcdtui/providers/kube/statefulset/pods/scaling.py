@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import re
 import time
@@ -10,6 +9,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.findings.statefulset import DATA_LOST_MESSAGES
 from etcdtui.model.notes import StepResult
@@ -165,7 +165,7 @@ class Scaling:
                 self._patch_files(*removals)
             if settles:
                 # If the node never joined, the pod template still has the join settings. Reset them.
-                with contextlib.suppress(NotOffered):
+                with suppress(NotOffered):
                     self._joining.settle()
             names = etcd.pvc_names(node) if isinstance(now.pvcs, Unknown) else now.existing_pvcs(node)
             pvcs = "" if etcd.deletes_pvcs else ", ".join(names)

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.environment import of_environment
@@ -83,7 +83,7 @@ def _in_scripts(provider: KubeProviderBase, owner: Any) -> Iterator[Setting]:
     """Yield the settings in the ConfigMaps that hold the scripts of the pods."""
     for config_map in script_maps(owner):
         # The settings are marked as incomplete anyway.
-        with contextlib.suppress(ApiError):
+        with suppress(ApiError):
             data = config_map_data(provider, config_map)
             for setting in of_script("\n".join(data.values()), f"ConfigMap {config_map}"):
                 is_known = setting.name in (*TYPES, *FILE_KINDS) or is_version_specific(setting.name)

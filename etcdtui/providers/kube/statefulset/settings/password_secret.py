@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import base64
-import contextlib
 from collections.abc import Iterator
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.api import ApiForbidden
@@ -26,7 +26,7 @@ def may_have_root_password(container: Json) -> bool:
 def find_root_password(reader: StatefulSetReader) -> str:
     """Return ``NAME/KEY`` of the root password, or an empty string if no readable Secret has it."""
     for name, key in root_password_sources(reader.api.get(reader.set_path)):
-        with contextlib.suppress(ApiForbidden):
+        with suppress(ApiForbidden):
             if key in ((reader.api.find(f"{reader.core}/secrets/{name}") or {}).get("data") or {}):
                 return f"{name}/{key}"
     return ""

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import base64
-import contextlib
 import posixpath
 import time
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, NodeError, ProviderError
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import sanitize
@@ -67,7 +67,7 @@ def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> Tl
     ]
     mounted = dict(config.files)
     for setting, path in tls_paths(config.settings).items():
-        with contextlib.suppress(GuardRefused, ProviderError):
+        with suppress(GuardRefused, ProviderError):
             data = content_of(*locate(setting, path))
             mounted[setting] = public_key_of(data) if FILE_KINDS[setting] == "key" else TlsFile(data)
     config, clients = NodeConfig(config.settings, mounted), tuple(zip(certs, keys, strict=False))
@@ -90,5 +90,5 @@ def refresh_mounts(provider: KubeProviderBase, node: str) -> None:
     """Annotate a pod. The kubelet then updates its volumes at once, instead of within a minute or two."""
     reader = provider.reader()
     annotations = {"etcdtui/mounts-refreshed": str(int(time.time() // REFRESH_INTERVAL))}
-    with contextlib.suppress(ProviderError):
+    with suppress(ProviderError):
         reader.api.patch(f"{reader.core}/pods/{node}", {"metadata": {"annotations": annotations}})

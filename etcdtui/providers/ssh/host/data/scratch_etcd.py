@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import contextlib
 import secrets
 from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.providers.offline.data_dir import ShellFiles, download
@@ -52,5 +52,5 @@ def _run(host: EtcdHost, data_dir: str, etcd: str, directory: Path, flags: Seque
         download(ShellFiles(work, lambda argv: files.run(argv).out), directory / "member", "snap/*")
         return log.text
     finally:
-        with contextlib.suppress(EtcdtuiError):
+        with suppress(EtcdtuiError):
             files.call(["rm", "-rf", "--", uploads, work])

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import contextlib
 import posixpath
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.model.distributions import Distribution, Server
 from etcdtui.model.settings.arguments import changed_flags, parse_flags
 from etcdtui.model.settings.config_file import load_or_empty
@@ -210,7 +210,7 @@ def _is_on(values: Mapping[str, str], name: str) -> bool:
 
 
 def _port(text: str | None, default: int) -> int:
-    with contextlib.suppress(ValueError):
+    with suppress(ValueError):
         if 0 < (port := int(text or "")) < 65536:
             return port
     return default

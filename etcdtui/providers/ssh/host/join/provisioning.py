@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.notes import StepResult
@@ -123,7 +124,7 @@ class Provisioning:
     def blank(self, peer_urls: Collection[str]) -> NewNode | None:
         """See `SetsUpHosts.blank_node`."""
         for host in self._hosts().values():
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 if host.available and (node := self._node(host)).peer_url in peer_urls:
                     return node
         return None
@@ -131,7 +132,7 @@ class Provisioning:
     def _unlock(self, hosts: Iterable[EtcdHost]) -> None:
         """Enable sudo on hosts where only root can check for existing member data."""
         for host in hosts:
-            with contextlib.suppress(ProviderError):
+            with suppress(ProviderError):
                 seen = host.available or host.etcd.peer_urls or host.shell.has_passwordless_root()
                 if not seen and host.shell.unlock():
                     host.probe(full=True)
@@ -140,7 +141,7 @@ class Provisioning:
         """Return the peer URLs in the member list of the first member that responds; empty if none does."""
         for host in self._hosts().values():
             for url in host.etcd.client_urls[:1]:
-                with contextlib.closing(self._dial(url)) as api, contextlib.suppress(EtcdtuiError):
+                with contextlib.closing(self._dial(url)) as api, suppress(EtcdtuiError):
                     return frozenset(url for m in api.member_list(2.0) for url in m.peer_urls)
         return frozenset()
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import posixpath
 import re
 import shlex
@@ -11,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from urllib.parse import urljoin, urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.etcd.log_formats import container_lines
 from etcdtui.model.bootstrap.plan import CLIENT_PORT
@@ -104,7 +104,7 @@ class ControlPlane:
         certificate, trusted = (
             self._read_public(flags.get(name, "")) for name in ("etcd-certfile", "etcd-cafile")
         )
-        with contextlib.suppress(ProviderError, OutcomeUnknown):
+        with suppress(ProviderError, OutcomeUnknown):
             url = urljoin(readyz_url(flags), "/version")
             version = self._request(server, url).version if server.pid else None
         client = ApiClient(self._host.name, _endpoints(flags), version=version, trusted=trusted)
@@ -320,7 +320,7 @@ def _with_response(dependent: Dependent, response: readyz.Response) -> Dependent
 
 def _servers_in(manifest: str) -> Iterator[_ApiServer]:
     """Yield the API servers in a manifest."""
-    with contextlib.suppress(ValueError, KeyError, TypeError, AttributeError):
+    with suppress(ValueError, KeyError, TypeError, AttributeError):
         for container in load(manifest)["spec"]["containers"]:
             argv = command_of(container).argv
             if API_SERVER in (container.get("name"), *map(posixpath.basename, argv)):
@@ -346,7 +346,7 @@ def uses_etcd(flags: Mapping[str, str], urls: Iterable[str]) -> bool:
 
 def _addresses(urls: Iterable[str]) -> Iterator[tuple[str, int | None]]:
     for url in urls:
-        with contextlib.suppress(ValueError):
+        with suppress(ValueError):
             parts = urlsplit(url if "//" in url else f"//{url}")
             if name := parts.hostname:
                 address = parse_ip(name)

@@ -15,6 +15,7 @@ from urllib.parse import urlsplit
 
 from cryptography import x509
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.providers.ssh.connection.connection import ChannelException
@@ -49,7 +50,7 @@ def request(host: Host, url: str, key_pairs: Iterable[KeyPair]) -> Response:
     response = _get(host, url, None)
     for key_pair in key_pairs:
         if response.status in DENIED:
-            with contextlib.suppress(NodeError):
+            with suppress(NodeError):
                 response = _get(host, url, key_pair)
     return response
 
@@ -87,7 +88,7 @@ def _exchange(channel: Any, context: ssl.SSLContext, path: str, deadline: float)
 
     def complete(operation: Callable[[], T]) -> T:
         while (left := deadline - time.monotonic()) > 0:
-            with contextlib.suppress(ssl.SSLWantReadError):
+            with suppress(ssl.SSLWantReadError):
                 return operation()
             channel.settimeout(left)
             if outgoing.pending:
@@ -97,7 +98,7 @@ def _exchange(channel: Any, context: ssl.SSLContext, path: str, deadline: float)
         raise TimeoutError
 
     data, expires = b"", None
-    with contextlib.suppress(OSError, EOFError, ValueError):
+    with suppress(OSError, EOFError, ValueError):
         complete(tls.do_handshake)
         certificate = x509.load_der_x509_certificate(tls.getpeercert(binary_form=True) or b"")
         expires = certificate.not_valid_after_utc.timestamp()
@@ -119,6 +120,6 @@ def _get_with_curl(host: Host, url: str, key_pair: KeyPair | None) -> Response:
         raise NodeError("sshd does not allow forwarding, and curl cannot load the client key")
     expires = None
     if match := re.search(r"expire date: (.* GMT)", result.err):
-        with contextlib.suppress(ValueError):
+        with suppress(ValueError):
             expires = ssl.cert_time_to_seconds(match[1])
     return parse_response(result.out, expires)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import http.client
 import lzma
 import posixpath
@@ -18,6 +17,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path, PurePosixPath
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, OptionNeeded, ProviderError
 from etcdtui.model.bootstrap.plan import ReleasePlan
 from etcdtui.model.bootstrap.plan import Source as ReleaseSource
@@ -236,7 +236,7 @@ class Releases:
 
     def plan_switch(self, version: str) -> Operation:
         """Point the link to another version, or replace a plain binary. The running etcd is not restarted."""
-        with contextlib.suppress(NodeError):
+        with suppress(NodeError):
             return self._plan_switch(self.last_found(), version)
         # The operator may have fixed the problem since the last `find`.
         return self._plan_switch(self.find(), version)

@@ -10,6 +10,7 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
 from etcdtui.polling import attempts
@@ -298,7 +299,7 @@ class Service:
         host, pid = self.host, self.host.unit_property("MainPID")
         if host.unit_property("ActiveState") == "activating" and pid not in ("", "0"):
             notify = ["systemd-notify", f"--pid={pid}", f"EXTEND_TIMEOUT_USEC={UNIT_START_TIMEOUT * 10**6}"]
-            with contextlib.suppress(ProviderError, OutcomeUnknown):
+            with suppress(ProviderError, OutcomeUnknown):
                 host.shell.sudo(["env", "NOTIFY_SOCKET=/run/systemd/notify", *notify], ask=False)
 
     def stop(self, timeout: float) -> str:

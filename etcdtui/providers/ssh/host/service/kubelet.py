@@ -6,7 +6,6 @@ back-off in memory, so a restart of the kubelet ends it. Running containers are 
 
 from __future__ import annotations
 
-import contextlib
 import re
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -15,6 +14,7 @@ from datetime import datetime
 from functools import partial
 from typing import NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts, wait_until
@@ -239,7 +239,7 @@ def _runs(text: str, pods: Mapping[str, PodName]) -> Iterator[Run]:
     started = dict(re.findall(r"^run (\S+) (\S+)$", text, re.MULTILINE))
     for program, pod in pods.items():
         for log in pod.logs_among(started):
-            with contextlib.suppress(ValueError):
+            with suppress(ValueError):
                 yield Run(program, log.restarts > 0, datetime.fromisoformat(started[log.path]).timestamp())
 
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
 import re
 from collections.abc import Callable, Iterable, Iterator
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason, last_run
 from etcdtui.etcd.log_formats import OTHER_COMPONENTS, container_lines, in_wrapped_lines, k0s_lines, k3s_lines
@@ -127,7 +127,7 @@ class Log:
 
     def last_run(self) -> list[str]:
         """Return the lines since etcd's last start. Empty if the log cannot be read."""
-        with contextlib.suppress(NodeError):
+        with suppress(NodeError):
             return last_run(self.tail(EXIT_LOG_LINES))
         return []
 

@@ -6,10 +6,10 @@ See docs/decisions/0015-static-pods.md.
 
 from __future__ import annotations
 
-import contextlib
 from collections.abc import Callable
 from urllib.parse import urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.state.advertised import parse_ip
@@ -81,7 +81,7 @@ def socket_filters(listen_urls: str) -> list[str]:
     """Return the filters for ``ss`` that select the connections to these URLs."""
     filters = []
     for url in listen_urls.split(","):
-        with contextlib.suppress(ValueError):
+        with suppress(ValueError):
             parts = urlsplit(url)
             address = parse_ip("127.0.0.1" if parts.hostname == "localhost" else parts.hostname or "")
             if address is not None and parts.port and "%" not in url:

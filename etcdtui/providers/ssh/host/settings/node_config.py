@@ -7,6 +7,7 @@ import posixpath
 import re
 from dataclasses import replace
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
 from etcdtui.model.observed.facts import Flaw, SettingProblem
 from etcdtui.model.settings.arguments import of_argv
@@ -230,7 +231,7 @@ def read_launch(host: Host, probe: ProbeResult, texts: dict[str, str]) -> Launch
     given, text = (*variables, *of_argv(argv, where)), ""
     if path := resolve(given).get("config-file"):
         path = posixpath.join(cwd or "/", path)
-        with contextlib.nullcontext() if is_exact else contextlib.suppress(NodeError):
+        with contextlib.nullcontext() if is_exact else suppress(NodeError):
             if process and process.contained and not read(path):
                 path = f"/proc/{process.pid}/root{path}"
             text = read(path)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import re
 from collections.abc import Iterator, Mapping
@@ -11,6 +10,7 @@ from urllib.parse import urlsplit
 
 import yaml
 
+from etcdtui.debug_log import suppress
 from etcdtui.model.settings.config_file import dump, load
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import is_same
@@ -87,7 +87,7 @@ def with_moved_probes(text: str, settings: Mapping[str, str], changes: Changes) 
         _move_exec_probes(etcd_container(pod), settings, after)
     except (KeyError, TypeError, AttributeError):
         raise ValueError("its probes are invalid") from None
-    with contextlib.suppress(ValueError, KeyError, yaml.YAMLError):
+    with suppress(ValueError, KeyError, yaml.YAMLError):
         edited = _replace_scalars(text, yaml.compose(text, yaml.SafeLoader), load(text), pod)
         if load(edited) == pod:
             return edited
@@ -156,7 +156,7 @@ def _replace_scalars(text: str, node: Any, old: Any, new: Any) -> str:
 def describe_moved_probes(before: str, after: str) -> Iterator[str]:
     """Yield a line for each new target of the probes. Yields nothing for files other than manifests."""
     kinds: dict[_Address, list[str]] = {}
-    with contextlib.suppress(ValueError, KeyError, TypeError, AttributeError):
+    with suppress(ValueError, KeyError, TypeError, AttributeError):
         old = {kind: target for kind, _, target in _probes(etcd_container(load(before)))}
         for kind, _, target in _probes(etcd_container(load(after))):
             if target != old[kind]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import posixpath
 import re
 from collections.abc import Mapping, Sequence
@@ -10,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from urllib.parse import urlsplit, urlunsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, changed_flags, parse_flags
 from etcdtui.model.settings.config_file import changed_file, dump, load
@@ -80,7 +80,7 @@ def changed_manifest(text: str, changes: Changes) -> str:
     except (TypeError, AttributeError):
         raise ValueError("not the manifest of a pod") from None
     edited = _edited(text, changes)
-    with contextlib.suppress(ValueError):
+    with suppress(ValueError):
         if load(edited) == pod:
             return edited
     return dump(pod)
