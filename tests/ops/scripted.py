@@ -235,7 +235,7 @@ class Cluster(GrowingProvider):
     def settled(self, *, fresh: bool = False) -> ClusterState:
         return self.fresh() if fresh else self.state()
 
-    def fresh(self, timeout: float = 6, *, is_repeat: bool = False) -> ClusterState:
+    def fresh(self, timeout: float = 6) -> ClusterState:
         self._happen("fresh")
         self._latest = self._read()
         return self._latest

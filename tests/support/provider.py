@@ -134,7 +134,7 @@ class DirectContext:
     def settled(self, *, fresh: bool = False) -> ClusterState:
         return self.fresh() if fresh else self.state()
 
-    def fresh(self, timeout: float = 6, *, is_repeat: bool = False) -> ClusterState:
+    def fresh(self, timeout: float = 6) -> ClusterState:
         urls = list(
             dict.fromkeys([*self.provider.seeds(), *(r.endpoint for r in self._latest.rows if r.endpoint)])
         )

@@ -68,13 +68,8 @@ class Context(Protocol):
     def state(self) -> ClusterState:
         """Return the latest state, however old it is."""
 
-    def fresh(self, *, is_repeat: bool = False) -> ClusterState:
-        """Return a state in which status, members and nodes were polled after this call, or are unknown.
-
-        Args:
-            is_repeat: whether this is a further check of a wait. The nodes can then be almost a second
-                old, so it is not for guards.
-        """
+    def fresh(self) -> ClusterState:
+        """Return a state in which status, members and nodes were polled after this call, or are unknown."""
 
     def settled(self, *, fresh: bool = False) -> ClusterState:
         """Wait until nothing is pending, and return the state."""

@@ -64,7 +64,7 @@ from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
 from etcdtui.ops.engine.safety.data_checks import foreign_data, unread_warning
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.verifications import CheckResult, run_check
-from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, poll_during_wait, wait_for
+from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
 from etcdtui.providers.operation import Operation, observed_by
 from etcdtui.providers.owned import HasOwner
 from etcdtui.providers.timeouts import extended_timeouts
@@ -516,10 +516,9 @@ class _Run:
         """
         if (check := step.verify) is None:
             return did
-        poll = poll_during_wait(self._fresh)
 
         def evaluate() -> CheckResult:
-            state = self.state = poll()
+            state = self.state = self._fresh()
             if split := stop_foreign_nodes(self.context.provider, self.plan, self.index + 1, state):
                 raise _PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
             return run_check(check, state)
@@ -541,10 +540,10 @@ class _Run:
 
     # -- helpers ---------------------------------------------------------------------------
 
-    def _fresh(self, *, settled: bool = False, is_repeat: bool = False) -> ClusterState:
+    def _fresh(self, *, settled: bool = False) -> ClusterState:
         """Return a fresh state. Members that were not polled since this call began are marked unknown."""
         requested_at = time.monotonic()
-        state = self.context.settled(fresh=True) if settled else self.context.fresh(is_repeat=is_repeat)
+        state = self.context.settled(fresh=True) if settled else self.context.fresh()
         rows = tuple(
             replace(
                 row,

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-import itertools
 import time
 from collections.abc import Callable
 from enum import Enum, auto
-from typing import Protocol
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.verifications import CheckResult
 
 CHECK_INTERVAL = 0.1
@@ -18,16 +15,8 @@ MAX_CHECK_INTERVAL = 0.5
 """The interval of a verification grows with the wait, up to this many seconds."""
 MAX_CRASHES = 5
 """A verification fails once it has seen etcd exit this often, even if it is restarted at once."""
-
-
-class Poll(Protocol):
-    def __call__(self, *, is_repeat: bool) -> ClusterState: ...
-
-
-def poll_during_wait(poll: Poll) -> Callable[[], ClusterState]:
-    """Return a function that polls during one wait. Its later calls may reuse a recent list of nodes."""
-    calls = itertools.count()
-    return lambda: poll(is_repeat=next(calls) > 0)
+PAUSE_RATIO = 4
+"""A check can run a probe on every host, so the pause after it is this many times as long as the check."""
 
 
 class WaitEnd(Enum):
@@ -51,6 +40,7 @@ def wait_for(
     since = time.monotonic()
     deadline, kind, crashes = since + timeout, (False, False), 0
     while True:
+        began = time.monotonic()
         try:
             result = check()
         except EtcdtuiError as error:
@@ -70,5 +60,6 @@ def wait_for(
         if is_cancelled():
             return WaitEnd.CANCELLED, result
         # A long wait checks less often.
-        slower = 0 if result.stable_for else min((now - since) / 20, MAX_CHECK_INTERVAL, deadline - now)
-        time.sleep(max(CHECK_INTERVAL, slower))
+        pause = max(PAUSE_RATIO * (now - began), 0 if result.stable_for else (now - since) / 20)
+        end = since + result.stable_for if result.done else deadline
+        time.sleep(max(CHECK_INTERVAL, min(pause, MAX_CHECK_INTERVAL, end - now)))

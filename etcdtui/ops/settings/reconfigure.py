@@ -27,7 +27,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor, report_progress, startable, stop
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
-from etcdtui.ops.engine.waiting import WaitEnd, poll_during_wait, wait_for
+from etcdtui.ops.engine.waiting import WaitEnd, wait_for
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.executors import start_again
@@ -208,10 +208,9 @@ def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepRe
         stop(startable(context.provider), name, STOP_TIMEOUT)
         edited, timeout = edit(), rolling_steps.SETTLE_TIMEOUT
         start_again(name, context)
-    poll = poll_during_wait(context.fresh)
 
     def is_back() -> CheckResult:
-        state = poll()
+        state = context.fresh()
         if args.restart is Restart.ROLLING:
             return run_check(
                 HealthyAgain(name, args.member or None, args.apart, args.hold, run=old_run), state

@@ -483,16 +483,6 @@ def test_wait_can_be_cancelled_unless_a_node_was_stopped(
     assert run(replace(plan, steps=steps), cluster, cancel=cancel).outcome is outcome
 
 
-def test_first_check_of_each_verification_lists_the_nodes_again(cluster, monkeypatch):
-    polls, poll = [], cluster.fresh
-    monkeypatch.setattr(cluster, "fresh", lambda *, is_repeat=False: polls.append(is_repeat) or poll())
-    monkeypatch.setitem(VERIFICATIONS, "scripted", lambda *_: CheckResult(len(polls) % 4 == 0, ""))
-    wait = replace(WAIT, verify=Check("scripted"))
-    assert run(replace(planned(cluster), steps=(wait, wait)), cluster).outcome is DONE
-    # Each step polls for its guards, and then three times for its verification.
-    assert polls == [False, False, True, True] * 2
-
-
 def test_wrong_cluster_name_is_logged(cluster):
     assert run(planned(cluster), cluster, override="lap").outcome is REFUSED
     assert [record["phase"] for record in cluster.audit.read()] == ["refused"]

@@ -298,7 +298,7 @@ class OneEndpoint:
     def state(self) -> ClusterState:
         return self.polled
 
-    def fresh(self, *, is_repeat: bool = False) -> ClusterState:
+    def fresh(self) -> ClusterState:
         return self.polled
 
     def reader(self, url: str) -> EtcdWriter:

@@ -137,9 +137,9 @@ class ClosingCheck:
             return Closing()
         has_waited = any(step.is_a(WaitForDependents) for step in plan.steps)
         with_dependents = has_waited or any(s.node for s in (*self._before, *self.required))
-        began, is_stable, is_repeat = time.monotonic(), plan.steps[-1].is_a(WaitForDependents), False
+        began, is_stable = time.monotonic(), plan.steps[-1].is_a(WaitForDependents)
         while True:
-            elapsed, state = time.monotonic() - began, state or self._poll(is_repeat)
+            elapsed, state = time.monotonic() - began, state or self._poll()
             # A write that was sent to a dead leader is never answered, so the first attempts are short.
             timeout = state.scaled(min(REQUEST_TIMEOUT + elapsed / 2, CALL_TIMEOUT))
             now = check_service(self._context, state, timeout, with_dependents=with_dependents)
@@ -154,11 +154,11 @@ class ClosingCheck:
             if waiting:
                 report(f"closing check: {waiting[0].problem}")
             time.sleep(CHECK_INTERVAL)
-            state, is_repeat = None, True
+            state = None
 
-    def _poll(self, is_repeat: bool) -> ClusterState:
+    def _poll(self) -> ClusterState:
         try:
-            return self._context.fresh(is_repeat=is_repeat)
+            return self._context.fresh()
         except EtcdtuiError:
             return self._context.state()
 
