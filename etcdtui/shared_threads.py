@@ -24,6 +24,8 @@ BLOCKED_THRESHOLD = 0.1
 """Time in seconds after which a running task is assumed to be blocked."""
 THREAD_IDLE_TIMEOUT = 10.0
 """Time in seconds after which an idle thread exits."""
+POOL_IDLE_TIMEOUT = 0.2
+"""Time in seconds without queued work or timers, after which the scheduler and all idle threads exit."""
 Work = Callable[[], object]
 T = TypeVar("T")
 
@@ -47,15 +49,26 @@ class SharedThreads:
         """Queue a function to run as soon as possible. Does not block."""
         with self._lock:
             self._ready.append(work)
+            if not self._clock_runs:
+                self._wake_scheduler()
             self._assign()
 
-    def run_at(self, when: float, work: Work) -> None:
-        """Schedule a function to run at a monotonic time. Does not block."""
+    def run_at(self, when: float, work: Work) -> Callable[[], None]:
+        """Schedule a function to run at a monotonic time, and return a function that cancels it."""
         with self._lock:
             entry = (when, next(self._numbers), work)
             heapq.heappush(self._later, entry)
             if self._later[0] is entry:
                 self._wake_scheduler()
+        return lambda: self._cancel(entry)
+
+    def _cancel(self, entry: tuple[float, int, Work]) -> None:
+        with self._lock:
+            if entry in self._later:
+                self._later.remove(entry)
+                heapq.heapify(self._later)
+                if not self._later:
+                    self._time.notify()
 
     def _assign(self) -> None:
         """Make sure that a thread picks up the queued tasks. Requires the lock."""
@@ -81,6 +94,7 @@ class SharedThreads:
         try:
             while (work := self._next(number)) is not None:
                 work()
+                del work  # an idle thread must not keep a closed session alive
         finally:
             with self._lock:
                 self._began.pop(number, None)
@@ -90,9 +104,9 @@ class SharedThreads:
         with self._lock:
             del self._began[number]
             self._idle += 1
-            has_work = self._work.wait_for(lambda: self._ready, THREAD_IDLE_TIMEOUT)
+            self._work.wait_for(lambda: self._ready or not self._clock_runs, THREAD_IDLE_TIMEOUT)
             self._idle -= 1
-            if not has_work:
+            if not self._ready:
                 return None
             self._began[number] = time.monotonic()
             return self._ready.popleft()
@@ -114,7 +128,11 @@ class SharedThreads:
                     self._assign()
                 due = self._later[0][0] if self._later else None
                 if not self._ready:
-                    self._time.wait(None if due is None else due - now)
+                    was_woken = self._time.wait(POOL_IDLE_TIMEOUT if due is None else due - now)
+                    if not (was_woken or self._later or self._ready):
+                        self._clock_runs = False
+                        self._work.notify_all()
+                        return
                     continue
                 look_at = now + BLOCKED_THRESHOLD
                 self._time.wait((look_at if due is None else min(due, look_at)) - now)

@@ -57,7 +57,8 @@ class Tasks:
         future.add_done_callback(self._unschedule)
         due = partial(self._run_scheduled, name, future)
         if after > 0:
-            SHARED.run_at(time.monotonic() + after, due)
+            cancel = SHARED.run_at(time.monotonic() + after, due)
+            future.add_done_callback(lambda done: done.cancelled() and cancel())
         else:
             SHARED.run(due)
         return future
@@ -95,7 +96,6 @@ class Tasks:
         return future
 
     def _unschedule(self, future: Future[Any]) -> None:
-        """Release canceled work at once, since its timer stays in the pool until it is due."""
         with self._lock:
             if self._scheduled.pop(future, None) is not None:
                 future.set_running_or_notify_cancel()

@@ -22,6 +22,7 @@ from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.providers.base import HasLogs, Provider, ReadOnlyProvider, Reconnectable, Remote
+from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -91,6 +92,8 @@ class Session:
         if isinstance(provider, Remote):
             provider.use_timeout(timeout)
         self.profile = profile
+        self.tasks = Tasks(profile)
+        """The background work that ends when the session closes."""
         self.target = shlex.quote(profile)
         """The arguments that select this cluster in a suggested command, quoted for a shell."""
         self.read_only = read_only
@@ -175,6 +178,7 @@ class Session:
     def close(self) -> None:
         """Stop polling, and close the connections and the provider."""
         self._closed = True
+        self.tasks.close()
         self._remember(self._latest)
         if self._latest.answers:
             self._data.remember(self._latest)
@@ -208,12 +212,12 @@ class Session:
 
     snapshot = state  # the name that the recipes of released versions use
 
-    def fresh(self, timeout: float | None = None, *, is_repeat: bool = False) -> ClusterState:
+    def fresh(self, timeout: float | None = None) -> ClusterState:
         """Return a cluster state from polls that started after this call; see `Poller.fresh`.
 
         It also becomes the latest state, so that later plans are based on it.
         """
-        state = self._poller.fresh(self._poller.patience if timeout is None else timeout, is_repeat=is_repeat)
+        state = self._poller.fresh(self._poller.patience if timeout is None else timeout)
         self._keep_latest(state)
         return state
 
